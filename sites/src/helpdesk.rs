@@ -31,6 +31,7 @@ pub const ROUTES: &[Route] = &[
     Route::get("/helpdesk/", || routing::get(pages::start)),
     // A search is a POST, so that no name gets into a URL, the browser's history or a proxy's log.
     Route::post("/helpdesk/find", || routing::post(pages::find)),
+    Route::get("/helpdesk/user/{bookmark}", || routing::get(pages::find_again)),
     Route::post("/helpdesk/verify", || routing::post(pages::verify)),
     Route::post("/helpdesk/answers", || routing::post(pages::show_answers)),
     Route::post("/helpdesk/workflow", || routing::post(pages::show_workflow)),

@@ -114,6 +114,10 @@ function tellOwnTime(root) {
   }
 }
 
+// Some forms are answered with a page, since no redirect may carry what it shows, such as a passcode. Such a page names
+// the address that reload and Back load instead of sending the form again.
+if (words.address) history.replaceState(null, "", words.address);
+
 tellOwnTime(document.getElementById("main"));
 for (const input of document.querySelectorAll("[data-masks]")) addReveal(input, true);
 for (const input of document.querySelectorAll("input[type=password]")) {

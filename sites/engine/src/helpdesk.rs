@@ -7,6 +7,7 @@
 //! Invariants: an operator sees and helps only users whom a policy serves and whom this operator may help; a task is bound to the
 //! `objectGUID` that the operator saw, never to a name alone; no task skips the check; the audit names the operator of each task.
 
+pub mod bookmark;
 pub mod caller;
 mod deeds;
 pub mod desk;

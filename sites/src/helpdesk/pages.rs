@@ -5,25 +5,29 @@ use crate::extract::Checked;
 use crate::extract::cookies;
 use crate::page_error::{self, PageError};
 use crate::view::input_kind::InputKind;
-use crate::view::{Page, render, render_as, status_with};
+use crate::view::{Page, go, render, render_as, status_with};
 use askama::Template;
+use axum::extract::Path;
 use axum::response::Response;
 use http::{StatusCode, header};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChange};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::helpdesk::caller::Caller;
 use passquorum_sites_engine::helpdesk::desk::Said;
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
 use passquorum_sites_engine::helpdesk::workflow::{self, Offer};
-use passquorum_sites_engine::helpdesk::{errand, first, passcode, reset, verify};
+use passquorum_sites_engine::helpdesk::{bookmark, errand, first, passcode, reset, verify};
 use passquorum_sites_engine::locale::Key;
 use passquorum_sites_engine::run::step_form::{StepForm, Takes};
 use passquorum_sites_engine::visitor::Form;
 use std::sync::Arc;
+
+const START: &str = "/helpdesk/";
 
 #[derive(Template)]
 #[template(path = "helpdesk/start.html")]
@@ -44,6 +48,7 @@ impl StartPage {
 #[template(path = "helpdesk/user.html")]
 struct UserPage {
     page: Page,
+    address: String,
     said: Said,
     problems: Problems,
     user: PersonStatus,
@@ -68,6 +73,7 @@ impl UserPage {
 #[template(path = "helpdesk/workflow.html")]
 struct WorkflowPage {
     page: Page,
+    address: String,
     problems: Problems,
     user: PersonStatus,
     offer: Offer,
@@ -100,6 +106,13 @@ pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response,
             let page = StartPage::new(&desk, form.text("name").unwrap_or(""), problems)?;
             render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
         }
+    }
+}
+
+pub(super) async fn find_again(desk: Desk, Path(sealed): Path<String>) -> Result<Response, PageError> {
+    match bookmark::open(&desk, &sealed).await? {
+        Some(user) => person(&desk, user, Said::default()),
+        None => Ok(go(START, None)),
     }
 }
 
@@ -136,6 +149,15 @@ pub(super) async fn run_workflow(desk: Desk, Checked(form): Checked) -> Result<R
     }
 }
 
+/// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
+fn address(desk: &Desk, user: &PersonStatus) -> Result<String, Failure> {
+    // Nodes of the release before have no page for a bookmark.
+    if desk.app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
+        return Ok(START.to_owned());
+    }
+    Ok(format!("{START}user/{}", bookmark::seal(desk, user)?))
+}
+
 /// Draws the page of a user with the result of the request.
 fn person(desk: &Desk, user: PersonStatus, mut said: Said) -> Result<Response, PageError> {
     // The browser's history keeps the title, so it contains no name.
@@ -147,7 +169,8 @@ fn person(desk: &Desk, user: PersonStatus, mut said: Said) -> Result<Response, P
     };
     let workflows = user.workflows().map(|workflow| Offer::new(workflow, &desk.texts)).collect();
     let once = fresh_uuid(&*desk.app.ports.entropy).to_string();
-    let mut response = render_as(status, &UserPage { page, said, problems, user, workflows, once })?;
+    let address = address(desk, &user)?;
+    let mut response = render_as(status, &UserPage { page, address, said, problems, user, workflows, once })?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
     }
@@ -168,6 +191,7 @@ async fn form_for(
     let status = status_with(&problems);
     let template = WorkflowPage {
         page,
+        address: address(desk, &user)?,
         problems,
         user,
         offer,

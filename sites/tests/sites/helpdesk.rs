@@ -1,9 +1,10 @@
 //! The Helpdesk site: who gets in, who can be seen, and how a lock is lifted.
 
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
-use crate::fakes::World;
+use crate::fakes::{World, policy};
 use crate::staff::{location, look, sign_in};
 use http::{Method, StatusCode};
+use passquorum_domain::config::ConfigChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_sites::Access;
@@ -158,4 +159,36 @@ async fn an_act_on_another_object_than_the_one_that_was_seen_is_refused() {
     assert_eq!(page.status, StatusCode::NOT_FOUND);
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(page.html.contains("Locked for"));
+}
+
+/// The address that the page of a user gives the browser for a reload.
+async fn address_of(browser: &mut Browser, name: &str) -> String {
+    let page = browser.submit("/helpdesk/find", &[("name", name)]).await;
+    let (_, rest) = page.html.split_once("data-address=\"").unwrap();
+    rest.split('"').next().unwrap().to_owned()
+}
+
+#[tokio::test]
+async fn the_address_of_a_page_shows_the_same_user_again_and_only_in_the_same_browser() {
+    let world = World::raised();
+    let mut browser = operator(&world).await;
+    let alice = address_of(&mut browser, "alice").await;
+    address_of(&mut browser, "bob").await;
+    assert_eq!(browser.get(&alice).await.heading(), "Alice Ames");
+    assert_eq!(location(&look(&mut operator(&world).await, &alice).await), "/helpdesk/");
+    assert_eq!(location(&look(&mut browser, "/helpdesk/user/alice").await), "/helpdesk/");
+}
+
+#[tokio::test]
+async fn the_address_of_a_page_shows_nothing_once_no_policy_serves_the_user() {
+    let world = World::raised();
+    let mut browser = operator(&world).await;
+    let alice = address_of(&mut browser, "alice").await;
+    world.consensus.configure(ConfigChange::RemovePolicy(policy().id));
+    assert_eq!(location(&look(&mut browser, &alice).await), "/helpdesk/");
+}
+
+#[tokio::test]
+async fn a_reload_leads_to_the_search_until_the_upgrade_is_finished() {
+    assert_eq!(address_of(&mut operator(&World::new()).await, "alice").await, "/helpdesk/");
 }

@@ -1,5 +1,5 @@
-//! Browsers as people use them, in Chromium: pages are loaded again and come back to, two tabs stand open, and whoever needed a passcode
-//! leaves with a password.
+//! Browsers as people use them, in Chromium: users reload pages and go back, open two tabs, and go on from a passcode
+//! to a new password.
 
 use crate::World;
 use crate::journey::{
@@ -112,6 +112,14 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     browser.press("Assign a passcode").await.unwrap();
     browser.wait_for_text("The passcode").await.unwrap();
     let passcode = browser.texts("code.passcode").await.unwrap().remove(0);
+    // Neither sends a form again, and the passcode is shown only once.
+    browser.reload().await.unwrap();
+    browser.wait_for_text("Alice Test").await.unwrap();
+    assert!(!browser.text().await.unwrap().contains(&passcode));
+    browser.back().await.unwrap();
+    browser.wait_for_text("Alice Test").await.unwrap();
+    assert!(browser.url().await.unwrap().contains("/helpdesk/user/"));
+    picture(&browser, "42-helpdesk-after-back").await;
 
     start_task(&browser, &site, "use-passcode", "alice").await;
     browser.wait_for_text("Enter your passcode").await.unwrap();

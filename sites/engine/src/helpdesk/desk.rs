@@ -1,7 +1,7 @@
 //! An operator at work: the search for a user, the one check before every task, and the outcome that the operator sees.
 
 use super::passcode::Given;
-use super::person_status::{ALL, LATEST, PersonStatus, Search, look_up};
+use super::person_status::{ALL, LATEST, PersonStatus, Search, Wanted, look_up};
 use super::workflow::Run;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -75,7 +75,7 @@ impl Desk {
             return Ok(Err(text::NAME_INVALID));
         };
         let records = if form.text("events") == Some("all") { ALL } else { LATEST };
-        Ok(match look_up(self, &name, records).await? {
+        Ok(match look_up(self, Wanted::Named(&name), records).await? {
             Search::Served(user) => Ok(*user),
             Search::NotServed => Err(NOT_SERVED),
             Search::Several => Err(SEVERAL),

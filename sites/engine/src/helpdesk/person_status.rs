@@ -14,7 +14,7 @@ use crate::profiles::profile_store::{self, Stored};
 use crate::run::step_form::RuleText;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord};
+use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
 use passquorum_domain::policy::password_rules::{PasswordOwner, PasswordRule, effective_rules};
@@ -26,6 +26,13 @@ use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::sync::Arc;
+
+/// The user that an operator asks for.
+pub enum Wanted<'a> {
+    Named(&'a LoginName),
+    /// A user that the operator found before.
+    Known(&'a UserRef),
+}
 
 pub enum Search {
     /// One user whom this operator may help.
@@ -122,7 +129,7 @@ pub const ALL: usize = AUDIT_WINDOW as usize;
 
 /// Looks a user up for an operator in the linearizable state, with this many audit records. A user whom the operator may not help looks
 /// like an unknown name.
-pub async fn look_up(desk: &Desk, name: &LoginName, records: usize) -> Result<Search, Failure> {
+pub async fn look_up(desk: &Desk, wanted: Wanted<'_>, records: usize) -> Result<Search, Failure> {
     let ports = &desk.app.ports;
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -131,7 +138,13 @@ pub async fn look_up(desk: &Desk, name: &LoginName, records: usize) -> Result<Se
         return Ok(Search::NotServed);
     };
     let helps_all = sign_in::way_in(&config.helpdesk, &operator).await?.is_some();
-    let ways = match people::find(ports, config, name).await? {
+    let person = match wanted {
+        Wanted::Named(name) => people::find(ports, config, name).await?,
+        Wanted::Known(user) => {
+            people::ways_of(ports, config, user).await?.map_or(Person::Nobody, Person::One)
+        }
+    };
+    let ways = match person {
         Person::One(ways) => ways,
         // An operator of some policies must not learn about other users.
         Person::Several if helps_all => return Ok(Search::Several),

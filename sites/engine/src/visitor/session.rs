@@ -82,6 +82,8 @@ pub enum SealedCookie {
     Found,
     /// An operator who is signed in through a program. Never a cookie.
     Operator,
+    /// The user in the address of a page of the Helpdesk site. Never a cookie.
+    Bookmark,
 }
 
 impl SealedCookie {
@@ -96,6 +98,7 @@ impl SealedCookie {
             Self::Typed => "__Host-pq-typed",
             Self::Found => "__Host-pq-found",
             Self::Operator => "__Host-pq-operator",
+            Self::Bookmark => "__Host-pq-bookmark",
         }
     }
 
@@ -103,6 +106,7 @@ impl SealedCookie {
     fn padded(self) -> usize {
         match self {
             Self::Progress | Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => PADDED,
+            Self::Bookmark => 140,
             Self::Verified => 600,
             Self::Shown | Self::Found => 1_100,
         }
