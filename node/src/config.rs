@@ -113,13 +113,15 @@ fn reachable(listen: &HostPort, cluster: &HostPort) -> HostPort {
     named.unwrap_or_else(|| listen.clone())
 }
 
-/// A certificate and its key for browsers, in PEM files.
+/// A certificate and its key for browsers. Both may be the same PKCS#12 file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SiteCertificate {
     /// The certificate, followed by its intermediate certificates.
     pub certificate: PathBuf,
     /// The private key, with mode 0600.
     pub key: PathBuf,
+    /// The password of a PKCS#12 file, with mode 0600.
+    pub key_password_file: Option<PathBuf>,
 }
 
 /// A program that custom activities may run on this host.

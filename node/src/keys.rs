@@ -7,6 +7,7 @@ pub mod certifier;
 pub mod key_care;
 pub mod keyring;
 pub mod node_keys;
+mod pkcs12;
 pub mod renewal;
 pub mod rotation;
 pub mod sealed_file;

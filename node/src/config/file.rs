@@ -90,13 +90,15 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
     let site_url = reader.required("site.url", from_text::<SiteUrl>);
     let certificate = reader.optional("site.certificate", path);
     let key = reader.optional("site.key", path);
+    let key_password_file = reader.optional("site.key_password_file", path);
     let site_certificate = match (certificate, key) {
-        (Some(certificate), Some(key)) => Some(SiteCertificate { certificate, key }),
-        (None, None) => None,
+        (Some(certificate), Some(key)) => Some(SiteCertificate { certificate, key, key_password_file }),
+        (None, None) if key_password_file.is_none() => None,
         _ => {
             reader.problem(
                 "site.certificate",
-                "give both site.certificate and site.key, or neither".to_owned(),
+                "give both site.certificate and site.key, or neither; for a PKCS#12 file, name it in both"
+                    .to_owned(),
             );
             None
         }
@@ -354,7 +356,11 @@ mod tests {
             None,
         );
         config.cluster_listen = Some("0.0.0.0:7400".parse().unwrap());
-        config.site_certificate = Some(SiteCertificate { certificate: "/c".into(), key: "/k".into() });
+        config.site_certificate = Some(SiteCertificate {
+            certificate: "/c".into(),
+            key: "/k".into(),
+            key_password_file: Some("/p".into()),
+        });
         config.trusted_proxies = vec!["10.0.0.1".parse().unwrap()];
         config.site_locales = Some("/locales".into());
         config.breached_passwords = Some("/breached".into());

@@ -1,6 +1,8 @@
 //! Files that only their owner may read. After a crash a file has either the old or the new content.
 
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_text::{NotText, decode};
+use secrecy::SecretString;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt, PermissionsExt};
@@ -54,6 +56,12 @@ pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
     let mut content = Zeroizing::new(Vec::new());
     io::Read::read_to_end(&mut file, &mut content).map_err(SecretFileError::io(path))?;
     Ok(content)
+}
+
+/// The secret in a file: its first line, without byte order mark and line end.
+pub fn first_line(saved: &[u8]) -> Result<SecretString, NotText> {
+    let text = Zeroizing::new(decode(saved)?.text);
+    Ok(SecretString::from(text.split('\n').next().unwrap_or_default()))
 }
 
 /// Checks that only one user can read a file with this mode and owner. Files of root are accepted for every user,

@@ -195,6 +195,7 @@ mod tests {
         let files = SiteCertificate {
             certificate: folder.path().join("site.crt"),
             key: folder.path().join("site.key"),
+            key_password_file: None,
         };
         secret_file::write(&files.certificate, site.chain.as_bytes()).unwrap();
         secret_file::write(&files.key, site.key.as_bytes()).unwrap();

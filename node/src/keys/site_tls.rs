@@ -7,15 +7,17 @@
 use crate::config::SiteCertificate;
 use crate::host::secret_file::{self, SecretFileError};
 use crate::keys::authority::{Validity, validity_of};
+use crate::keys::pkcs12::Pkcs12;
 use arc_swap::ArcSwap;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
-use passquorum_text::{Certificates, NoCertificate, plain_pem};
+use passquorum_text::{Certificates, plain_pem};
 use rustls::crypto::ring;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use rustls_pki_types::pem::PemObject as _;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer};
+use secrecy::ExposeSecret as _;
 use std::fmt;
 use std::io;
 use std::path::PathBuf;
@@ -53,6 +55,7 @@ struct Site {
 struct Content {
     chain: Vec<u8>,
     key: Zeroizing<Vec<u8>>,
+    password: Zeroizing<Vec<u8>>,
 }
 
 impl fmt::Debug for SiteTls {
@@ -149,12 +152,23 @@ impl Content {
     fn read(files: &SiteCertificate) -> Result<Self, SiteTlsError> {
         let chain = std::fs::read(&files.certificate)
             .map_err(|source| SiteTlsError::Unreadable { path: files.certificate.clone(), source })?;
-        Ok(Self { chain, key: secret_file::read(&files.key)? })
+        let password = files.key_password_file.as_deref().map(secret_file::read).transpose()?;
+        Ok(Self { chain, key: secret_file::read(&files.key)?, password: password.unwrap_or_default() })
     }
 
     fn certified(&self, files: &SiteCertificate) -> Result<Arc<CertifiedKey>, SiteTlsError> {
         let what = format!("the site certificate {}", files.certificate.display());
-        certified(&what, &self.chain, &self.key)
+        let bad_key = |message| SiteTlsError::Certificate {
+            what: format!("the site key {}", files.key.display()),
+            message,
+        };
+        let password = secret_file::first_line(&self.password)
+            .map_err(|why| bad_key(format!("site.key_password_file: {why}")))?;
+        match Pkcs12::open(&self.key, password.expose_secret()).map_err(|why| bad_key(why.to_string()))? {
+            Some(both) if self.chain == *self.key => certified(&what, &both.certificates, &both.key),
+            Some(Pkcs12 { key, .. }) => certified(&what, &self.chain, &key),
+            None => certified(&what, &self.chain, &self.key),
+        }
     }
 }
 
@@ -183,9 +197,6 @@ pub fn certified(what: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKe
 fn private_key(saved: &[u8]) -> Result<PrivateKeyDer<'static>, String> {
     const HOW: &str = "its private key is protected by a passphrase, which the node cannot enter when it starts; \
                        save the key without one, in a file of mode 600: openssl pkey -in KEY -out site.key";
-    if let Err(why @ NoCertificate::KeyStore) = Certificates::read(saved) {
-        return Err(why.to_string());
-    }
     if let Ok(key) = PrivateKeyDer::try_from(saved) {
         return Ok(key.clone_key());
     }
@@ -249,6 +260,54 @@ pub(crate) mod tests {
         assert!(refused(&own, &key.replace("PRIVATE", "ENCRYPTED PRIVATE")).contains("openssl pkey"));
     }
 
+    /// Opens a PKCS#12 file that OpenSSL wrote with these options, and returns the number of certificates that browsers get.
+    fn open_pkcs12(options: &str, password_file: Option<&[u8]>) -> Result<usize, String> {
+        let folder = tempfile::tempdir().unwrap();
+        let authority =
+            NewAuthority::create(RealmId(uuid::Uuid::from_u128(1)), Timestamp(0)).unwrap().certificate;
+        let (own, key) = pair(Timestamp(60_000));
+        std::fs::write(folder.path().join("all.pem"), format!("{key}{authority}{own}")).unwrap();
+        let arguments = "pkcs12 -export -in all.pem".split(' ').chain(options.split(' '));
+        let openssl =
+            std::process::Command::new("openssl").args(arguments).current_dir(&folder).output().unwrap();
+        assert!(openssl.status.success(), "{}", String::from_utf8_lossy(&openssl.stderr));
+        let save = |name: &str, content: &[u8]| {
+            let path = folder.path().join(name);
+            secret_file::write(&path, content).unwrap();
+            path
+        };
+        let pfx = save("site.pfx", &openssl.stdout);
+        let key_password_file = password_file.map(|content| save("password", content));
+        let files = SiteCertificate { certificate: pfx.clone(), key: pfx, key_password_file };
+        let used = Content::read(&files).unwrap().certified(&files).map_err(|error| error.to_string())?;
+        Ok(used.cert.len())
+    }
+
+    #[test]
+    fn a_pkcs12_file_opens_with_new_and_old_ciphers_however_its_password_was_saved() {
+        let utf16: Vec<u8> = "\u{feff}Größe\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for (options, password) in [
+            ("-passout pass:Größe", Some("Größe\n".as_bytes())),
+            ("-passout pass:Größe -keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1", Some(&utf16)),
+            ("-passout pass:Größe -legacy", Some(b"Gr\xf6\xdfe")),
+            ("-passout pass:", None),
+        ] {
+            assert_eq!(open_pkcs12(options, password), Ok(2), "{options}");
+        }
+    }
+
+    #[test]
+    fn a_pkcs12_file_that_cannot_be_used_is_named_with_the_cause() {
+        for (options, password, cause) in [
+            ("-passout pass:right", None, "needs a password"),
+            ("-passout pass:right", Some("wrong"), "does not open"),
+            ("-passout pass:right -nokeys", Some("right"), "has 0 private keys"),
+        ] {
+            let error = open_pkcs12(options, password.map(str::as_bytes)).unwrap_err();
+            assert!(error.contains("site.pfx") && error.contains(cause), "{error}");
+        }
+    }
+
     #[test]
     fn changed_files_are_used_once_they_fit_together_and_bad_ones_are_told_once() {
         const MINUTE: u64 = 60_000;
@@ -256,6 +315,7 @@ pub(crate) mod tests {
         let files = SiteCertificate {
             certificate: folder.path().join("site.crt"),
             key: folder.path().join("site.key"),
+            key_password_file: None,
         };
         let write = |(chain, key): &(String, String)| {
             secret_file::write(&files.certificate, chain.as_bytes()).unwrap();

@@ -2,7 +2,8 @@
 //! from the command line, which other users of the host can see.
 
 use super::{Failure, tell};
-use passquorum_text::{decode, raw_line};
+use crate::host::secret_file;
+use passquorum_text::raw_line;
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
 use secrecy::{ExposeSecret as _, SecretString};
 use std::io::{IsTerminal as _, Stdin};
@@ -19,7 +20,7 @@ pub(super) fn from(file: &Path, question: &str) -> Result<SecretString, Failure>
     if file == Path::new("-") {
         return line(question);
     }
-    clean(&crate::host::secret_file::read(file)?, &file.display().to_string())
+    clean(&secret_file::read(file)?, &file.display().to_string())
 }
 
 /// The possible readings of a passphrase. The first one is how it is read today. The others are how earlier releases
@@ -27,7 +28,7 @@ pub(super) fn from(file: &Path, question: &str) -> Result<SecretString, Failure>
 pub(super) fn readings(file: &Path, question: &str) -> Result<Vec<SecretString>, Failure> {
     let (saved, name) = match file == Path::new("-") {
         true => (typed(question)?, "standard input".to_owned()),
-        false => (crate::host::secret_file::read(file)?, file.display().to_string()),
+        false => (secret_file::read(file)?, file.display().to_string()),
     };
     readings_of(&saved, &name)
 }
@@ -62,10 +63,8 @@ fn typed(question: &str) -> Result<Zeroizing<Vec<u8>>, Failure> {
     Ok(line)
 }
 
-/// The first line, without byte order mark and line end.
 fn clean(saved: &[u8], name: &str) -> Result<SecretString, Failure> {
-    let text = decode(saved).map_err(|why| Failure::usage(format!("{name}: {why}")))?.text;
-    Ok(SecretString::from(Zeroizing::new(text).split('\n').next().unwrap_or_default()))
+    secret_file::first_line(saved).map_err(|why| Failure::usage(format!("{name}: {why}")))
 }
 
 /// Reads a new passphrase. At a terminal, the operator types it twice.

@@ -37,6 +37,9 @@ pub fn render(config: &NodeConfig) -> String {
     if let Some(site) = &config.site_certificate {
         line("certificate", file(&site.certificate));
         line("key", file(&site.key));
+        if let Some(password) = &site.key_password_file {
+            line("key_password_file", file(password));
+        }
     }
     let proxies: Vec<String> = config.trusted_proxies.iter().map(|proxy| text(&proxy.to_string())).collect();
     line("trusted_proxies", format!("[{}]", proxies.join(", ")));

@@ -1,0 +1,48 @@
+//! Opens a PKCS#12 file (.pfx, .p12), in which Windows and many authorities hand out a certificate with its key.
+
+use p12_keystore::Pkcs12Archive;
+use p12_keystore::error::Error;
+use passquorum_containment::contain;
+use passquorum_text::{Certificates, NoCertificate};
+use zeroize::Zeroizing;
+
+#[derive(Debug, PartialEq, Eq, thiserror::Error)]
+pub(super) enum Pkcs12Error {
+    #[error(
+        "this PKCS#12 file needs a password; write it into a file of mode 600, and name that file in \
+         site.key_password_file"
+    )]
+    NeedsPassword,
+    #[error("the password in site.key_password_file does not open this PKCS#12 file")]
+    WrongPassword,
+    #[error("this PKCS#12 file has {0} private keys; export one certificate together with its key")]
+    Keys(usize),
+    #[error("this PKCS#12 file cannot be read ({0}); export it again, encrypted with AES256-SHA256")]
+    Unreadable(String),
+}
+
+/// The content of a PKCS#12 file, in DER.
+pub(super) struct Pkcs12 {
+    /// All certificates, one after another.
+    pub(super) certificates: Vec<u8>,
+    pub(super) key: Zeroizing<Vec<u8>>,
+}
+
+impl Pkcs12 {
+    /// Returns `None` for a file of another format.
+    pub(super) fn open(saved: &[u8], password: &str) -> Result<Option<Self>, Pkcs12Error> {
+        if Certificates::read(saved) != Err(NoCertificate::KeyStore) {
+            return Ok(None);
+        }
+        let archive = contain(|| Pkcs12Archive::from_pkcs12(saved, password))
+            .map_err(|panicked| Pkcs12Error::Unreadable(panicked.to_string()))?
+            .map_err(|error| match error {
+                Error::MacError(_) if password.is_empty() => Pkcs12Error::NeedsPassword,
+                Error::MacError(_) => Pkcs12Error::WrongPassword,
+                error => Pkcs12Error::Unreadable(error.to_string()),
+            })?;
+        let [only] = archive.keys.as_slice() else { return Err(Pkcs12Error::Keys(archive.keys.len())) };
+        let certificates = archive.certs.iter().flat_map(|bag| bag.cert.as_der()).copied().collect();
+        Ok(Some(Self { certificates, key: Zeroizing::new(only.key.as_der().to_vec()) }))
+    }
+}
