@@ -1,8 +1,9 @@
-//! The Admin site: the cluster at a glance, and the realm's configuration to edit.
+//! The Admin site: shows the state of the cluster and edits the realm's configuration.
 //!
-//! Invariants: every edit says which revision it is based on, and one that is based on an older one is refused with both
-//! versions side by side; every problem is shown at once, beside its field; the access accounts' passwords go in and
-//! never come out. The site must not know Raft, LDAP or sessions beyond who is signed in.
+//! Invariants: every edit names the revision that it is based on. An edit of an older revision is refused, and both
+//! versions are shown side by side. All problems are shown at once, each beside its field. The passwords of access
+//! accounts can be entered but never read. The site must not know Raft or LDAP, and knows of sessions only who is
+//! signed in.
 
 mod audit;
 pub(crate) mod bundles;
@@ -58,7 +59,7 @@ use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
-/// The parts of the site, for its navigation: where, and what it is called.
+/// The path and label of each entry in the navigation.
 const NAVIGATION: [(&str, &str); 14] = [
     ("/admin/", "Cluster"),
     ("/admin/instances", "Realm Instances"),
@@ -82,7 +83,7 @@ static MAP: SiteMap = SiteMap {
     is_open: |method, address, rights| staff::is_open(ROUTES, method, address, rights),
 };
 
-/// Every route of the site, with what it takes.
+/// Every route of the site, with the permission that it needs.
 pub const ROUTES: &[Route] = &[
     Route::open(Method::GET, "/admin/sign-in", || {
         routing::get(|State(app): State<App>, visit: Visit| staff::show_sign_in(app, visit, Site::Admin))
@@ -189,6 +190,6 @@ pub const ROUTES: &[Route] = &[
     Route::post("/admin/history/{id}/undo", || routing::post(history::undo)).takes(Permission::TakeBack),
     Route::get("/admin/search", || routing::get(search::page)).takes(Permission::SeePolicies),
     Route::get("/admin/audit", || routing::get(audit::page)).takes(Permission::SeeAudit),
-    // A POST, so that no name gets into an address.
+    // A POST, so that no user name appears in a URL.
     Route::post("/admin/audit", || routing::post(audit::find)).takes(Permission::SeeAudit),
 ];

@@ -1,5 +1,5 @@
-//! What handlers take: the visit, and a form that was bounded and decoded strictly before any handler sees it, and
-//! checked for its CSRF token unless the handler hands it on to whoever does that.
+//! The extractors of the handlers: the visit and the form. A form is limited in size and decoded strictly before any
+//! handler sees it. Its CSRF token is checked too, unless the handler passes the form on to code that checks it.
 
 pub(crate) mod computer;
 pub(crate) mod cookies;
@@ -34,19 +34,18 @@ use zeroize::{Zeroize, Zeroizing};
 pub(crate) struct Visit {
     /// Names the request on error pages and in the log.
     pub(crate) request: Uuid,
-    /// The browser.
     pub(crate) browser: BrowserId,
-    /// Where it comes from.
+    /// The network source of the request.
     pub(crate) source: Origin,
     /// The path, for the choice of a site's shell.
     pub(crate) path: String,
     /// The request's headers with cookies.
     pub(crate) cookies: HeaderMap,
-    /// What the visitor reads.
+    /// The visitor's language and its texts.
     pub(crate) spoken: Spoken,
-    /// What the address says of the visitor's computer.
+    /// The domain controller of the visitor's computer, from the URL.
     pub(crate) computer: Computer,
-    /// Which task it says that the window is about.
+    /// The task of this browser window, from the URL.
     pub(crate) tab: Tab,
     /// What was wrong with the form that was sent from this page.
     pub(crate) wrong: Option<Wrong>,
@@ -58,29 +57,29 @@ impl Visit {
         Visitor::new(self.request, self.browser, self.source)
     }
 
-    /// Whether the page comes in more languages than one: those of the Admin site do not.
+    /// Whether the page is translated. The pages of the Admin site are not.
     pub(crate) fn has_languages(&self) -> bool {
         speaks(&self.path)
     }
 
-    /// What an administrator wrote, in the visitor's language where that is there.
+    /// An administrator's text, in the visitor's language if a translation exists.
     pub(crate) fn written(&self, text: &str) -> String {
         self.spoken.texts.written(text)
     }
 
-    /// The same of a text that may come in other languages.
+    /// Like [`Self::written`], for a text that has its own translations.
     pub(crate) fn said(&self, text: &str, texts: &Translations) -> String {
         self.spoken.texts.said(text, texts)
     }
 
-    /// Where the visitor is, as far as it says what this site wrote there.
+    /// The URL of this page, with only the query parameters for the controller and the task.
     pub(crate) fn own_address(&self) -> String {
         self.tab.onto(format!("{}{}", self.path, self.computer.query()))
     }
 
-    /// The same page in another language, seen from itself: no path of a visitor's gets into a link.
+    /// A link to this page in another language. It is relative, so that no path from a visitor gets into a link.
     pub(crate) fn in_language(&self, language: &Language) -> String {
-        // What was posted to the helpdesk cannot be had by GET.
+        // A helpdesk page that answers a POST cannot be loaded by GET.
         let is_posted = self.path.starts_with("/helpdesk/") && self.path != "/helpdesk/sign-in";
         let query = if is_posted { "/helpdesk/".to_owned() } else { self.tab.onto(self.computer.query()) };
         let mark = if !query.contains('?') { '?' } else { '&' };
@@ -88,10 +87,10 @@ impl Visit {
     }
 }
 
-/// What the language is called in an address.
+/// The query parameter for the language.
 pub(crate) const LANGUAGE: &str = "lang";
 
-/// Whether what is at a path comes in more languages than one.
+/// Whether the page at a path is translated.
 pub(crate) fn speaks(path: &str) -> bool {
     !["/admin", "/api/", "/static/"].iter().any(|start| path.starts_with(start))
 }
@@ -108,7 +107,7 @@ impl<S: Sync> FromRequestParts<S> for Visit {
     }
 }
 
-/// A form whose CSRF token is its browser's.
+/// A form whose CSRF token matches its browser.
 pub(crate) struct Checked(pub(crate) Form);
 
 impl FromRequest<App> for Checked {
@@ -123,7 +122,7 @@ impl FromRequest<App> for Checked {
     }
 }
 
-/// A form whose CSRF token is checked by whoever does what it asks.
+/// A form whose CSRF token is not checked yet. The code that acts on the form must check it.
 pub(crate) struct Unchecked<T>(pub(crate) T);
 
 impl<S: Sync> FromRequest<S> for Unchecked<Form> {
@@ -145,8 +144,8 @@ impl<S: Sync> FromRequest<S> for Unchecked<Form> {
 
 const FORM_TYPE: &str = "application/x-www-form-urlencoded";
 
-/// The whole body, or a refusal once it is longer than `limit`; then the rest is read and dropped, up to a bound, so
-/// that the client gets to read the answer.
+/// Reads the whole body, or fails if it is longer than `limit`. The excess is read and dropped, up to a bound, so that
+/// the client can read the response.
 pub(crate) async fn bounded(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let mut body = body;
     let mut bytes = Zeroizing::new(Vec::new());

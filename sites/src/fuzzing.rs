@@ -23,8 +23,8 @@ pub fn forms(data: &[u8]) {
     admin::fuzzing::fields(form);
 }
 
-/// A `Cookie` header; and the same bytes as the clear text of a sealed cookie, which only someone with the realm key, or
-/// another release, can have made.
+/// Parses the bytes as a `Cookie` header, and as the plaintext of a sealed cookie. Only a holder of the realm key or
+/// another release could produce such a plaintext.
 pub fn cookies(data: &[u8]) {
     let headers = with(header::COOKIE, data);
     cookies::browser(&headers);
@@ -43,7 +43,7 @@ pub fn cookies(data: &[u8]) {
     }
 }
 
-/// The values of the headers and of the query that say who asks, from where, and on what condition.
+/// Parses the bytes as the headers that carry the caller's token, source address and preconditions.
 pub fn api_headers(data: &[u8]) {
     api::fuzzing::headers(&|name| with(name, data));
     let mut request = Request::new(());

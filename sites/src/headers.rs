@@ -1,4 +1,4 @@
-//! Around every request: its id, its visitor, the page for a failure, and the headers that keep a browser safe.
+//! The middleware around every request. It adds the request id, the visit, the error page and the security headers.
 
 use crate::extract::computer::Computer;
 use crate::extract::cookies;
@@ -24,16 +24,16 @@ use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::ports::source_limits::Full;
 use passquorum_sites_engine::visitor::session::BrowserId;
 
-/// What a browser may do with a page.
+/// The Content Security Policy of pages.
 static PAGE: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; \
      form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
 );
 
-/// For what is no page: nothing of it is shown, run or framed.
+/// The Content Security Policy of all other responses: the browser may load, run and frame nothing.
 static NO_PAGE: HeaderValue = HeaderValue::from_static("default-src 'none'; frame-ancestors 'none'");
 
-/// What every answer has besides.
+/// The other headers of every response.
 static FIXED: [(HeaderName, HeaderValue); 8] = [
     (header::CACHE_CONTROL, HeaderValue::from_static("no-store")),
     (header::STRICT_TRANSPORT_SECURITY, HeaderValue::from_static("max-age=31536000")),
@@ -48,7 +48,7 @@ static FIXED: [(HeaderName, HeaderValue); 8] = [
     (HeaderName::from_static("cross-origin-resource-policy"), HeaderValue::from_static("same-origin")),
 ];
 
-/// Finishes the sites' routes: a page for unknown methods, and [`around`] all of it.
+/// Completes the sites' router: adds a page for unsupported methods, and wraps all routes in [`around`].
 pub(crate) fn wrap(sites: Router<App>, app: App) -> Router {
     sites
         .method_not_allowed_fallback(|| async {
@@ -122,8 +122,8 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     response
 }
 
-/// Gives any answer of a node the headers that keep a browser safe, as far as it has none of its own: the API's, probes, and what
-/// is answered before anybody looks at a request.
+/// Adds the security headers that a response lacks. For responses of the API, of probes, and those sent before a
+/// request reaches a handler.
 pub fn guard(headers: &mut HeaderMap) {
     fill(headers, &NO_PAGE);
 }
@@ -135,7 +135,7 @@ fn fill(headers: &mut HeaderMap, policy: &HeaderValue) {
     }
 }
 
-/// What the visitor reads, and the language that this very request chooses for the next ones too.
+/// Returns the visitor's language. Also returns the language that this request selects, if any, to keep for later ones.
 fn spoken(app: &App, request: &Request) -> (Spoken, Option<Language>) {
     let locales = &app.settings.locales;
     if !speaks(request.uri().path()) {

@@ -1,12 +1,13 @@
-//! The web face of a node: Self-Service, Helpdesk and Admin sites and the operators' API, server-rendered.
+//! The web interface of a node: the server-rendered Self-Service, Helpdesk and Admin sites, and the operators' API.
 //!
-//! What they show and take is done by `passquorum-sites-engine`; here it becomes pages and answers. Reading order: `headers` wraps every
-//! request (request id, visit, error page, security headers); `extract` is what handlers take and what a browser carries;
-//! `page_error` is the one place where failures become answers.
+//! `passquorum-sites-engine` does the work, and this crate turns it into pages and responses. Reading order: `headers`
+//! wraps every request (request id, visit, error page, security headers); `extract` has the handlers' extractors and
+//! the cookies; `page_error` is the one place where failures become responses.
 //!
-//! Invariants: any node can serve any step; nothing about a visitor stays in memory between requests but how many wrong
-//! tokens an address sent within the minute, how many tasks it began within five, and what administrators' own scripts print; no
-//! page, log line or cookie holds a password or an answer in clear. This crate must not know openraft, LDAP or TLS.
+//! Invariants: any node can serve any step. Between requests a node keeps only three things about visitors in memory:
+//! how many wrong tokens an address sent within a minute, how many tasks it began within five, and the output of
+//! administrators' scripts. No page, log line or cookie holds a password or an answer in clear. This crate must not
+//! know openraft, LDAP or TLS.
 
 pub mod admin;
 pub mod api;
@@ -57,7 +58,6 @@ pub struct Sites {
 }
 
 impl Sites {
-    /// Sites on these ports.
     #[must_use]
     pub fn new(ports: Ports, settings: SiteSettings) -> Self {
         let app = App::new(ports.clone(), SourceLimits::new(Arc::new(settings)));
@@ -65,8 +65,8 @@ impl Sites {
     }
 
     /// Every site on one router. The caller's listener puts [`PeerAddress`] or [`LocalOperator`] into the extensions of
-    /// each request, and finds in those of an answer the [`Limit`](passquorum_domain::rate_limit::Limit) that refused the
-    /// request.
+    /// each request. If a [`Limit`](passquorum_domain::rate_limit::Limit) refused the request, it is in the extensions
+    /// of the response.
     pub fn router(&self) -> Router {
         let app = &self.app;
         let sites = Router::new()
@@ -85,13 +85,13 @@ impl Sites {
         api::router(&self.app)
     }
 
-    /// The same, with routes that tell about the node: for its host, the realm's nodes, the monitors that the
-    /// configuration names, and who has a token with the scope to read.
+    /// Like [`Self::router`], with monitoring routes. These are open to the node's host, the realm's nodes, the
+    /// configured monitors, and tokens with the scope to read.
     pub fn router_with(&self, monitoring: Router) -> Router {
         self.router().merge(api::for_monitors(monitoring, self.ports.clone(), self.app.sources.clone()))
     }
 
-    /// What the realm does once a day, for a node that may lead.
+    /// The realm's daily tasks, for a node that may become leader.
     #[must_use]
     pub fn daily_tasks(
         &self,
@@ -101,14 +101,14 @@ impl Sites {
         DailyTasks::new(self.ports.clone(), leadership, reads)
     }
 
-    /// What the pages of the Self-Service site ask for, done by this node: for nodes in the perimeter too.
+    /// The engine that carries out the requests of Self-Service pages on this node, also for perimeter nodes.
     #[must_use]
     pub fn self_service(&self) -> Arc<dyn SelfService> {
         Arc::new(Engine(self.app.clone()))
     }
 }
 
-/// The operators' API of a node in the perimeter: it refuses everything, and names the nodes that take it.
+/// The operators' API of a perimeter node. It refuses every request and names the voters to use instead.
 pub fn perimeter_api(ports: &Ports) -> Router {
     let consensus = Arc::clone(&ports.consensus);
     Router::new().fallback(move || async move {
@@ -116,8 +116,8 @@ pub fn perimeter_api(ports: &Ports) -> Router {
     })
 }
 
-/// The Self-Service site alone, on a node that holds no key: what its pages ask for is done behind `port`. The other
-/// sites and the operators' API are not there.
+/// The router of a node that holds no key: only the Self-Service site, without the other sites or the operators' API.
+/// `port` carries out the requests of its pages.
 pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn SelfService>) -> Router {
     let app = App::new(ports, SourceLimits::new(Arc::new(settings)));
     let sites = Router::new()
@@ -128,8 +128,8 @@ pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn Self
     headers::wrap(sites, app)
 }
 
-/// The front door, paths without their last slash, and where password managers look for the page that changes a password
-/// (<https://w3c.github.io/webappsec-change-password-url/>).
+/// Redirects for `/`, for paths without their trailing slash, and for the URL at which password managers look for the
+/// page that changes a password (<https://w3c.github.io/webappsec-change-password-url/>).
 fn front_doors() -> Router<App> {
     let front = Router::new()
         .route("/", get(|| async { Redirect::temporary(Door::Browser.home()) }))
@@ -137,14 +137,14 @@ fn front_doors() -> Router<App> {
     Door::ALL.into_iter().fold(front, |doors, door| doors.route(door.typed(), to_door(door)))
 }
 
-/// What the address says of the visitor's computer goes along.
+/// Redirects to the front page of a door, and keeps `?dc=NAME`.
 fn to_door(door: Door) -> MethodRouter<App> {
     get(move |computer: Computer| async move {
         Redirect::permanent(&format!("{}{}", door.home(), computer.query()))
     })
 }
 
-/// The same for the sites of staff.
+/// Redirects for the Helpdesk and Admin paths without their trailing slash.
 fn staff_doors() -> Router<App> {
     Router::new().route("/helpdesk", to("/helpdesk/")).route("/admin", to("/admin/"))
 }

@@ -1,8 +1,8 @@
-//! The paths under which the replaced product served its sites, in any case and with anything behind, so that old clients
-//! and bookmarks work.
+//! Redirects the paths of the replaced product's sites, so that legacy clients and bookmarks work. They match in any
+//! letter case and with any subpath.
 //!
-//! `/PMUser` and `/PMUserADLDS` are what old clients at the logon screen open. The answer is 302, since the web view of an old
-//! Windows does not know 308. It keeps what they say about the user's computer.
+//! Legacy clients at the logon screen open `/PMUser` and `/PMUserADLDS`. The redirect is a 302, since the web view of
+//! an old Windows does not know 308. It keeps the domain controller that the client names.
 
 use crate::extract::computer::Computer;
 use crate::extract::door::Door;

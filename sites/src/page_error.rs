@@ -1,13 +1,13 @@
-//! Failures as answers: the HTTP status of each.
+//! Turns failures into responses with an HTTP status.
 //!
-//! A [`Failure`] that a handler answers becomes an empty response with the failure in its extensions; the wrapper in
+//! A [`Failure`] that a handler returns becomes an empty response with the failure in its extensions. The wrapper in
 //! `headers` then renders the page, since it knows the request id and the site.
 
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use passquorum_sites_engine::failure::Failure;
 
-/// A failure that a handler answers with.
+/// A failure that a handler returns.
 #[derive(Debug)]
 pub(crate) struct PageError(pub(crate) Failure);
 

@@ -1,8 +1,8 @@
-//! People who work on the Admin and Helpdesk sites: how they sign in and out, and the guard before every other page.
+//! Sign-in and sign-out on the Admin and Helpdesk sites, and the guard in front of all their other pages.
 //!
-//! Invariant: a site's router is built from its route table only, and every route that is not open has the guard before
-//! it; a handler behind it finds the [`Staff`] in the request's extensions, and on the Admin site what they may do. A session ends
-//! with what it stands on: see `watch`.
+//! Invariant: a site's router is built only from its route table, and every route that is not open has the guard. A
+//! guarded handler finds the [`Staff`] in the request's extensions, and on the Admin site also their rights. A session
+//! ends when its account becomes unusable or loses its role: see `watch`.
 
 mod watch;
 
@@ -42,30 +42,29 @@ use watch::Watch;
 pub enum Access {
     /// Anyone: the sign-in itself.
     Open,
-    /// Who is signed in on the site.
+    /// Users who are signed in on the site.
     SignedIn,
 }
 
 /// One route of a site where people sign in.
 pub struct Route {
-    /// The method.
     pub method: Method,
-    /// The path, with `{…}` for what varies.
+    /// The path, with `{…}` for its parameters.
     pub path: &'static str,
     /// Who may call it.
     pub access: Access,
-    /// What it takes, on the Admin site.
+    /// The permission that the route needs on the Admin site.
     pub permission: Option<Permission>,
     handler: fn() -> MethodRouter<App>,
 }
 
 impl Route {
-    /// A page.
+    /// A GET route for signed-in users.
     pub(crate) const fn get(path: &'static str, handler: fn() -> MethodRouter<App>) -> Self {
         Self { method: Method::GET, path, access: Access::SignedIn, permission: None, handler }
     }
 
-    /// A form that was sent.
+    /// A POST route for signed-in users.
     pub(crate) const fn post(path: &'static str, handler: fn() -> MethodRouter<App>) -> Self {
         Self { method: Method::POST, path, access: Access::SignedIn, permission: None, handler }
     }
@@ -75,19 +74,20 @@ impl Route {
         Self { method, path, access: Access::Open, permission: None, handler }
     }
 
-    /// The same for whoever has a permission.
+    /// Restricts the route to users with this permission.
     pub(crate) const fn takes(mut self, permission: Permission) -> Self {
         self.permission = Some(permission);
         self
     }
 
-    /// Whether it is open to somebody, at an address of it. On the Admin site one that names no permission takes all of them.
+    /// Whether these rights allow the route, for the policy that its URL names. An Admin route that names no permission
+    /// needs the full role.
     fn is_open_to(&self, rights: &Rights, policy: Option<PolicyId>) -> bool {
         self.access == Access::Open
             || rights.permit(self.permission.unwrap_or(Permission::Administer), policy)
     }
 
-    /// What stands at `{…}` in an address of it, by name; nothing where it is no address of it.
+    /// The names and values of the path parameters in `address`. `None` if it does not match this route.
     fn parts<'a>(&self, address: &'a str) -> Option<Vec<(&'static str, &'a str)>> {
         let (own, given) = (self.path.split('/'), address.split('/'));
         if own.clone().count() != given.clone().count() {
@@ -105,22 +105,22 @@ impl Route {
     }
 }
 
-/// Whether an address of a site is open to somebody: what is not is not shown to them either.
+/// Whether these rights allow a request to a URL. Pages use it to hide links and buttons that would be refused.
 pub(crate) fn is_open(routes: &[Route], method: &Method, address: &str, rights: &Rights) -> bool {
     let address = address.split(['?', '#']).next().unwrap_or(address);
     let fitting = routes.iter().filter(|route| route.method == *method);
     let fitting = fitting.filter_map(|route| Some((route, route.parts(address)?)));
-    // The router too prefers what is named to what may be anything.
+    // Like the router, prefer a literal segment to a parameter.
     let meant = fitting.min_by_key(|(_, parts)| parts.len());
     meant.is_some_and(|(route, parts)| route.is_open_to(rights, policy_in(parts)))
 }
 
-/// The policy that an address names, where it is about one.
+/// The policy that the path parameters name, if any.
 fn policy_in<'a>(parts: impl IntoIterator<Item = (&'a str, &'a str)>) -> Option<PolicyId> {
     parts.into_iter().find(|(name, _)| *name == "id").and_then(|(_, id)| id.parse().ok())
 }
 
-/// What stands before one route.
+/// The guard of one route.
 #[derive(Clone)]
 struct Guard {
     app: App,
@@ -129,7 +129,7 @@ struct Guard {
     watch: Watch,
 }
 
-/// The routes of a table.
+/// Builds a site's router from its route table.
 pub(crate) fn router(app: &App, site: Site, routes: &'static [Route]) -> Router<App> {
     let watch = Watch::default();
     routes.iter().fold(Router::new(), |router, route| {
@@ -164,7 +164,7 @@ async fn let_in(
         Ok(ground) => ground,
         Err(failure) => return PageError(failure.again(home(*site))).into_response(),
     };
-    // The Helpdesk site looks at the roles itself, for the person who is to be helped.
+    // The Helpdesk site checks the roles itself, since they depend on the user who is being helped.
     if *site == Site::Admin {
         let policy = parts.ok().and_then(|parts| policy_in(&parts));
         match guard.rights(&staff, ground) {
@@ -189,8 +189,8 @@ impl Visit {
 }
 
 impl Guard {
-    /// What a session stands on. To change something on the Admin site takes what the directory says now; to look, what it said some
-    /// seconds ago. The Helpdesk site asks it again for each task.
+    /// Checks whether the directory still supports a session. A change on the Admin site needs a fresh answer. A read
+    /// may use one that is a few seconds old. The Helpdesk site asks the directory again for each task.
     async fn ground(&self, visit: &Visit, staff: &Staff, reads: bool) -> Result<Ground, Failure> {
         let ports = &self.app.ports;
         if reads || self.site != Site::Admin {
@@ -200,14 +200,14 @@ impl Guard {
             });
         }
         let config = ports.current_config().await?;
-        // By now this node knows of each session that has ended anywhere.
+        // After that linearizable read, this node knows every session that has ended on any node.
         match visit.staff(&self.app, self.site) {
             Some(staff) => Ok(sign_in::ground(ports, &config, &staff).await),
             None => Ok(Ground::Gone),
         }
     }
 
-    /// What that permits on the Admin site, as it is configured now.
+    /// The session's rights on the Admin site under the present configuration.
     fn rights(&self, staff: &Staff, ground: Ground) -> Result<Rights, Failure> {
         match self.app.ports.local_config() {
             Some(config) => sign_in::rights_on(&self.app.ports, &config, staff, ground),
@@ -216,7 +216,7 @@ impl Guard {
     }
 }
 
-/// Notes in the audit that somebody's roles do not permit something, and says so.
+/// Records in the audit that a user's roles do not permit an action, and returns the failure to show.
 pub(crate) async fn not_permitted(app: &App, staff: &Staff, what: &str) -> Failure {
     let note = format!("{what}, by {}", staff.display_name);
     let event = AuditEvent::AccessRefused(staff.site);
@@ -226,14 +226,14 @@ pub(crate) async fn not_permitted(app: &App, staff: &Staff, what: &str) -> Failu
     }
 }
 
-/// The answer to whoever has lost what their session stands on. With it the session ends on every node.
+/// Responds to a user whose account no longer supports their session, and ends the session on every node.
 async fn signed_out(app: &App, visit: &Visit, staff: &Staff, reads: bool) -> Response {
     const WHY: &str = "signed in, but no longer in the role";
     let ended = cookies::end_session(&app.ports, &visit.cookies, staff, WHY).await;
     let cookie = cookies::sign_out(staff.site);
     if reads {
         if let Err(failure) = ended {
-            // They are looked at again with each request.
+            // Logging is enough: the guard checks the account again on each request.
             failure.log(visit.request);
         }
         return go(sign_in_path(staff.site), Some(cookie));
@@ -256,7 +256,7 @@ pub(crate) fn signed_in(parts: &Parts) -> Result<Staff, Failure> {
     staff.ok_or_else(|| Failure::internal("no staff: the route has no guard"))
 }
 
-/// What they may do on the Admin site.
+/// The signed-in user's rights on the Admin site.
 pub(crate) fn rights(parts: &Parts) -> Result<Rights, Failure> {
     let rights = parts.extensions.get::<Rights>().cloned();
     rights.ok_or_else(|| Failure::internal("no rights: the route has no guard"))
@@ -300,7 +300,7 @@ pub(crate) async fn show_sign_in(app: App, visit: Visit, site: Site) -> Result<R
     render_as(status, &SignInPage::new(&app, &visit, site, &name, problems)?)
 }
 
-/// Signs in, and leads on to the site.
+/// Signs in and redirects to the site's front page.
 pub(crate) async fn sign_in(app: App, visit: Visit, form: Form, site: Site) -> Result<Response, PageError> {
     let typed = form.text("name").unwrap_or("").trim();
     let mut problems = Problems::default();
@@ -335,7 +335,7 @@ fn sign_in_again(
     render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }
 
-/// Signs out, on every node. Where that cannot be committed the browser forgets its session all the same, and says so.
+/// Signs out on every node. If that cannot be committed, it still clears the cookie and shows the failure.
 pub(crate) async fn sign_out(app: App, visit: Visit, _: Form, site: Site) -> Response {
     let ended = match visit.staff(&app, site) {
         Some(staff) => cookies::end_session(&app.ports, &visit.cookies, &staff, "signed out").await,

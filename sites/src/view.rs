@@ -31,18 +31,18 @@ pub(crate) struct Page {
     pub(crate) organisation: String,
     pub(crate) looks: Branding,
     pub(crate) node: String,
-    /// The id of the node, for who looks behind a load balancer.
+    /// The id of the node, which shows which node behind a load balancer served the page.
     pub(crate) node_id: NodeId,
     /// The CSRF token for the page's forms.
     pub(crate) csrf: String,
     /// Who is signed in, on the sites where people sign in.
     pub(crate) signed_in: Option<String>,
-    /// The languages to choose from; none where there is one only.
+    /// The languages to choose from. Empty if the page is not translated.
     pub(crate) languages: Vec<Offer>,
     texts: Texts,
-    /// Set where the page is an example on which nothing can be done.
+    /// Set if the page is a preview, on which nothing can be submitted.
     pub(crate) preview: Option<Preview>,
-    /// What its reader may do on the Admin site.
+    /// The user's rights on the Admin site.
     pub(crate) rights: Rights,
     /// The other pages of that site.
     map: Option<&'static SiteMap>,
@@ -50,39 +50,39 @@ pub(crate) struct Page {
 
 /// The pages of a site, and which of them a signed-in user may open.
 pub(crate) struct SiteMap {
-    /// Its parts: where, and what each is called.
+    /// The path and label of each entry in the navigation.
     pub(crate) parts: &'static [(&'static str, &'static str)],
-    /// Whether a user with these rights may open an address of it.
+    /// Whether a user with these rights may request a URL of the site.
     pub(crate) is_open: fn(&Method, &str, &Rights) -> bool,
 }
 
 /// A language that the visitor may choose.
 pub(crate) struct Offer {
     pub(crate) tag: String,
-    /// Its name in itself.
+    /// The language's native name.
     pub(crate) name: String,
     pub(crate) direction: &'static str,
-    /// Where the page is in this language.
+    /// The URL of this page in that language.
     pub(crate) address: String,
     pub(crate) is_here: bool,
 }
 
-/// The bar above an example of a page: where among the pages it is, and the form that leads to the others.
+/// The bar above a previewed page: its number among the pages, and the form that leads to the others.
 pub(crate) struct Preview {
     pub(crate) action: String,
     pub(crate) csrf: String,
-    /// What is sent with each press.
+    /// The hidden fields that each button sends.
     pub(crate) carried: Vec<(String, String)>,
     pub(crate) number: usize,
     pub(crate) of: usize,
-    /// The press that leads to the page before, where there is one.
+    /// The value of the button for the previous page, if any.
     pub(crate) earlier: Option<String>,
-    /// The press that leads to the next one.
+    /// The value of the button for the next page, if any.
     pub(crate) later: Option<String>,
 }
 
 impl Page {
-    /// The same page as an example under this bar.
+    /// Turns the page into a preview under this bar.
     pub(crate) fn under(self, preview: Preview) -> Self {
         Self { preview: Some(preview), ..self }
     }
@@ -151,12 +151,12 @@ impl Page {
         parts.filter(|(address, _)| self.opens(address)).collect()
     }
 
-    /// Whether its reader may see what is at an address of the Admin site.
+    /// Whether the user may open a URL of the Admin site.
     pub(crate) fn opens(&self, address: impl AsRef<str>) -> bool {
         self.is_open(&Method::GET, address.as_ref())
     }
 
-    /// Whether its reader may send a form to an address of the Admin site.
+    /// Whether the user may post a form to a URL of the Admin site.
     pub(crate) fn sends(&self, address: impl AsRef<str>) -> bool {
         self.is_open(&Method::POST, address.as_ref())
     }
@@ -179,7 +179,7 @@ impl Page {
         self.texts.language().as_str()
     }
 
-    /// The direction of its writing.
+    /// The text direction of the page's language.
     pub(crate) fn direction(&self) -> &'static str {
         self.texts.direction()
     }
@@ -189,7 +189,7 @@ impl Page {
         self.texts.text(key)
     }
 
-    /// A text of the catalogue with something put in.
+    /// A text of the catalogue with one placeholder filled in.
     pub(crate) fn with(&self, key: &'static str, name: &'static str, value: impl Into<Value>) -> String {
         self.texts.say(&Key(key).with(name, value))
     }
@@ -199,7 +199,7 @@ impl Page {
         self.texts.say(message)
     }
 
-    /// What its reader can do about a failure.
+    /// What the user can do about a failure.
     pub(crate) fn remedy(&self, failure: &Failure) -> String {
         self.say(&failure.remedy(self.site))
     }
@@ -209,17 +209,17 @@ impl Page {
         &self.texts
     }
 
-    /// An instant as people read it.
+    /// Formats a timestamp in UTC.
     pub(crate) fn utc(&self, at: &Timestamp) -> String {
         text::utc(*at)
     }
 
-    /// What an administrator wrote, in the page's language where that is there.
+    /// An administrator's text, in the page's language if a translation exists.
     pub(crate) fn written(&self, text: &str) -> String {
         self.texts.written(text)
     }
 
-    /// What the summary at a form's head calls a field.
+    /// The label of a field in the error summary above a form.
     pub(crate) fn label(&self, field: &str) -> Option<String> {
         text::field_label(field).map(|label| self.say(&label))
     }
@@ -227,7 +227,7 @@ impl Page {
     /// The site's front page.
     pub(crate) fn home(&self) -> &'static str {
         match self.site {
-            // Nothing leads out of an example but its bar.
+            // Only the bar may lead out of a preview.
             _ if self.preview.is_some() => "#",
             Site::SelfService => self.door.home(),
             Site::Helpdesk => "/helpdesk/",
@@ -241,7 +241,7 @@ impl Page {
     }
 }
 
-/// The languages that this page can be read in, unless it is one only.
+/// The languages to offer for this page. Empty if the page is not translated.
 fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<Offer> {
     if !visit.has_languages() {
         return Vec::new();
@@ -268,17 +268,17 @@ pub(crate) fn render_as(status: StatusCode, template: &impl Template) -> Result<
     Ok(response)
 }
 
-/// The status of a page that tells what is wrong with a form, if anything is.
+/// The status of a form's page: 422 if it has problems, or else 200.
 pub(crate) fn status_with(problems: &Problems) -> StatusCode {
     if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }
 }
 
-/// Leads the browser on by GET (303), and gives it a cookie.
+/// Redirects with 303, and sets the cookie if there is one.
 pub(crate) fn go(path: &'static str, cookie: Option<HeaderValue>) -> Response {
     go_to(path, cookie)
 }
 
-/// The same to an address that is not always the same.
+/// Like [`go`], for a URL that is built at run time.
 pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
     let Ok(address) = HeaderValue::try_from(address) else {
         return PageError(Failure::internal("an address that no header can hold")).into_response();

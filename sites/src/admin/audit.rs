@@ -1,6 +1,8 @@
-//! The audit, latest first, with details opened where this node holds the realm key: everybody's records, or those of one person. An
-//! address has of a person what pages and logs show of their keyed hash, and no name. So whoever has left the directory is found
-//! too, by any record about them.
+//! Lists the audit records of all users or of one, latest first. Details are decrypted if this node holds the realm
+//! key.
+//!
+//! A URL identifies a user by the prefix of their keyed hash that pages and logs show, never by name. So any record
+//! about a user leads to the others, even after the user has left the directory.
 
 use super::edit::Desk;
 use crate::extract::Checked;
@@ -31,14 +33,14 @@ const MOST: usize = 200;
 struct AuditPage {
     page: Page,
     part: &'static str,
-    /// Whose records these are, if they are one person's.
+    /// The user whose records are shown, if the list is filtered.
     whose: Option<String>,
-    /// The first record that does not fit the one before it.
+    /// The first record at which the hash chain is broken.
     broken_at: Option<u64>,
     rows: Vec<Row>,
-    /// Where earlier ones are.
+    /// The URL of the page with earlier records.
     earlier: Option<String>,
-    /// A name that was looked for, and why nobody's records are shown.
+    /// A name that the administrator searched for, and why it did not lead to a user.
     nobody: Option<(String, Message)>,
 }
 
@@ -46,7 +48,7 @@ struct Row {
     seq: u64,
     at: String,
     actor: String,
-    /// Who did it, if it was a person.
+    /// The actor, if it was a person.
     by: Option<KeyedHash>,
     event: String,
     subjects: Vec<KeyedHash>,
@@ -81,17 +83,17 @@ fn by(record: &AuditRecord) -> Option<KeyedHash> {
     }
 }
 
-/// What is shown of a keyed hash, as a number.
+/// The prefix of a keyed hash that pages show, as a number.
 fn shown(person: KeyedHash) -> Option<u64> {
     person.0.first_chunk::<8>().copied().map(u64::from_be_bytes)
 }
 
-/// Which records are wanted.
+/// The filter for the records.
 #[derive(Default)]
 struct Wanted {
-    /// Those about one person, and of what they did.
+    /// Only records with this user as subject or actor.
     of: Option<u64>,
-    /// Those before this one.
+    /// Only records before this sequence number.
     before: Option<u64>,
 }
 
@@ -110,7 +112,7 @@ impl Wanted {
         self.before.is_none_or(|before| record.seq < before) && self.of.is_none_or(is_theirs)
     }
 
-    /// Where those before a record are.
+    /// The URL of the page with the records before `seq`.
     fn earlier(&self, seq: u64) -> String {
         let of = self.of.map(|of| format!("of={of:016x}&")).unwrap_or_default();
         format!("{PART}?{of}before={seq}")
@@ -130,7 +132,7 @@ fn show(desk: &Desk, wanted: &Wanted, nobody: Option<(String, Message)>) -> Resu
         page: desk.page("Audit")?,
         part: PART,
         whose: wanted.of.map(|of| format!("{of:016x}")),
-        // Between the records of one person others are left out.
+        // The records of one user have gaps, so their chain cannot be verified.
         broken_at: if wanted.of.is_none() { verify_chain(records).err() } else { None },
         rows,
         earlier,
@@ -140,12 +142,11 @@ fn show(desk: &Desk, wanted: &Wanted, nobody: Option<(String, Message)>) -> Resu
     render_as(status, &page)
 }
 
-/// The page.
 pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
     show(&desk, &Wanted::read(uri.query().unwrap_or(""))?, None)
 }
 
-/// Leads to the records of the person with a name.
+/// Looks up a user by name and redirects to their records.
 pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
     let (ports, config) = (&desk.app.ports, desk.config().await?);

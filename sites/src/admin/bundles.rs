@@ -1,5 +1,5 @@
-//! Workflows of a policy as a signed file for another realm, and those of another realm into a policy. What they would change
-//! is looked at and saved as any other edit is.
+//! Exports the workflows of a policy as a signed file, and imports such a file from another realm. An import is
+//! confirmed and saved like any other edit.
 
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
@@ -25,14 +25,14 @@ use std::collections::BTreeSet;
 
 const FILE: &str = "bundle";
 const TRUST: &str = "trust";
-/// How the boxes are called that choose a workflow.
+/// The name prefix of the checkboxes that select workflows.
 const CHOSEN: &str = "workflow.";
 
 fn find(config: &RealmConfig, id: &str) -> Result<ManagementPolicy, Failure> {
     config.policy(parse(id)?).cloned().ok_or_else(|| Failure::new(ErrorCode::NotFound))
 }
 
-/// The file with the workflows that were chosen.
+/// Returns the file with the selected workflows.
 pub(super) async fn export(
     desk: Desk,
     Path(id): Path<String>,
@@ -78,7 +78,7 @@ fn editor(policy: &ManagementPolicy, title: String) -> Editor {
     }
 }
 
-/// The form.
+/// Shows the import form.
 pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let policy = find(&config, &id)?;
@@ -86,7 +86,7 @@ pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response,
     editor(&policy, title).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Reads the file that was sent; what is wrong with it is told beside the field that can mend it.
+/// Reads the uploaded file. A problem is reported at the field where the administrator can correct it.
 fn read(desk: &Desk, fields: &mut Fields) -> Option<Bundle> {
     let trust = fields.text(TRUST);
     let trusted = if trust.is_empty() { Ok(None) } else { trust.parse().map(Some) };
@@ -104,7 +104,7 @@ fn read(desk: &Desk, fields: &mut Fields) -> Option<Bundle> {
     desk.app.ports.bundles.read(&text, trusted).map_err(refuse).ok()
 }
 
-/// Shows what the file would change, and puts it in force once that was confirmed.
+/// Shows what the file would change, and saves the change once the administrator confirms it.
 pub(super) async fn import(
     desk: Desk,
     Path(id): Path<String>,

@@ -1,5 +1,5 @@
-//! The cluster at a glance, as this node sees it: a picture of who leads and who lags, what is wrong and what to do, and
-//! the numbers. It needs no quorum: that is when it is needed most.
+//! The cluster as this node sees it: a diagram of the leader and lagging members, problems with their remedies, and
+//! figures. The page works without a quorum, since that is when operators need it most.
 
 use super::edit::Desk;
 use super::picture::Picture;
@@ -36,7 +36,7 @@ struct View {
     level: FeatureLevel,
     answering: String,
     picture: Picture,
-    /// Each with its look and its word for how bad it is.
+    /// Each finding with the CSS class and the label of its severity.
     findings: Vec<(&'static str, &'static str, Finding)>,
     rows: Vec<Row>,
 }
@@ -54,7 +54,7 @@ struct Row {
     site_url: String,
 }
 
-/// What a member is called, by what it does now and what it is to be.
+/// The label of a member's role, from its present Raft role and its intended role.
 fn role_in_words(state: &State, id: NodeId, now: MemberRole) -> &'static str {
     let instance = state.instance(id);
     match (now, instance.map(|instance| instance.role)) {
@@ -118,7 +118,6 @@ fn present(desk: &Desk) -> View {
     view(&consensus.status(), &consensus.local())
 }
 
-/// The page.
 pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
     render(&ClusterPage { page: desk.page("Cluster")?, part: "/admin/", view: present(&desk) })
 }

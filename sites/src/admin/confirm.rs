@@ -1,8 +1,8 @@
-//! The look at an edit before it is made: what it would change, and the form once more, to be sent again as it is or to be
-//! gone back to.
+//! The confirmation page of an edit. It shows what would change and carries the form's fields, so that the
+//! administrator can confirm them or return to the form.
 //!
-//! A secret that was typed goes with it sealed, for this browser and a quarter of an hour, so that it is neither shown nor
-//! lost on the way back.
+//! A typed secret is carried sealed, valid for this browser and for 15 minutes. So it is never shown, and is not lost
+//! on a return to the form.
 
 use super::edit::{Desk, Outlook};
 use super::fields::Fields;
@@ -17,26 +17,26 @@ use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::SealedCookie;
 
-/// How long a secret that was typed is good for.
+/// How long a typed secret stays valid in its sealed form.
 const KEPT: Span = Span::minutes(15);
-/// The longest one, in bytes.
+/// The maximum length of a typed secret, in bytes.
 const LONGEST: usize = 1_100;
 
 /// How an edit was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
-    /// By its form: what it would change is shown first.
+    /// From its form: show what it would change first.
     Sent,
-    /// By the page that shows that.
+    /// From the confirmation page.
     Confirmed,
-    /// Not at all: the form again, as it was typed.
+    /// The administrator went back: show the form again with the typed values.
     Back,
 }
 
 impl Step {
     pub(super) const FIELD: &str = "stage";
 
-    /// As the button says that was pressed.
+    /// Reads the step from the button that was pressed.
     pub(super) fn of(fields: &Fields) -> Self {
         match fields.raw(Self::FIELD) {
             "confirmed" => Self::Confirmed,
@@ -71,12 +71,13 @@ pub(super) fn page(
     render(&ConfirmPage { page, part, action, note, revision, outlook, carried })
 }
 
-/// Where the sealed form of a secret is sent.
+/// The name of the field that carries the sealed copy of a secret.
 fn kept(name: &str) -> String {
     format!("{name}.kept")
 }
 
-/// The form with the secrets that were typed before and not again. What does not open any more has to be typed anew.
+/// Restores the secrets that were typed on an earlier page, unless the form has new values for them. If a secret can no
+/// longer be unsealed, the administrator must type it again.
 pub(super) fn opened(desk: &Desk, form: Form) -> Fields {
     let sealed: Vec<_> = form
         .iter()
@@ -98,7 +99,7 @@ pub(super) fn opened(desk: &Desk, form: Form) -> Fields {
     fields
 }
 
-/// Seals the secrets that a form holds, for the next page with it.
+/// Seals the secrets of a form, so that the next page can carry them.
 pub(super) fn seal(desk: &Desk, sections: &mut [Section], fields: &Fields) -> Result<(), Failure> {
     let ports = &desk.app.ports;
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
@@ -115,7 +116,7 @@ pub(super) fn seal(desk: &Desk, sections: &mut [Section], fields: &Fields) -> Re
     Ok(())
 }
 
-/// What the page sends again of a form: everything that was sent, secrets in their sealed form only.
+/// The fields that the confirmation page sends again: all posted fields, but secrets only in sealed form.
 pub(super) fn carried(sections: &[Section], fields: &Fields) -> Vec<(String, String)> {
     let mut carried = fields.sent();
     for input in sections.iter().flat_map(|section| &section.inputs) {

@@ -1,4 +1,4 @@
-//! A domain connection as a form, and back. The access account's password is sealed as it is read.
+//! Builds and reads the form of a domain connection. The access account's password is sealed as it is read.
 
 use super::described;
 use super::fields::Fields;
@@ -29,7 +29,7 @@ pub(super) fn sections(present: Option<&DomainConnection>) -> Vec<Section> {
     sections
 }
 
-/// What the form proposes for a new connection.
+/// The form's defaults for a new connection.
 #[derive(Serialize)]
 struct New {
     profile_attribute: &'static str,
@@ -52,7 +52,7 @@ fn ldaps_sections(present: Option<&LdapsSettings>) -> [Section; 3] {
     ]
 }
 
-/// The connection as the form has it; what cannot be read is noted in the fields' problems.
+/// Reads the connection from the form. Invalid values are recorded as problems in `fields`.
 pub(super) fn read(
     ports: &Ports,
     fields: &mut Fields,
@@ -76,7 +76,7 @@ pub(super) fn read(
     Ok(DomainConnection { id, endpoint, ..described::read(fields, "", settings::DOMAIN, &before) })
 }
 
-/// The same connection under another id, for which its access account's password is sealed anew.
+/// Gives a connection another id, and seals its access account's password again for that id.
 pub(super) fn under(
     ports: &Ports,
     mut connection: DomainConnection,
@@ -117,7 +117,7 @@ fn ldaps_of(
     Ok(described::read(fields, "", &plain, &before))
 }
 
-/// Stands in for a base that could not be read, in an edit that is refused for it.
+/// A placeholder for an invalid base DN. The edit that contains it is refused.
 fn any_name() -> Result<DistinguishedName, Failure> {
     DistinguishedName::parse("DC=invalid").map_err(Failure::internal)
 }
@@ -128,7 +128,7 @@ fn password(
     id: ConnectionId,
     present: Option<&LdapsSettings>,
 ) -> Result<Sealed, Failure> {
-    // What stands in for a missing password never gets further than the problem that is noted with it.
+    // The placeholder for a missing password is never saved, since a problem is recorded with it.
     let nothing = Sealed(Blob::from(Vec::new()));
     if fields.raw("bind_password").is_empty() {
         return Ok(present.map(|ldaps| ldaps.bind_password.clone()).unwrap_or_else(|| {
@@ -147,7 +147,7 @@ fn password(
     }
 }
 
-/// The configuration's problems with this connection, under the names of the form's inputs.
+/// Maps the configuration's problems with this connection to the form's inputs.
 pub(super) fn located(problems: Vec<Problem>) -> Vec<Problem> {
     problems.into_iter().map(|problem| Problem { field: input_of(&problem.field), ..problem }).collect()
 }

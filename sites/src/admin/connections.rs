@@ -1,4 +1,4 @@
-//! The domain connections: a list, a form for each, and a try whether its controllers can be reached.
+//! The domain connections: a list, a form for each, and a test of whether its controllers can be reached.
 
 use super::confirm;
 use super::connection_form::{located, read, sections, under};
@@ -56,7 +56,6 @@ impl From<&DomainConnection> for Row {
     }
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let rows = config.connections.iter().map(Row::from).collect();
@@ -80,13 +79,13 @@ fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
     config.uses_of(id).into_iter().map(link).collect()
 }
 
-/// The policies that serve its users.
+/// The policies that serve the users of a connection.
 fn served(config: &RealmConfig, id: ConnectionId) -> Vec<(PolicyId, &str)> {
     let serves = |policy: &&ManagementPolicy| policy.scope.iter().any(|scope| scope.connection == id);
     config.policies.iter().filter(serves).map(|policy| (policy.id, policy.name.as_str())).collect()
 }
 
-/// Where several use it, whom a change is for.
+/// For a connection with several uses, the section that limits a change to some policies.
 fn for_one(config: &RealmConfig, id: ConnectionId) -> Option<Section> {
     let policies = served(config, id);
     if config.uses_of(id).len() < 2 || policies.is_empty() {
@@ -103,8 +102,8 @@ fn only(policy: PolicyId) -> String {
     format!("only.{policy}")
 }
 
-/// The change that a form asks for: of the connection, or of a copy that these policies are given. And what that copy's people
-/// would leave behind.
+/// Builds the change that a form asks for: of the connection itself, or of a copy for the policies in `copied_for`.
+/// Also returns problems about profiles that the copy would no longer find.
 async fn change(
     desk: &Desk,
     config: &RealmConfig,
@@ -156,14 +155,13 @@ pub(super) fn editor(config: &RealmConfig, id: ConnectionId) -> Editor {
     }
 }
 
-/// A form for a new one.
+/// Shows the form for a new connection.
 pub(super) async fn new(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let id = ConnectionId(fresh_uuid(&*desk.app.ports.entropy));
     editor(&config, id).show(&desk, config.revision, Notice::None)
 }
 
-/// The form of one.
 pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     show_with(&desk, &id, Notice::after(desk.saved)).await
 }
@@ -179,7 +177,7 @@ fn parse(id: &str) -> Result<ConnectionId, Failure> {
     id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
 }
 
-/// Saves one, new or not.
+/// Saves a new or an existing connection.
 pub(super) async fn save(
     desk: Desk,
     Path(id): Path<String>,
@@ -195,7 +193,7 @@ pub(super) async fn save(
     if present.is_some() && fields.raw("bind_password").is_empty() {
         refuse_misdirected(&desk, &mut fields, &connection).await?;
     }
-    // What could not be read is refused anyway.
+    // A form with invalid values is refused anyway, so it needs no copy.
     let copied_for = if fields.is_readable() { ticked.as_slice() } else { &[] };
     let (change, left) = change(&desk, &config, connection, copied_for).await?;
     let mut edit = Edit::new(&mut fields, change)?;
@@ -203,8 +201,8 @@ pub(super) async fn save(
     editor(&config, id).save(&desk, &fields, edit, located).await
 }
 
-/// Notes beside each input that would have the kept password sent elsewhere that it has to be entered again. So it is too where
-/// the connection is only copied, with its password sealed anew.
+/// Asks for the password again at each input whose change would send the stored password elsewhere. This also applies
+/// to a copy of the connection, for which the password is sealed again.
 async fn refuse_misdirected(
     desk: &Desk,
     fields: &mut Fields,
@@ -218,7 +216,7 @@ async fn refuse_misdirected(
     Ok(())
 }
 
-/// Tries whether each controller of the saved connection can be reached and accepts the access account.
+/// Tests whether each controller of the saved connection can be reached and accepts the access account.
 pub(super) async fn test(desk: Desk, Path(id): Path<String>, _: Checked) -> Result<Response, PageError> {
     let (checks, pushes) = match desk.app.ports.directories.open(parse(&id)?).await {
         Ok(directory) => (directory.check_each().await, directory.pushes()),
@@ -229,7 +227,7 @@ pub(super) async fn test(desk: Desk, Path(id): Path<String>, _: Checked) -> Resu
     show_with(&desk, &id, verdict(&checks, pushes.as_ref())).await
 }
 
-/// What became of the changes that this node pushed to other sites.
+/// Describes the results of the changes that this node pushed to other AD sites.
 fn told_of_pushes(pushes: &PushReport) -> String {
     let failure = |(dc, last): &(String, Result<(), DirectoryError>)| match last {
         Ok(()) => None,
@@ -277,7 +275,6 @@ fn verdict(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> Notice {
     }
 }
 
-/// Removes one.
 pub(super) async fn remove(
     desk: Desk,
     Path(id): Path<String>,

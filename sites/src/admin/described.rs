@@ -1,4 +1,4 @@
-//! Settings as inputs, and back, by their descriptions alone.
+//! Builds and reads the inputs of settings, using only their descriptions.
 
 use super::fields::Fields;
 use super::inputs::{Control, Input};
@@ -8,18 +8,18 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
-/// What an input is called: the path of its setting, as the configuration's checks name it.
+/// The name of an input: the path of its setting, as the configuration's validation reports it.
 fn name(at: &str, field: &str) -> String {
     if at.is_empty() { field.to_owned() } else { format!("{at}.{field}") }
 }
 
-/// The inputs of the settings of an object that stands at this path. What a form enters in a way of its own is left out.
+/// The inputs for the settings of the object at the path `at`. Skips settings for which the form has its own control.
 pub(super) fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) -> Vec<Input> {
     let values = fields_of(object);
     settings.iter().flat_map(|setting| inputs_of(at, setting, values.get(setting.field))).collect()
 }
 
-/// The input of one setting that a form enters in a way of its own.
+/// The input of one setting, with a control that the caller supplies.
 pub(super) fn own(at: &str, setting: &Setting, control: Control) -> Input {
     let how = match (&control, setting.entry) {
         (Control::Secret(_), _) => "If one is stored, leave empty to keep it.",
@@ -74,7 +74,7 @@ fn shown(value: &Value) -> String {
     }
 }
 
-/// What a number of seconds comes to, in the largest unit that has a whole number of it.
+/// Expresses seconds in the largest unit that divides them evenly.
 fn in_words(seconds: u64) -> String {
     let units = [(86_400, "day"), (3600, "hour"), (60, "minute")];
     let whole = units.iter().find(|(unit, _)| seconds > 0 && seconds.is_multiple_of(*unit));
@@ -88,7 +88,8 @@ fn whole_seconds(value: Option<&Value>) -> u64 {
     value.and_then(Value::as_u64).unwrap_or_default() / 1000
 }
 
-/// The object with what was entered for these settings. What cannot be read stays as it is, and is noted in the fields' problems.
+/// Returns the object with the entered values. An invalid value leaves its setting unchanged and is recorded as a
+/// problem in `fields`.
 pub(super) fn read<T>(fields: &mut Fields, at: &str, settings: &[Setting], present: &T) -> T
 where
     T: Clone + Serialize + DeserializeOwned,
@@ -97,7 +98,8 @@ where
     read_as(fields, at, settings, fields_of(present), build).unwrap_or_else(|| present.clone())
 }
 
-/// The same of an object that `build` makes from its fields; nothing where it cannot even be made from those that it has.
+/// Like [`read`], for an object that `build` creates from its fields. Returns `None` if `build` fails even with the
+/// present values.
 pub(super) fn read_as<T>(
     fields: &mut Fields,
     at: &str,
@@ -112,7 +114,7 @@ pub(super) fn read_as<T>(
     if let Ok(read) = build(entered.clone()) {
         return Some(read);
     }
-    // A value is none of its type: each is tried alone, so that the problem stands beside its input.
+    // Some value does not fit its type. Try each one alone, to report the problem at the right input.
     for setting in settings {
         let mut tried = values.clone();
         put(&mut tried, setting.field, entered.get(setting.field).cloned());
@@ -144,7 +146,7 @@ fn put(values: &mut Map<String, Value>, field: &str, value: Option<Value>) {
     }
 }
 
-/// Puts what was entered for one setting among the values.
+/// Stores the entered value of one setting in `values`.
 fn enter(fields: &mut Fields, at: &str, setting: &Setting, values: &mut Map<String, Value>) {
     let input = name(at, setting.field);
     let present = values.get(setting.field);

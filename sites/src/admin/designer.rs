@@ -1,7 +1,7 @@
-//! The workflow designer: the activities that there are on one side, those of the workflow in their order on the other.
+//! The workflow designer: the available activities on one side, the workflow's activities in order on the other.
 //!
-//! Invariants: everything works by buttons alone; a script only presses them. Nothing is kept before *Save*, which is an edit
-//! like every other. While a field cannot be read, nothing moves.
+//! Invariants: everything works with buttons alone; the page's script only presses them. Nothing is stored before
+//! *Save*, which is an edit like any other. The list does not change while a field cannot be parsed.
 
 mod around;
 mod catalogue;
@@ -57,7 +57,7 @@ struct DesignerPage {
     list: String,
     path: String,
     kind: &'static str,
-    /// Where people start it, if it is a custom one.
+    /// The URL at which users start the workflow, if it is a custom one.
     address: Option<String>,
     about: Vec<Input>,
     tester: Vec<Input>,
@@ -65,9 +65,9 @@ struct DesignerPage {
     /// Custom activities of other workflows.
     copies: Vec<Offer>,
     items: Vec<Item>,
-    /// What keeps the draft from being saved, before anybody tried.
+    /// The problems that would prevent saving the draft, shown before the administrator tries.
     missing: Vec<String>,
-    /// Whether the reader may edit it.
+    /// Whether the administrator may edit the workflow.
     may_edit: bool,
 }
 
@@ -77,11 +77,11 @@ struct Item {
     number: usize,
     id: String,
     kind: Kind,
-    /// What a custom one was before it was edited.
+    /// For a custom activity, its digest before the edit.
     was: Option<Uuid>,
     inputs: Vec<Input>,
     problem: Option<String>,
-    /// The last press was about it.
+    /// Whether the last button press affected this activity.
     touched: bool,
     is_last: bool,
 }
@@ -103,7 +103,7 @@ struct Subject {
 }
 
 impl Subject {
-    /// The workflow with this id, or a custom one to begin with under it.
+    /// Finds the workflow with this id, or starts an empty custom workflow with it.
     async fn of(desk: &Desk, policy: &str, id: WorkflowId) -> Result<Self, Failure> {
         let config = desk.config().await?;
         let policy = config.policy(parse(policy)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?.clone();
@@ -131,7 +131,7 @@ impl Subject {
         format!("{}/{}", self.list(), self.workflow.id)
     }
 
-    /// The policy with the draft in it, and the draft's place.
+    /// Returns the policy with the draft in it, and the draft's index among its workflows.
     fn with(&self, draft: &Workflow) -> (ManagementPolicy, usize) {
         let mut policy = self.policy.clone();
         let place = policy.workflows.iter().position(|workflow| workflow.id == draft.id);
@@ -154,7 +154,7 @@ struct Shown<'a> {
     notice: Notice,
     problems: &'a [Problem],
     stale: Option<Vec<ObjectDifference>>,
-    /// What was typed, where it is to be shown as it was typed.
+    /// The posted fields, if the page must show them exactly as typed.
     typed: Option<&'a Fields>,
     touched: Option<usize>,
 }
@@ -163,7 +163,7 @@ fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Resu
     let elsewhere = Elsewhere::of(subject, &desk.rights);
     let Draft { workflow: draft, origins } = draft;
     let mut sections = editor(&subject.policy, draft, &subject.languages).sections;
-    // The first one is about the workflow as a whole.
+    // The first section is about the workflow as a whole.
     for (place, (section, origin)) in sections.iter_mut().skip(1).zip(origins).enumerate() {
         if let Some(input) = elsewhere.input(&draft::prefix(place), origin) {
             section.inputs.insert(0, input);
@@ -226,7 +226,7 @@ fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Resu
     render_as(shown.status, &template)
 }
 
-/// What may be added, by what it is for.
+/// The activities that can be added, grouped by purpose.
 fn offers() -> Vec<(&'static str, Vec<Kind>)> {
     let which = |title, is_it: fn(&Activity) -> bool| {
         (title, activity::kinds().iter().filter(|activity| is_it(activity)).map(activity::kind).collect())
@@ -248,7 +248,7 @@ fn summary(sections: &[Section], draft: &Workflow, problems: &[Problem]) -> Vec<
     let entry = |problem: &Problem| {
         let label = input(&problem.field).map(|input| format!("{}: ", input.label)).unwrap_or_default();
         let (id, of) = match named(&problem.field) {
-            // The message of a problem with an activity as a whole names it already.
+            // If the problem concerns a whole activity, its message already names the activity.
             Some((place, of)) if !label.is_empty() => {
                 (element_id(&problem.field), format!("{}. {of}, ", place + 1))
             }
@@ -260,7 +260,7 @@ fn summary(sections: &[Section], draft: &Workflow, problems: &[Problem]) -> Vec<
     problems.iter().map(entry).collect()
 }
 
-/// A new custom workflow, empty or a copy of another one of the policy (`?from=ID`). It is in the form only.
+/// Shows a new custom workflow: empty, or a copy of another workflow of the policy (`?from=ID`). Nothing is stored yet.
 pub(super) async fn new(
     desk: Desk,
     Path(policy): Path<String>,
@@ -306,7 +306,6 @@ fn workflow_id(id: &str) -> Result<WorkflowId, Failure> {
     id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
 }
 
-/// The designer of one.
 pub(super) async fn show(
     desk: Desk,
     Path((policy, id)): Path<(String, String)>,
@@ -320,7 +319,7 @@ pub(super) async fn show(
     page(&desk, &subject, &Draft::of(subject.workflow.clone()), shown)
 }
 
-/// Does what was pressed.
+/// Handles a button press in the designer.
 pub(super) async fn press(
     desk: Desk,
     Path((policy, id)): Path<(String, String)>,
@@ -370,14 +369,14 @@ pub(super) async fn press(
     }
 }
 
-/// The draft as it goes with another page that leads back here.
+/// The draft's fields, for another page to carry and send back to the designer.
 fn carried(fields: &Fields) -> Vec<(String, String)> {
     let mut sent = fields.sent();
     sent.retain(|(name, _)| name != "do");
     sent
 }
 
-/// Tries a draft that could be saved.
+/// Starts a dry run of the draft, if it is valid.
 async fn rehearse(
     desk: &Desk,
     subject: &Subject,

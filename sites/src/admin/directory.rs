@@ -1,5 +1,5 @@
-//! What legacy clients find in the directory: whether the container is true and what makes it large, and every service
-//! connection point, strangers' too, which can be removed here.
+//! Shows what legacy clients find in the directory: whether the container is up to date, what takes up its space, and
+//! every service connection point, including foreign ones. Administrators can remove points here.
 
 use super::edit::{Desk, Notice};
 use crate::extract::Checked;
@@ -58,13 +58,12 @@ impl From<ListedPoint> for Row {
     }
 }
 
-/// What was done, in the query of the page that follows.
+/// The query parameter that names the completed action after a redirect.
 #[derive(Deserialize)]
 pub(super) struct Done {
     done: Option<String>,
 }
 
-/// The page.
 pub(super) async fn page(desk: Desk, Query(query): Query<Done>) -> Result<Response, PageError> {
     let notice = match query.done.as_deref() {
         Some("removed") => Notice::Good("The service connection point was removed.".to_owned()),
@@ -95,7 +94,7 @@ async fn refuse(desk: &Desk, error: &LegacyError) -> Result<Response, PageError>
     show(desk, StatusCode::CONFLICT, Notice::Bad(why)).await
 }
 
-/// Removes one point.
+/// Removes one service connection point.
 pub(super) async fn remove(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let ports = &desk.app.ports;
     if form.text("sure") != Some("yes") {
@@ -117,7 +116,7 @@ pub(super) async fn remove(desk: Desk, Checked(form): Checked) -> Result<Respons
     }
 }
 
-/// Removes the container, so that the leader makes it anew.
+/// Removes the container, so that the leader creates it again.
 pub(super) async fn rebuild(desk: Desk, _: Checked) -> Result<Response, PageError> {
     let ports = &desk.app.ports;
     let state = ports.current().await?;

@@ -1,5 +1,6 @@
-//! The one way in which the site edits the configuration: a form with the revision it is based on goes in; out come what it
-//! would change, to be confirmed, then the saved page, or else the form with its problems or with what changed meanwhile.
+//! The only way in which the site edits the configuration. A form names the revision that it is based on. The site
+//! shows what would change, and saves it once the administrator confirms. If the edit is refused, the site shows the
+//! form again with its problems or with what changed meanwhile.
 
 use super::confirm::{self, Step};
 use super::fields::Fields;
@@ -30,14 +31,14 @@ use passquorum_sites_engine::profiles::former_profiles;
 use passquorum_sites_engine::visitor::session::Staff;
 use std::sync::Arc;
 
-/// Who edits, and the request; every handler behind the guard takes one.
+/// The administrator and their request. Every handler behind the guard takes one.
 pub(super) struct Desk {
     pub(super) app: App,
     pub(super) visit: Visit,
     pub(super) staff: Staff,
     /// What they may do.
     pub(super) rights: Rights,
-    /// Whether this page follows a successful save, and which revision that made.
+    /// The new revision, if this page follows a successful save.
     pub(super) saved: Option<Revision>,
 }
 
@@ -62,7 +63,7 @@ impl Desk {
             .for_rights(self.rights.clone(), &super::MAP))
     }
 
-    /// Refuses, by name, what of an edit is not theirs to change.
+    /// Refuses an edit that exceeds the administrator's rights, and names the parts that they may not change.
     pub(super) async fn permit(&self, present: &RealmConfig, next: &RealmConfig) -> Result<(), Failure> {
         let beyond = self.rights.exceeded_by(present, next);
         if beyond.is_empty() {
@@ -78,7 +79,7 @@ impl Desk {
         })
     }
 
-    /// What it would come to if another version were in force.
+    /// The differences and warnings that replacing `present` with `next` would cause.
     pub(super) async fn outlook(
         &self,
         present: &RealmConfig,
@@ -91,7 +92,7 @@ impl Desk {
         Ok(Outlook { differences: differences(present, next), warnings })
     }
 
-    /// What they would lose by an edit of the roles.
+    /// Warns if the administrator would lose their own full role or access by this edit.
     async fn loss(&self, present: &RealmConfig, next: &RealmConfig) -> Result<Option<&'static str>, Failure> {
         if present.administrators == next.administrators || !self.rights.are_full() {
             return Ok(None);
@@ -104,15 +105,15 @@ impl Desk {
         })
     }
 
-    /// The configuration to edit, linearizable.
+    /// Reads the configuration linearizably.
     pub(super) async fn config(&self) -> Result<Arc<RealmConfig>, Failure> {
         self.app.ports.current_config().await
     }
 
-    /// Proposes an edit, once it was confirmed; `note` says in the audit what was edited.
+    /// Proposes an edit if it is confirmed. `note` describes it in the audit.
     pub(super) async fn propose(&self, edit: &Edit, note: &str) -> Result<Verdict, Failure> {
         if edit.step == Step::Back {
-            // A secret that is not kept any more is asked for on the way back already.
+            // If a sealed secret has expired, ask for it as soon as the administrator returns to the form.
             let is_whole = edit.problems.is_empty();
             return Ok(if is_whole { Verdict::Back } else { Verdict::Invalid(edit.problems.clone()) });
         }
@@ -163,18 +164,16 @@ fn refused(refusal: Refusal) -> Result<Verdict, Failure> {
 pub(super) struct Edit {
     /// The revision that the editor saw.
     pub(super) base: Revision,
-    /// What is to change.
     pub(super) change: ConfigChange,
-    /// What could not be read in the form.
+    /// The problems found while parsing the form.
     pub(super) problems: Vec<Problem>,
-    /// How it was sent.
     pub(super) step: Step,
-    /// Whether it brings back what was in force before, as it was.
+    /// Whether the edit restores earlier settings unchanged.
     pub(super) is_kept: bool,
 }
 
 impl Edit {
-    /// An edit from a form, once everything was read from it.
+    /// Creates an edit from a form. Call it after all fields are read, since it takes their problems.
     pub(super) fn new(fields: &mut Fields, change: ConfigChange) -> Result<Self, Failure> {
         let base = fields.raw("revision").parse().map(Revision);
         let base =
@@ -184,45 +183,44 @@ impl Edit {
     }
 }
 
-/// What an edit would come to.
+/// The effects that an edit would have.
 #[derive(Default)]
 pub(super) struct Outlook {
     /// What it would change.
     pub(super) differences: Vec<ObjectDifference>,
-    /// What to know before, in whole sentences.
+    /// Warnings to read before confirming, in whole sentences.
     pub(super) warnings: Vec<String>,
 }
 
 /// How an edit ended.
 pub(super) enum Verdict {
-    /// It is in force under this revision.
+    /// The edit was saved as this revision.
     Saved(Revision),
     /// Nothing was changed: it would not be valid.
     Invalid(Vec<Problem>),
-    /// Nothing was changed: the configuration is this one by now.
+    /// Nothing was changed: the configuration has changed meanwhile. This is the present one.
     Stale(Arc<RealmConfig>),
-    /// Nothing was changed: this is what it would change, to be looked at first.
+    /// Nothing was changed: the administrator must confirm these effects first.
     Unconfirmed(Outlook),
-    /// Nothing was changed: whoever looked went back to the form.
+    /// Nothing was changed: the administrator went back to the form.
     Back,
 }
 
-/// Leads on after a save.
+/// Redirects after a save.
 pub(super) fn saved(path: &str, revision: Revision) -> Response {
     Redirect::to(&format!("{path}?saved={revision}")).into_response()
 }
 
-/// What the head of a page says about what was just done.
+/// The message at the top of a page about the last action.
 #[derive(Default)]
 pub(super) enum Notice {
-    /// Nothing.
     #[default]
     None,
-    /// An edit is in force under this revision.
+    /// An edit was saved as this revision.
     Saved(Revision),
-    /// It worked.
+    /// The action succeeded.
     Good(String),
-    /// It did not.
+    /// The action failed.
     Bad(String),
 }
 
@@ -241,9 +239,9 @@ pub(super) struct Editor {
     /// Where the form is sent.
     pub(super) action: String,
     pub(super) sections: Vec<Section>,
-    /// Links to what belongs to it.
+    /// Links to related pages.
     pub(super) related: Vec<(String, String)>,
-    /// Buttons beside the form: where they are sent, what they are called, and whether they destroy something.
+    /// Buttons beside the form: the URL, the label, and whether the action is destructive.
     pub(super) buttons: Vec<(String, &'static str, bool)>,
 }
 
@@ -253,7 +251,7 @@ struct EditPage {
     page: Page,
     part: &'static str,
     editor: Editor,
-    /// Whether the form would be taken from its reader.
+    /// Whether the administrator may submit the form.
     may_save: bool,
     revision: Revision,
     notice: Notice,
@@ -269,18 +267,17 @@ impl Editor {
         inputs.any(|input| matches!(input.control, Control::File { .. }))
     }
 
-    /// The page as it is to be edited.
+    /// Shows the form for editing.
     pub(super) fn show(self, desk: &Desk, revision: Revision, notice: Notice) -> Result<Response, PageError> {
         self.render(desk, StatusCode::OK, revision, notice, &[], None)
     }
 
-    /// The page after an act beside the form that was refused.
+    /// Shows the form after the action of a button beside it was refused.
     pub(super) fn refuse(self, desk: &Desk, revision: Revision, why: String) -> Result<Response, PageError> {
         self.render(desk, StatusCode::CONFLICT, revision, Notice::Bad(why), &[], None)
     }
 
-    /// Proposes the edit and answers with what came of it. `locate` puts the configuration's problems under the names
-    /// of the form's inputs.
+    /// Proposes the edit and responds with the result. `locate` maps the configuration's problems to the form's inputs.
     pub(super) async fn save(
         mut self,
         desk: &Desk,
@@ -318,7 +315,8 @@ impl Editor {
         }
     }
 
-    /// The page shows what its reader may not change, but not as something to be changed, and no button that would be refused.
+    /// Makes the sections that the administrator may not change read-only, and removes the buttons and links that they
+    /// may not use. Returns whether they may save.
     fn lock(&mut self, page: &Page) -> bool {
         let may_save = page.sends(&self.action);
         for section in &mut self.sections {
@@ -357,7 +355,7 @@ impl Editor {
     }
 }
 
-/// What the editor's change would make of the present configuration, beside it.
+/// Applies a change to the present configuration, and returns the differences or the problems.
 pub(super) fn compare(present: &RealmConfig, change: ConfigChange) -> (Vec<ObjectDifference>, Vec<Problem>) {
     match present.with(change) {
         Ok(yours) => (differences(present, &yours), Vec::new()),

@@ -1,4 +1,4 @@
-//! The enforcement rules of a policy as a section of its form, and back.
+//! Builds and reads the section of a policy's form with its enforcement rules.
 
 use super::described;
 use super::fields::Fields;
@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 const AT: &str = "enforcement";
 const REGISTRATION: &str = "enforcement.registration";
 const PASSWORD_EXPIRY: &str = "enforcement.password_expiry";
-/// What the form proposes.
+/// The form's defaults, in days.
 const AFTER_INVITATION: [u16; 2] = [7, 30];
 const BEFORE_EXPIRY: [u16; 3] = [1, 3, 14];
 

@@ -1,5 +1,5 @@
-//! A posted form as typed values. What cannot be read becomes a problem with its field's name, so that all of them are
-//! shown at once.
+//! Parses the values of a posted form. Each invalid value is recorded as a problem of its field, so that the page can
+//! show all problems at once.
 
 use super::confirm::Step;
 use super::inputs::{Input, Section};
@@ -18,7 +18,6 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    /// Takes what was posted.
     pub(super) fn new(form: Form) -> Self {
         Self { form, problems: Vec::new() }
     }
@@ -33,15 +32,15 @@ impl Fields {
         self.raw(name).trim().to_owned()
     }
 
-    /// What was typed in several lines, or nothing where that is only space. The end of the last line stays: files have one, and what
-    /// nobody touched is no edit.
+    /// A text of several lines, or an empty string if it is only whitespace. The final newline stays: texts from files
+    /// have one, and an untouched text must not count as an edit.
     pub(super) fn paragraphs(&self, name: &str) -> String {
         let typed = self.raw(name).replace("\r\n", "\n");
         if typed.trim().is_empty() { String::new() } else { typed }
     }
 
-    /// Adds what is there of sections that their reader cannot change and a browser does not send. What was sent of them all the
-    /// same stays, to be refused.
+    /// Adds the present values of reserved sections, which the browser does not send when they are read-only. A value
+    /// that was sent anyway stays, so that its change is refused.
     pub(super) fn add_reserved(&mut self, sections: &[Section]) {
         for input in sections.iter().filter(|section| section.is_reserved).flat_map(|section| &section.inputs)
         {
@@ -51,7 +50,8 @@ impl Fields {
         }
     }
 
-    /// Adds what is there of sections of which nothing was sent: somebody else has added them since the form was shown.
+    /// Adds the present values of sections that are missing from the post. Another administrator has added these
+    /// sections since the form was shown.
     pub(super) fn add_unseen(&mut self, sections: &[Section]) {
         for section in sections {
             if section.inputs.iter().all(|input| self.form.text(&input.name).is_none()) {
@@ -69,26 +69,26 @@ impl Fields {
         self.raw(name) == "on"
     }
 
-    /// All that was sent but what belongs to one page: for a form that sends it again.
+    /// All posted fields except the CSRF token and the step, for a form that sends them again.
     pub(super) fn sent(&self) -> Vec<(String, String)> {
         let sent = self.form.iter().filter(|(name, _)| ![csrf::FIELD, Step::FIELD].contains(name));
         sent.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
-    /// What follows the beginning in the names of the ticked boxes that begin so, in the form's order.
+    /// The names of the ticked boxes with this prefix, in the form's order. The prefix is stripped.
     pub(super) fn ticked(&self, beginning: &str) -> Vec<String> {
         let ticked = self.form.iter().filter(|(_, value)| *value == "on");
         ticked.filter_map(|(name, _)| name.strip_prefix(beginning)).map(str::to_owned).collect()
     }
 
-    /// The fields whose names begin so: what follows in each, and what was typed.
+    /// The names and values of the fields with this prefix. The prefix is stripped.
     pub(super) fn beginning(&self, beginning: &str) -> Vec<(String, String)> {
         let fields = self.form.iter();
         let named = fields.filter_map(|(name, value)| Some((name.strip_prefix(beginning)?, value)));
         named.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
-    /// A whole number; the fallback stands in for what cannot be read.
+    /// Parses a whole number. If it is invalid, records a problem and returns `fallback`.
     pub(super) fn number<T: FromStr>(&mut self, name: &str, fallback: T) -> T {
         self.raw(name).trim().parse().unwrap_or_else(|_| {
             self.refuse(name, "use a whole number");
@@ -96,7 +96,7 @@ impl Fields {
         })
     }
 
-    /// A whole number, or nothing where nothing is typed.
+    /// Parses a whole number. An empty field gives `None`.
     pub(super) fn optional_number<T: FromStr>(&mut self, name: &str) -> Option<T> {
         let typed = self.raw(name).trim();
         let number = typed.parse().ok();
@@ -106,7 +106,7 @@ impl Fields {
         number
     }
 
-    /// A span in whole seconds; one that is still the same keeps its milliseconds.
+    /// Parses a span in whole seconds. An unchanged span keeps its milliseconds.
     pub(super) fn seconds(&mut self, name: &str, present: Span) -> Span {
         let whole = present.0 / 1000;
         let typed = self.number(name, whole);
@@ -118,19 +118,19 @@ impl Fields {
         self.raw(name).lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
     }
 
-    /// One DN a line.
+    /// Parses one DN per line.
     pub(super) fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
         self.read_lines(name, |line| {
             DistinguishedName::parse(line).map_err(|error| format!("is not a distinguished name: {error}"))
         })
     }
 
-    /// One thing a line.
+    /// Parses one value per line.
     pub(super) fn parsed_lines<T: FromStr<Err: Display>>(&mut self, name: &str) -> Vec<T> {
         self.read_lines(name, |line| line.parse().map_err(|error: T::Err| format!("cannot be read: {error}")))
     }
 
-    /// One thing a line, read so.
+    /// Parses one value per line with `read`.
     pub(super) fn read_lines<T>(&mut self, name: &str, read: impl Fn(&str) -> Result<T, String>) -> Vec<T> {
         let mut things = Vec::new();
         for (number, line) in (1..).zip(self.lines(name)) {
@@ -142,7 +142,7 @@ impl Fields {
         things
     }
 
-    /// Notes a problem.
+    /// Records a problem with a field.
     pub(super) fn refuse(&mut self, name: &str, message: &str) {
         self.problems.push(Problem { field: name.to_owned(), message: message.to_owned() });
     }

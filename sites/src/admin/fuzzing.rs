@@ -8,7 +8,7 @@ use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::visitor::Form;
 use uuid::Uuid;
 
-/// Reads a form as the one of a policy, and shows what was read again with its problems.
+/// Parses a form as a policy, and builds the form's sections again from the result.
 pub(crate) fn fields(form: Form) {
     let mut config = RealmConfig::empty();
     config.connections.push(DomainConnection {

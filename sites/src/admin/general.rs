@@ -156,13 +156,11 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-/// The form.
 pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves it.
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut fields = Fields::new(form);

@@ -1,6 +1,5 @@
-//! The kept revisions of the configuration: who made which, what it changed, and the way back to one. The page of a
-//! revision shows what going back to it would change, before its button does it; another takes one change back and leaves
-//! what came after it.
+//! The kept revisions of the configuration, with their authors and changes. An administrator can roll back to a
+//! revision, or undo one revision and keep the later ones. Both pages first show what would change.
 
 use super::confirm::Step;
 use super::edit::{Desk, Edit, Notice, Outlook, Verdict, saved};
@@ -34,7 +33,7 @@ struct ListPage {
     part: &'static str,
     notice: Notice,
     current: Revision,
-    /// Whether the reader may take anything back.
+    /// Whether the administrator may undo changes.
     may_act: bool,
     rows: Vec<Row>,
 }
@@ -88,14 +87,14 @@ struct RevisionPage {
     wanted: Revision,
     /// The revision that the button is based on.
     current: Revision,
-    /// What it would come to.
+    /// The effects of the rollback or undo.
     outlook: Outlook,
     way: Way,
-    /// Whether the reader may do it.
+    /// Whether the administrator may carry it out.
     may_act: bool,
 }
 
-/// What the page offers to do, in words.
+/// The page's texts for a rollback or an undo.
 struct Way {
     verb: &'static str,
     heading: &'static str,
@@ -186,7 +185,7 @@ fn page_of(
     render_as(status, &RevisionPage { page, part, notice, wanted, current, outlook, way, may_act })
 }
 
-/// What one revision changed, to be taken back.
+/// Renders the page that offers to undo one revision.
 async fn undoing(
     desk: &Desk,
     state: &State,
@@ -215,14 +214,14 @@ async fn undoing(
     page_of(desk, (title, wanted), (present.revision, outlook), way, notice)
 }
 
-/// One revision, with what taking it back would change.
+/// Shows what undoing a revision would change.
 pub(super) async fn show_undo(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = desk.app.ports.current().await?;
     undoing(&desk, &state, wanted, Notice::None).await
 }
 
-/// Takes one change back.
+/// Undoes one revision.
 pub(super) async fn undo(
     desk: Desk,
     Path(id): Path<String>,
@@ -254,20 +253,19 @@ pub(super) async fn undo(
     }
 }
 
-/// An edit whose page has shown what it would change.
+/// An edit that counts as confirmed, since its page has already shown what it would change.
 fn seen(form: Form, change: ConfigChange) -> Result<Edit, Failure> {
     let edit = Edit::new(&mut Fields::new(form), change)?;
     Ok(Edit { step: Step::Confirmed, is_kept: true, ..edit })
 }
 
-/// One revision, with what going back to it would change.
+/// Shows what a rollback to a revision would change.
 pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = desk.app.ports.current().await?;
     confirmation(&desk, &state, wanted, Notice::None).await
 }
 
-/// Goes back.
 pub(super) async fn roll_back(
     desk: Desk,
     Path(id): Path<String>,

@@ -8,13 +8,12 @@ pub(super) struct Section {
     pub(super) title: String,
     pub(super) note: String,
     pub(super) inputs: Vec<Input>,
-    /// Whether it is to be changed by those only who may do everything, wherever it stands.
+    /// Whether only administrators with the full role may change it, on any page.
     pub(super) is_reserved: bool,
-    /// Whether its reader may only look at it.
+    /// Whether it is read-only for this administrator.
     pub(super) is_locked: bool,
 }
 
-/// One input.
 pub(super) struct Input {
     pub(super) name: String,
     pub(super) label: String,
@@ -23,13 +22,13 @@ pub(super) struct Input {
     pub(super) problem: Option<String>,
 }
 
-/// How it is entered, and its value.
+/// The kind of an input, with its value.
 pub(super) enum Control {
     /// One line.
     Line(String),
     /// A whole number.
     Number(String),
-    /// One entry a line.
+    /// One entry per line.
     Lines(String),
     /// Paragraphs.
     Text(String),
@@ -37,30 +36,29 @@ pub(super) enum Control {
     Check(bool),
     /// One of a list.
     Choice {
-        /// What is chosen.
+        /// The selected value.
         value: String,
-        /// What may be: how it is sent, and what it is called.
+        /// The value and label of each option.
         options: Vec<(String, String)>,
     },
     /// A file.
     File {
-        /// What is in it, in base64, once it was chosen.
+        /// The content of the chosen file, in base64.
         value: String,
-        /// The kinds that a browser offers.
+        /// The file types that the browser offers.
         kinds: &'static str,
     },
-    /// A secret that is written and never shown; one that was just typed, sealed for this browser.
+    /// A secret, which is never shown. If one was just typed, this holds it sealed for this browser.
     Secret(Option<String>),
 }
 
 impl Section {
-    /// A section.
     pub(super) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
         let (title, note) = (title.into(), note.into());
         Self { title, note, inputs, is_reserved: false, is_locked: false }
     }
 
-    /// The same for those only who may do everything.
+    /// Reserves the section for administrators with the full role.
     pub(super) fn reserved(self) -> Self {
         Self { is_reserved: true, ..self }
     }
@@ -91,7 +89,7 @@ impl Input {
         Self::new(name, label, hint, Control::Number(value.to_string()))
     }
 
-    /// One entry a line.
+    /// One entry per line.
     pub(super) fn lines(
         name: impl Into<String>,
         label: &str,
@@ -120,7 +118,7 @@ impl Input {
         Self::new(name, label, hint, control)
     }
 
-    /// A box.
+    /// A checkbox.
     pub(super) fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
         Self::new(name, label, hint, Control::Check(checked))
     }
@@ -135,7 +133,7 @@ impl Input {
         element_id(&self.name)
     }
 
-    /// What a browser sends of it when nobody touches it.
+    /// The value that a browser sends if the input is left unchanged.
     pub(super) fn untouched(&self) -> Option<String> {
         match &self.control {
             Control::Line(value)
@@ -169,7 +167,7 @@ pub(super) fn element_id(name: &str) -> String {
     std::iter::once('f').chain(std::iter::once('-')).chain(plain).collect()
 }
 
-/// Shows again what was typed, secrets apart.
+/// Fills the inputs with the posted values, except secrets.
 pub(super) fn refill(sections: &mut [Section], fields: &Fields) {
     sections.iter_mut().flat_map(|section| &mut section.inputs).for_each(|input| input.fill(fields));
 }
@@ -184,7 +182,7 @@ pub(super) fn mark(sections: &mut [Section], problems: &[Problem]) {
     }
 }
 
-/// What a browser sends of a form that nobody touched.
+/// The fields that a browser sends if the form is left unchanged.
 #[cfg(test)]
 pub(super) fn posted(sections: &[Section]) -> Fields {
     let inputs = sections.iter().flat_map(|section| &section.inputs);

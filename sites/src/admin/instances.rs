@@ -1,7 +1,8 @@
-//! Realm Instances, as the replaced product called them: each node with the URL under which people reach its Self-Service
-//! site, which can be edited, and which of them is the Primary, which cannot: the nodes choose their leader.
+//! Realm Instances, as the replaced product called them. The page lists each node with the URL of its Self-Service
+//! site, which administrators can edit. It also marks the Primary, which they cannot choose: the nodes elect their
+//! leader.
 //!
-//! A change is shown before it is made, and refused when somebody else made one meanwhile.
+//! A change is shown before it is made. It is refused if another administrator made one meanwhile.
 
 use super::edit::{Desk, Notice};
 use crate::extract::Checked;
@@ -40,7 +41,7 @@ struct Row {
     wrong: Option<(String, String)>,
 }
 
-/// The node that was changed, in the query of the page that follows.
+/// The query parameter that names the changed node after a redirect.
 #[derive(Deserialize)]
 pub(super) struct Changed {
     changed: Option<NodeId>,
@@ -57,7 +58,6 @@ struct ConfirmPage {
     url: SiteUrl,
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk, Query(query): Query<Changed>) -> Result<Response, PageError> {
     let notice = query.changed.map_or(Notice::None, |node| {
         Notice::Good(format!("The Self-Service URL of node {node} was changed."))
@@ -88,7 +88,7 @@ fn show(
     render_as(status, &ListPage { page: desk.page("Realm Instances")?, part: PART, notice, rows })
 }
 
-/// Shows what a change would be, or makes it once that was confirmed.
+/// Shows a change of the URL, or saves it once the administrator confirms it.
 pub(super) async fn change(
     desk: Desk,
     Path(id): Path<String>,

@@ -1,4 +1,5 @@
-//! People who have left, whose profiles are taken away once a day, as sections of the general settings and back.
+//! Builds and reads the sections of the general settings about users who have left. A daily task removes their
+//! profiles.
 
 use super::fields::Fields;
 use super::inputs::Section;
@@ -28,7 +29,7 @@ pub(super) fn read(fields: &mut Fields, config: &RealmConfig) -> Vec<UserScope> 
     connections.filter_map(|id| scope_form::read(fields, &field(id), id)).collect()
 }
 
-/// A problem of the configuration with one of them, under the name of its input.
+/// Maps a problem with one of the scopes in `leavers` to its input.
 pub(super) fn located(problem: Problem, leavers: &[UserScope]) -> Problem {
     let place = problem.field.strip_prefix("general.leavers[").and_then(|rest| rest.split_once("]."));
     let input = place.and_then(|(index, part)| {

@@ -57,8 +57,8 @@ fn read_logo(fields: &mut Fields, present: Option<&Logo>) -> Option<Logo> {
     picture.ok().map(|picture| Logo::from(without_document_type(picture)))
 }
 
-/// An SVG picture without the line that drawing programs write for readers of XML, and browsers do not look at. One that brings parts of
-/// its own stays, and is refused with it.
+/// Removes the DOCTYPE that drawing programs write into an SVG file and browsers ignore. A DOCTYPE with its own
+/// declarations stays, so that the picture is refused.
 fn without_document_type(picture: Vec<u8>) -> Vec<u8> {
     let text = std::str::from_utf8(&picture).ok();
     let plain = text.and_then(|text| {
@@ -89,13 +89,11 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-/// The form.
 pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves it.
 pub(super) async fn save(desk: Desk, Upload(form): Upload) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut fields = Fields::new(form);

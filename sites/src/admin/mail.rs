@@ -1,4 +1,4 @@
-//! How the realm sends mail: the servers, whom mails are from, and a test.
+//! The realm's mail settings: the servers, the sender, and a test mail.
 
 pub(super) mod queue;
 
@@ -20,17 +20,17 @@ use serde::Serialize;
 
 pub(super) const PART: &str = "/admin/mail";
 
-/// Empty places for servers beside those that there are.
+/// The number of empty sections for new servers.
 const MORE: usize = 1;
 
 const AT: &str = "general.mail";
 
-/// The path of a server.
+/// The path of a server in the configuration.
 fn place(index: usize) -> String {
     format!("general.mail.servers[{index}]")
 }
 
-/// What the form proposes for another server.
+/// The form's defaults for a new server.
 fn no_server() -> MailServer {
     MailServer {
         host: String::new(),
@@ -59,7 +59,7 @@ fn server_inputs(index: usize, server: Option<&MailServer>) -> Vec<Input> {
     inputs
 }
 
-/// The settings as they are, or as the form proposes them.
+/// The form with the present settings, or with the defaults.
 fn sections(config: &RealmConfig) -> Vec<Section> {
     let mail = config.general.mail.as_deref();
     let servers = mail.map(|mail| mail.servers.as_slice()).unwrap_or_default();
@@ -82,7 +82,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     sections
 }
 
-/// What the form proposes to a realm that sends no mail yet.
+/// The form's defaults for a realm that sends no mail yet.
 #[derive(Serialize)]
 struct Usual<'a> {
     sender_name: &'a str,
@@ -168,7 +168,7 @@ fn read_server(
     Ok(Some(MailServer { login, ..server }))
 }
 
-/// What the form says: no mail at all when there is no server.
+/// Reads the settings from the form. Without a server it returns `None`, which turns mail off.
 fn read(
     desk: &Desk,
     fields: &mut Fields,
@@ -196,13 +196,11 @@ fn read(
     Ok(Some(Box::new(MailSettings { servers, ..mail })))
 }
 
-/// The form.
 pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves it.
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut fields = confirm::opened(&desk, form);
@@ -212,7 +210,7 @@ pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response,
     editor(&config).save(&desk, &fields, edit, located).await
 }
 
-/// What is wrong with an account as a whole stands beside its name.
+/// Maps a problem with a whole login to the input for its user name.
 fn located(problems: Vec<Problem>) -> Vec<Problem> {
     let of_account = |problem: Problem| match problem.field.strip_suffix(".login") {
         Some(server) => Problem { field: format!("{server}.login.user"), ..problem },

@@ -1,5 +1,5 @@
-//! The words of the mails, by mail and language: what comes with the program, an administrator's own in its place, and how it
-//! reads with example values.
+//! The texts of mails, by template and language. Administrators can replace a built-in text with their own, and preview
+//! it with example values.
 
 use super::confirm;
 use super::edit::{Desk, Edit, Editor, Notice, Verdict, compare, saved};
@@ -97,7 +97,7 @@ struct Row {
     languages: Vec<(Language, bool)>,
 }
 
-/// Every mail, in the languages of the program and of the pages, and in `?language=` too.
+/// Lists every mail in the built-in languages, those of the pages and of custom texts, and the one in `?language=`.
 pub(super) async fn list(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
@@ -139,12 +139,12 @@ struct TextPage {
     stale: Option<Vec<ObjectDifference>>,
     revision: Revision,
     inputs: Vec<Input>,
-    /// How it reads; nothing of what is not right yet.
+    /// The preview with example values. `None` while the text is invalid.
     example: Option<MailWords>,
     is_own: bool,
 }
 
-/// One text of one configuration.
+/// The template and language that a page is about, with the configuration.
 struct Subject {
     template: MailTemplate,
     language: Language,
@@ -174,7 +174,7 @@ impl Subject {
         self.mail.texts.iter().any(|text| self.is_it(text))
     }
 
-    /// The settings with this text, or with that of the program.
+    /// The settings with this text, or with the built-in text for `None`.
     fn with(&self, text: Option<MailText>) -> MailSettings {
         let mut mail = self.mail.clone();
         let place = mail.texts.iter().position(|text| self.is_it(text));
@@ -207,7 +207,7 @@ impl Subject {
     }
 }
 
-/// What an attempt to edit the text left behind.
+/// The result of an attempt to edit the text, for the page to show.
 #[derive(Default)]
 struct Left<'f> {
     status: StatusCode,
@@ -257,7 +257,7 @@ pub(super) async fn show(
     page(&desk, &subject, subject.config.revision, left)
 }
 
-/// Saves one, or shows how it reads.
+/// Saves or previews a text.
 pub(super) async fn save(
     desk: Desk,
     Path((template, language)): Path<(String, String)>,
@@ -281,7 +281,7 @@ pub(super) async fn save(
     propose(&desk, &subject, edit, &fields, &subject.path(), Some(mail)).await
 }
 
-/// Takes an administrator's text away, so that the program's holds again.
+/// Removes an administrator's text, so that the built-in text applies again.
 pub(super) async fn remove(
     desk: Desk,
     Path((template, language)): Path<(String, String)>,
@@ -323,7 +323,7 @@ async fn propose(
     }
 }
 
-/// The configuration's problems with the text under the names of its inputs.
+/// Maps the configuration's problems with the text to its inputs.
 fn located(problems: Vec<Problem>) -> Vec<Problem> {
     let input = |problem: Problem| match problem.field.rsplit('.').next() {
         Some(name @ ("subject" | "body")) => Problem { field: name.to_owned(), message: problem.message },

@@ -1,4 +1,5 @@
-//! The password rules of a policy as inputs, and back. A rule without a switch of its own is there once something is entered for it.
+//! Builds and reads the inputs of a policy's password rules. A rule without its own checkbox is active once a value is
+//! entered for it.
 
 use super::described;
 use super::fields::Fields;
@@ -15,7 +16,7 @@ use std::collections::BTreeSet;
 pub(super) const DEFAULT_LENGTH: LengthRule = LengthRule { min: 12, max: 128 };
 pub(super) const DEFAULT_COMPLEXITY: ComplexityRule = ComplexityRule { min_kinds: 3, forbid_names: true };
 
-/// How the inputs of a rule begin.
+/// The name prefix of a rule's inputs.
 fn name(rule: &PasswordRule) -> &'static str {
     match rule {
         PasswordRule::Length(_) => "length",
@@ -29,7 +30,7 @@ fn name(rule: &PasswordRule) -> &'static str {
     }
 }
 
-/// What the form shows: of each sort the first rule.
+/// The rules that the form shows: the first of each kind.
 #[derive(Default)]
 struct Rules<'r> {
     length: Option<LengthRule>,
@@ -61,14 +62,14 @@ impl<'r> Rules<'r> {
     }
 }
 
-/// The rules as the form proposes them.
+/// The form's defaults.
 const NO_REPETITION: RepetitionRule =
     RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false };
 const NO_SYMMETRY: SymmetryRule =
     SymmetryRule { refuse_whole: false, ends: None, part: None, case_sensitive: false };
 static NO_PROPERTIES: PropertiesRule = PropertiesRule { properties: BTreeSet::new(), shortest: 3 };
 
-/// A rule about sequences, which is there once there is a limit.
+/// The form's values for the rule about sequences. The rule is active only with a limit.
 #[derive(Clone, Serialize, Deserialize)]
 struct Sequences {
     longest: Option<u32>,
@@ -84,7 +85,6 @@ impl Sequences {
     }
 }
 
-/// The inputs.
 pub(super) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
     let rules = Rules::of(rules);
     let switch = |name: &str, label: &str, hint: &str, is_on| vec![Input::check(name, label, hint, is_on)];
@@ -115,7 +115,8 @@ pub(super) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
     .collect()
 }
 
-/// Reads [`inputs`] back. What the form has no inputs for, since an import may give several of a sort, stays.
+/// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
+/// stay.
 pub(super) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {
     let before = Rules::of(present);
     let mut rules = Vec::new();
@@ -158,7 +159,8 @@ pub(super) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<Passwor
     rules
 }
 
-/// The words of lines that may hold several. What is there already stays as it is: a file may have brought a word with a comma.
+/// Splits lines into words. A line that is already a stored word is not split, since an imported word may contain a
+/// comma.
 fn words(lines: &[String], present: Option<&DictionaryRule>) -> BTreeSet<String> {
     let is_there = |line: &str| present.is_some_and(|rule| rule.words.contains(line));
     let words = lines.iter().flat_map(|line| {
@@ -168,9 +170,9 @@ fn words(lines: &[String], present: Option<&DictionaryRule>) -> BTreeSet<String>
     words.map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
-/// The input that a problem with one of the rules is about; `path` begins behind `password_rules`.
+/// Maps a problem with a rule to its input. `path` is the part after `password_rules`.
 pub(super) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
-    // Of all rules the one about breaches alone has no settings, but may be refused.
+    // The rule about breaches is the only one that has no settings and can still be refused.
     let Some((index, rest)) = path.strip_prefix('[').and_then(|path| path.split_once(']')) else {
         return Some("breached".to_owned());
     };

@@ -1,4 +1,4 @@
-//! What concerns the person in front of a page, as sections of the general settings, and back.
+//! Builds and reads the general settings for personal data, for how users identify themselves, and for their search.
 
 use super::described;
 use super::fields::Fields;
@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 const LOGON: &str = "general.logon";
 const IDENTIFIER: &str = "general.logon.identifier";
 const SEARCH: &str = "general.logon.search";
-/// What the form proposes.
+/// The form's defaults.
 static USUAL_SEARCH: PersonSearch = PersonSearch { most: 5, shown: BTreeSet::new() };
 
 /// The sections with the realm's values.
@@ -37,7 +37,7 @@ pub(super) fn sections(general: &GeneralSettings) -> [Section; 3] {
     ]
 }
 
-/// Stands for the logon name.
+/// The empty identifier, which means that users enter their logon name.
 fn no_identifier() -> LogonIdentifier {
     LogonIdentifier { attribute: String::new(), label: String::new() }
 }

@@ -1,44 +1,43 @@
-//! The cluster as a drawing: the leader above, everybody else below it, a line to each that tells how it does. Only
-//! places and words are made here; the template draws, the style sheet colours.
+//! The cluster as a diagram: the leader on top, the other members below, and a line to each that shows its health. This
+//! module computes only positions and labels. The template draws them, and the style sheet colours them.
 
 use passquorum_domain::ports::{ClusterStatus, MemberStatus};
 use passquorum_domain::projections::findings::MemberStanding;
 use passquorum_domain::types::ids::NodeId;
 
 const MARGIN: usize = 12;
-/// Of a member's box.
+/// The width of a member's box.
 pub(super) const WIDTH: usize = 176;
-/// Of a member's box.
+/// The height of a member's box.
 pub(super) const HEIGHT: usize = 92;
 const GAP: usize = 20;
 const FALL: usize = 64;
 const IN_A_ROW: usize = 4;
-/// Characters of a name that find room.
+/// How many characters of a name fit in a box.
 const LONGEST_NAME: usize = 17;
 
-/// The drawing, in units of its own.
+/// The diagram, in SVG user units.
 pub(super) struct Picture {
     pub(super) width: usize,
     pub(super) height: usize,
-    /// For who does not see it.
+    /// The text alternative for screen readers.
     pub(super) told: String,
     pub(super) boxes: Vec<MemberBox>,
     pub(super) lines: Vec<Line>,
 }
 
-/// A member.
 pub(super) struct MemberBox {
     pub(super) x: usize,
     pub(super) y: usize,
     pub(super) name: String,
     pub(super) role: String,
     pub(super) standing: String,
-    /// Says the same as `look` to who does not see colours.
+    /// A symbol that means the same as `look`, for colour-blind readers.
     pub(super) mark: &'static str,
     pub(super) look: &'static str,
 }
 
-/// From the leader to a member.
+/// A line from the leader to a member.
 pub(super) struct Line {
     pub(super) from: (usize, usize),
     pub(super) to: (usize, usize),
@@ -71,12 +70,12 @@ fn shortened(name: &str) -> String {
 }
 
 impl Picture {
-    /// Whether a phone shows it only in parts, for it to stay legible.
+    /// Whether the diagram is too wide to be legible on a phone, which then shows a part at a time.
     pub(super) fn is_wide(&self) -> bool {
         self.width > 2 * (WIDTH + GAP) + 2 * MARGIN
     }
 
-    /// Draws; `role_of` names a member's role.
+    /// Lays out the diagram. `role_of` returns the label of a member's role.
     pub(super) fn of(status: &ClusterStatus, role_of: impl Fn(NodeId) -> &'static str) -> Self {
         let (above, below): (Vec<_>, Vec<_>) = status.members.iter().partition(|member| member.leader);
         let columns = below.len().clamp(1, IN_A_ROW);

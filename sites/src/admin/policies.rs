@@ -37,7 +37,7 @@ pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, languages:
     editor
 }
 
-/// The policy with this id, or one to begin with under it.
+/// The policy with this id, or a new policy with this id and default settings.
 fn present_or_blank(desk: &Desk, config: &RealmConfig, id: PolicyId) -> ManagementPolicy {
     let fresh = || fresh_uuid(&*desk.app.ports.entropy);
     config.policy(id).cloned().unwrap_or_else(|| blank(id, fresh))
@@ -47,7 +47,7 @@ pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
     id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
 }
 
-/// A form for a new one.
+/// Shows the form for a new policy.
 pub(super) async fn new(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let id = PolicyId(fresh_uuid(&*desk.app.ports.entropy));
@@ -58,14 +58,13 @@ pub(super) async fn new(desk: Desk) -> Result<Response, PageError> {
     )
 }
 
-/// The form of one.
 pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
     editor(policy, &config, &Languages::of(&desk.app)).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves one, new or not.
+/// Saves a new or an existing policy.
 pub(super) async fn save(
     desk: Desk,
     Path(id): Path<String>,
@@ -85,7 +84,6 @@ pub(super) async fn save(
         .await
 }
 
-/// Removes one.
 pub(super) async fn remove(
     desk: Desk,
     Path(id): Path<String>,

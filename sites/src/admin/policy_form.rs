@@ -1,5 +1,5 @@
-//! A management policy as a form, and back. Names of inputs are the paths that the configuration's checks use, so that
-//! a problem finds its input.
+//! Builds and reads the form of a management policy. Inputs are named by the paths that the configuration's validation
+//! reports, so that each problem maps to its input.
 
 use super::fields::Fields;
 use super::inputs::{Input, Section};
@@ -21,7 +21,7 @@ use passquorum_sites_engine::configuration::settings::policy as settings;
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-/// A policy to begin with.
+/// A new policy with default settings.
 pub(super) fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy {
     ManagementPolicy {
         id,
@@ -87,7 +87,7 @@ fn scope_field(connection: ConnectionId) -> String {
     format!("scope.{connection}")
 }
 
-/// By its kind, of which a policy has one; custom ones by their id.
+/// Names a workflow's input by its kind, which is unique in a policy. Custom workflows are named by id.
 fn workflow_field(workflow: &Workflow) -> String {
     match workflow.kind {
         WorkflowKind::Custom => format!("workflow.{}", workflow.id),
@@ -95,8 +95,8 @@ fn workflow_field(workflow: &Workflow) -> String {
     }
 }
 
-/// The policy as the form has it; what cannot be read stays as it is and is noted in the fields' problems. The question
-/// list and the workflows' activities are not in this form and stay.
+/// Reads the policy from the form. An invalid value leaves its setting unchanged and is recorded as a problem in
+/// `fields`. The questions and the workflows' activities are not in this form and stay unchanged.
 pub(super) fn read(
     fields: &mut Fields,
     present: &ManagementPolicy,
@@ -127,13 +127,13 @@ pub(super) fn read(
     }
 }
 
-/// What the form has no inputs for, since an import may give more than one of a sort: it stays.
+/// The items after the first of each kind. An import may add them. The form has no inputs for them and must keep them.
 pub(super) fn beyond_the_first<T: Clone, K: Ord>(items: &[T], sort: impl Fn(&T) -> K) -> Vec<T> {
     let mut seen = BTreeSet::new();
     items.iter().filter(|item| !seen.insert(sort(item))).cloned().collect()
 }
 
-/// The configuration's problems with this policy, under the names of the form's inputs.
+/// Maps the configuration's problems with this policy to the form's inputs.
 pub(super) fn located(problems: Vec<Problem>, policy: &ManagementPolicy) -> Vec<Problem> {
     problems
         .into_iter()
@@ -151,7 +151,7 @@ fn input_of(field: &str, policy: &ManagementPolicy) -> String {
         .unwrap_or_else(|| path.to_owned())
 }
 
-/// The input of a group or an OU: each domain has its own.
+/// Maps the path of a group or an OU to its input. Each domain has its own inputs.
 fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
     let entry = |at: &str| path.strip_prefix(at)?.strip_prefix('[')?.split_once("].");
     if let Some((index, part)) = entry("scope") {

@@ -1,4 +1,5 @@
-//! The management policies in their order: moved, cloned, counted, and why one of them serves somebody.
+//! The ordered list of management policies. Administrators can move or copy a policy, count its users, and ask which
+//! policy serves a user and why.
 
 use super::confirm;
 use super::edit::{Desk, Edit, Notice, Verdict, saved};
@@ -26,7 +27,7 @@ use passquorum_sites_engine::profiles::user_count::{self, UserCount};
 use passquorum_sites_engine::visitor::Form;
 use std::time::Duration;
 
-/// A browser, or a balancer before us, does not wait much longer.
+/// The time limit for a count. Browsers and load balancers do not wait much longer.
 const COUNTING: Duration = Duration::from_secs(20);
 
 #[derive(Template)]
@@ -48,7 +49,7 @@ impl ListPage {
     }
 }
 
-/// A name that was asked about.
+/// A user name that the administrator asked about, with the explanation.
 struct Asked {
     name: String,
     answer: Result<Explained, Message>,
@@ -63,7 +64,7 @@ struct Counted {
     count: UserCount,
     users: u64,
     registered: u64,
-    /// What the policy names and its domains do not have.
+    /// The objects that the policy names but that do not exist in its domains.
     gone: Vec<String>,
 }
 
@@ -80,7 +81,7 @@ struct Row {
     questions: usize,
     workflows: String,
     threshold: u32,
-    /// Whether it serves nobody, as far as that is known.
+    /// Whether the policy is known to serve no user.
     is_idle: bool,
 }
 
@@ -122,13 +123,12 @@ fn page(
     render_as(status, &page)
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     page(&desk, &config, StatusCode::OK, Notice::after(desk.saved), Beside::None)
 }
 
-/// Tells which policy serves a user, and why.
+/// Shows which policy serves a user, and why.
 pub(super) async fn explain(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim().to_owned();
     let (status, answer) = match LoginName::parse(&name) {
@@ -140,7 +140,7 @@ pub(super) async fn explain(desk: Desk, Checked(form): Checked) -> Result<Respon
     page(&desk, &config, status, Notice::None, Beside::Asked(Asked { name, answer }))
 }
 
-/// Counts whom one policy serves, as far as that can be done while a browser waits.
+/// Counts the users of one policy, as far as it gets within [`COUNTING`].
 pub(super) async fn count(desk: Desk, Path(id): Path<String>, _: Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
@@ -200,8 +200,8 @@ pub(super) async fn later(
     .await
 }
 
-/// Adds a copy of a policy after it. The copy serves nobody until it is given a scope; its questions are the same ones, so
-/// that who comes to be served by it keeps their profile.
+/// Inserts a copy after a policy. The copy serves no user until it gets a scope. It has the same questions, so that
+/// users who move to it keep their profiles.
 pub(super) async fn clone(
     desk: Desk,
     Path(id): Path<String>,
@@ -222,7 +222,7 @@ pub(super) async fn clone(
     .await
 }
 
-/// Changes the list of policies. Nothing is done where there is nothing to do.
+/// Applies `edit` to the list of policies. If `edit` returns `None`, it only shows the list again.
 async fn change(
     desk: &Desk,
     (id, verb): (&str, &str),

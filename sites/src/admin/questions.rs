@@ -38,7 +38,7 @@ struct QuestionsPage {
     /// Whether the reader may edit the list.
     may_edit: bool,
     rows: Vec<Row>,
-    /// What was typed for a new question and refused.
+    /// The text of a new question that was refused.
     draft: String,
     draft_kind: QuestionKind,
     draft_texts: Vec<Translation>,
@@ -53,13 +53,13 @@ struct Row {
 }
 
 impl Row {
-    /// Whether the text is there in other languages, which may have to follow a change of it.
+    /// Whether the text has translations, which may need an update when it changes.
     fn is_translated(&self) -> bool {
         self.texts.iter().any(|translation| !translation.text.is_empty())
     }
 }
 
-/// What an attempt to edit the list left behind.
+/// The result of an attempt to edit the list, for the page to show.
 #[derive(Default)]
 struct Left {
     notice: Notice,
@@ -70,12 +70,12 @@ struct Left {
 
 /// A question as it was typed and not saved.
 struct Typed {
-    /// Which it was to change; none for a new one.
+    /// The id of the edited question, or `None` for a new one.
     question: Option<String>,
     content: Question,
 }
 
-/// The fields of a question, for the search: those in which another one is added.
+/// The inputs that add a question, for the search of settings.
 pub(super) fn editor(policy: &ManagementPolicy, languages: &Languages) -> Editor {
     let mut inputs = vec![Input::line(
         "text",
@@ -135,14 +135,13 @@ fn page(
     render_as(status, &template)
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let left = Left { notice: Notice::after(desk.saved), ..Left::default() };
     page(&desk, StatusCode::OK, &config, &id, left)
 }
 
-/// The question as it was typed; its id is of no meaning.
+/// Reads a question from the form. Its id is a placeholder.
 fn read(fields: &mut Fields) -> Question {
     let kind = match fields.raw("kind") {
         "mandatory" => QuestionKind::Mandatory,
@@ -155,7 +154,6 @@ fn read(fields: &mut Fields) -> Question {
     }
 }
 
-/// Adds one.
 pub(super) async fn add(
     desk: Desk,
     Path(id): Path<String>,
@@ -169,7 +167,6 @@ pub(super) async fn add(
     .await
 }
 
-/// Changes one.
 pub(super) async fn change(
     desk: Desk,
     Path((id, question)): Path<(String, String)>,
@@ -186,7 +183,6 @@ pub(super) async fn change(
     .await
 }
 
-/// Removes one.
 pub(super) async fn remove(
     desk: Desk,
     Path((id, question)): Path<(String, String)>,

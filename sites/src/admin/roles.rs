@@ -18,7 +18,7 @@ const PART: &str = "/admin/roles";
 const FULL: &str = "administrators";
 const HELPDESK: &str = "helpdesk";
 
-/// A role with its place in the form; the one over a policy is a role for each.
+/// A role with its place in the form. The policy administrator's role appears once for each policy.
 struct Kind {
     at: String,
     role: AdminRole,
@@ -106,11 +106,11 @@ fn read(fields: &mut Fields, present: &RealmConfig) -> Vec<AdministratorGroup> {
             join(&mut groups, group);
         }
     }
-    // An import may have them in another order, or a group several times.
+    // If the grants are the same, keep the stored list: an import may order the groups differently or repeat one.
     if grants(&groups) == grants(&present.administrators) { present.administrators.clone() } else { groups }
 }
 
-/// Adds a group. One that has policies already has another one.
+/// Adds a group. If it already administers policies, further policies are merged into that entry.
 fn join(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) {
     for present in groups.iter_mut().filter(|present| present.members() == group.members()) {
         if let (AdminRole::PolicyAdministrator(all), AdminRole::PolicyAdministrator(more)) =
@@ -123,7 +123,7 @@ fn join(groups: &mut Vec<AdministratorGroup>, group: AdministratorGroup) {
     groups.push(group);
 }
 
-/// What each group may do, one by one.
+/// The roles of each group, with a separate entry for each policy.
 fn grants(groups: &[AdministratorGroup]) -> BTreeSet<(ConnectionId, &DistinguishedName, AdminRole)> {
     let one = |id: &PolicyId| AdminRole::PolicyAdministrator([*id].into());
     let of_group = |group: &AdministratorGroup| match &group.role {
@@ -147,19 +147,17 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-/// The form.
 pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves it.
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut fields = Fields::new(form);
     let administrators = read(&mut fields, &config);
     let helpdesk = read_groups(&mut fields, HELPDESK, &config);
-    // The whole configuration of a large realm is more than one change may carry.
+    // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.
     let change = if helpdesk == config.helpdesk {
         ConfigChange::SetAdministrators(administrators)
     } else if administrators == config.administrators {

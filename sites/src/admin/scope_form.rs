@@ -1,4 +1,4 @@
-//! Users of one domain, by the groups and OUs that have them, as inputs and back.
+//! Builds and reads the inputs that select the users of one domain by groups and OUs.
 
 use super::fields::Fields;
 use super::inputs::Input;
@@ -6,7 +6,7 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
 
-/// The inputs below the path `at`. Their labels are for the groups and the OUs that it allows, and for those that it denies.
+/// The inputs below the path `at`. The labels are for allowed groups, allowed OUs, denied groups and denied OUs.
 pub(super) fn inputs(at: &str, scope: Option<&UserScope>, labels: [&str; 4]) -> Vec<Input> {
     let [groups, ous, denied_groups, denied_ous] = labels;
     let part = |part, label, names: Option<&Vec<DistinguishedName>>| {
@@ -20,7 +20,7 @@ pub(super) fn inputs(at: &str, scope: Option<&UserScope>, labels: [&str; 4]) -> 
     ]
 }
 
-/// Reads [`inputs`] back; nothing where they are all empty.
+/// Reads [`inputs`] back. Returns `None` if all are empty.
 pub(super) fn read(fields: &mut Fields, at: &str, connection: ConnectionId) -> Option<UserScope> {
     let mut part = |part| fields.distinguished_names(&format!("{at}.{part}"));
     let scope = UserScope {

@@ -1,5 +1,6 @@
-//! How administrators' own scripts and commands went on this node, each run for whoever may see its policy; more than the outcome of
-//! a command, and of a script that was told what a person entered, for the full role alone.
+//! Lists the runs of administrators' scripts and commands on this node. An administrator sees the runs of the policies
+//! that they may see. For a command, or a script that received a user's input, only the full role sees more than the
+//! outcome.
 
 use super::edit::Desk;
 use crate::page_error::PageError;
@@ -21,7 +22,7 @@ struct ScriptsPage {
     page: Page,
     part: &'static str,
     wanted: Wanted,
-    /// The other nodes that run scripts, each with where this page is there.
+    /// The other nodes that run scripts, each with its URL for this page.
     others: Vec<(String, String)>,
     rows: Vec<Row>,
 }
@@ -29,23 +30,23 @@ struct ScriptsPage {
 struct Row {
     at: String,
     policy: String,
-    /// What it is called, and where it is edited.
+    /// The workflow's name, and the URL of the page that edits it.
     workflow: Option<(String, String)>,
     run: Run,
     /// Whether more than the outcome is shown.
     is_open: bool,
 }
 
-/// What is looked for, in the address of the page.
+/// The filter in the page's query string.
 #[derive(Deserialize)]
 pub(super) struct Wanted {
-    /// The id of a request, or how it begins.
+    /// A request id, or a prefix of one.
     #[serde(default)]
     request: String,
     failed: Option<String>,
 }
 
-/// As the configuration is now: a workflow may have another name since, or be gone.
+/// Uses the present configuration, in which the workflow may have been renamed or removed since the run.
 fn row(run: Run, config: Option<&RealmConfig>, rights: &Rights) -> Row {
     let policy = config.and_then(|config| config.policy(run.place.policy));
     let workflow = policy.zip(run.place.workflow).and_then(|(policy, id)| {

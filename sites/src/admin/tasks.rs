@@ -1,5 +1,5 @@
-//! The daily tasks: which ran when, for how many people, with what result; and the last count of users. Every node shows the
-//! same, and any may be asked to have one run at once.
+//! Shows when each daily task ran, for how many users and with what result, and the last count of users. Every node
+//! shows the same. An administrator can start a task at once from any node.
 
 use super::edit::{Desk, Notice};
 use crate::extract::Checked;
@@ -26,7 +26,7 @@ struct TasksPage {
     sends_mail: bool,
 }
 
-/// What a sort of task is called.
+/// The label of a kind of task.
 pub(super) fn called(kind: TaskKind) -> &'static str {
     match kind {
         TaskKind::Registration => "Invitations and reminders to register",
@@ -45,7 +45,7 @@ impl TasksPage {
         self.overview.tasks.iter().any(|task| task.sends_mail)
     }
 
-    /// When tasks begin as a rule; a clock other than UTC is told by the time itself.
+    /// The usual start time of the tasks. Appends "UTC" unless the time has its own offset.
     fn daily_at(&self) -> String {
         let at = self.overview.daily_at.to_string();
         if at.contains(['+', '-']) { at } else { format!("{at} UTC") }
@@ -56,13 +56,12 @@ impl TasksPage {
     }
 }
 
-/// What was asked for, in the query of the page that follows.
+/// The query parameter that reports a requested run after a redirect.
 #[derive(Deserialize)]
 pub(super) struct Asked {
     asked: Option<String>,
 }
 
-/// The tasks and the numbers.
 pub(super) async fn page(desk: Desk, Query(query): Query<Asked>) -> Result<Response, PageError> {
     let state = desk.app.ports.current().await?;
     let config = desk.config().await?;
@@ -78,7 +77,7 @@ pub(super) async fn page(desk: Desk, Query(query): Query<Asked>) -> Result<Respo
     render(&TasksPage { page: desk.page("Tasks")?, part: PART, notice, overview, sends_mail })
 }
 
-/// Has a task run at once.
+/// Requests that a task runs at once.
 pub(super) async fn run(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let domain = form.text("domain").filter(|domain| !domain.is_empty());
     let task = form.text("task").unwrap_or("");

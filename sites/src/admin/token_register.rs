@@ -1,5 +1,5 @@
-//! The realm's tokens, for the page and for the API: who made each, in words, until when it is good, and when it was last used. No
-//! secret is in it.
+//! Lists the realm's tokens for the Admin site and the API: who created each, when it expires, and when it was last
+//! used. The list contains no secret.
 
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::state::State;
@@ -22,9 +22,9 @@ pub(crate) struct ApiEntry {
     pub(crate) scopes: BTreeSet<ApiScope>,
     #[serde(flatten)]
     pub(crate) origin: Origin,
-    /// Never, where it has no end.
+    /// `None` if the token never expires.
     pub(crate) expires_at: Option<Timestamp>,
-    /// To within ten minutes.
+    /// Accurate to ten minutes.
     pub(crate) last_used_at: Option<Timestamp>,
 }
 
@@ -33,16 +33,16 @@ pub(crate) struct ApiEntry {
 pub(crate) struct JoinEntry {
     pub(crate) id: JoinTokenId,
     pub(crate) role: Role,
-    /// The node whose place the new one takes.
+    /// The node that the new node replaces.
     pub(crate) replaces: Option<NodeId>,
     #[serde(flatten)]
     pub(crate) origin: Origin,
     pub(crate) expires_at: Timestamp,
-    /// The node that it let in.
+    /// The node that joined with this token.
     pub(crate) used_by: Option<NodeId>,
 }
 
-/// Where a token comes from, as far as the register or the audit tell.
+/// Who created a token and when, if the register or the audit records it.
 #[derive(Default, Serialize)]
 pub(crate) struct Origin {
     pub(crate) made_by: Option<String>,
@@ -67,7 +67,7 @@ pub(crate) fn api_tokens(ports: &Ports, state: &State) -> Vec<ApiEntry> {
     entries
 }
 
-/// The join tokens, those that end last first.
+/// The join tokens, latest expiry first.
 pub(crate) fn join_tokens(ports: &Ports, state: &State) -> Vec<JoinEntry> {
     let entry = |token: &JoinToken| {
         let is_this = |event: &AuditEvent| match event {
@@ -90,13 +90,13 @@ pub(crate) fn join_tokens(ports: &Ports, state: &State) -> Vec<JoinEntry> {
     entries
 }
 
-/// What an API token is, for the audit record of its end.
+/// A sealed description of an API token, for the audit record of its revocation.
 pub(crate) fn note_of(ports: &Ports, id: ApiTokenId) -> Result<Option<Sealed>, VaultError> {
     let state = ports.consensus.local();
     state.api_token(id).map(|token| ports.seal_detail(&token.described())).transpose()
 }
 
-/// Tokens from before the register are known by their record in the audit, while it is kept.
+/// For a token that is older than the register, falls back to its audit record while that is kept.
 fn origin(
     ports: &Ports,
     state: &State,
@@ -114,7 +114,7 @@ fn origin(
     })
 }
 
-/// Who made a token: a person by the name that they last signed in with, while the audit has that.
+/// Names the creator of a token. A person gets the name of their last sign-in, while the audit keeps it.
 fn maker(ports: &Ports, state: &State, actor: &Actor) -> String {
     let name = match actor {
         Actor::Administrator(person) | Actor::Helpdesk(person) | Actor::User(person) => {
@@ -126,7 +126,7 @@ fn maker(ports: &Ports, state: &State, actor: &Actor) -> String {
     name.unwrap_or_else(|| audit_text::actor(actor))
 }
 
-/// The note of a sign-in is a name and where it came from.
+/// Reads the name from the audit note of a sign-in, which has the form "NAME from SOURCE".
 fn signed_in_as(ports: &Ports, state: &State, person: KeyedHash) -> Option<String> {
     let mut records = state.audit_of(person);
     let signed_in = records.find(|record| matches!(record.event, AuditEvent::SignedIn(_)))?;

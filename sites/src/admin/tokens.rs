@@ -1,7 +1,8 @@
-//! Tokens: which there are for programs and for nodes that join, who made them, and when they were last used. One for a program is
-//! made here and shown once.
+//! Lists the API tokens and join tokens, with their creators and last use. Administrators can create an API token here,
+//! which is shown once.
 //!
-//! Invariant: no token is made here that leads to the realm's keys. Who signs in with a password of the domain has no way to them.
+//! Invariant: no token created here gives access to the realm's keys. A domain password must never be enough to reach
+//! them.
 
 use super::edit::{Desk, Notice};
 use super::fields::Fields;
@@ -28,12 +29,12 @@ use uuid::Uuid;
 
 pub(super) const PART: &str = "/admin/tokens";
 
-/// The life that the page proposes, in days.
+/// The default lifetime, in days.
 const PROPOSED: u64 = 90;
-/// The longest, in days.
+/// The maximum lifetime, in days.
 const LONGEST: u64 = 3650;
 
-/// What a token of this page may do, and what that means.
+/// The scopes that this page offers, with their descriptions.
 const SCOPES: [(ApiScope, &str); 6] = [
     (ApiScope::Read, "See the status, the configuration and the audit."),
     (ApiScope::Labels, "Read and write labels."),
@@ -100,8 +101,8 @@ impl Wanted {
         Self { name: fields.text("token-name"), scopes, days: fields.text("days") }
     }
 
-    /// How long it is to be good, or else what is wrong with all of it. A token that is there already has its name to itself, so that a
-    /// form that comes twice makes one token.
+    /// Returns the token's lifetime, or all problems of the form. The name must be unique, so that a form that is sent
+    /// twice creates only one token.
     fn check(&self, present: &[ApiEntry]) -> Result<Option<Span>, Problems> {
         let mut problems = Problems::default();
         if !ApiToken::takes_name(&self.name) {
@@ -126,13 +127,12 @@ impl Wanted {
     }
 }
 
-/// What was just done, in the query of the page that follows.
+/// The query parameter that reports a revocation after a redirect.
 #[derive(Deserialize)]
 pub(super) struct Done {
     revoked: Option<String>,
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk, Query(done): Query<Done>) -> Result<Response, PageError> {
     let told = |_| Notice::Good("The token is revoked.".to_owned());
     show(&desk, done.revoked.map_or(Notice::None, told), None, Wanted::default(), Problems::default()).await

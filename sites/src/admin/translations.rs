@@ -1,5 +1,5 @@
-//! The fields for a text in other languages: one for each language that this node's pages come in, and for each that the text
-//! is there in already.
+//! The inputs for the translations of a text: one for each language of this node's pages, and one for each other
+//! language that already has a translation.
 
 use super::fields::Fields;
 use super::inputs::Input;
@@ -8,7 +8,7 @@ use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::ports::app::App;
 use std::collections::BTreeMap;
 
-/// The languages that texts may be written in, with their names; none at a level that knows no other texts.
+/// The languages that texts may be translated into, with their names.
 #[derive(Clone, Default)]
 pub(super) struct Languages(BTreeMap<Language, String>);
 
@@ -19,13 +19,13 @@ const LIST_HINT: &str =
 /// A text, or a list of them, in one language.
 pub(super) struct Translation<T = String> {
     pub(super) tag: Language,
-    /// What the language is called.
+    /// The name of the language.
     pub(super) language: String,
     pub(super) text: T,
 }
 
 impl Languages {
-    /// Those of this node's pages.
+    /// The languages of this node's pages.
     pub(super) fn of(app: &App) -> Self {
         let named = |texts: &passquorum_sites_engine::locale::Texts| {
             (texts.language().clone(), texts.text("language-name"))
@@ -33,12 +33,12 @@ impl Languages {
         Self(app.settings.locales.all().map(named).collect())
     }
 
-    /// Their tags and names.
+    /// The tag and name of each language.
     pub(super) fn to_choose(&self) -> impl Iterator<Item = (String, String)> {
         self.0.iter().map(|(tag, name)| (tag.to_string(), name.clone()))
     }
 
-    /// The text in each of them, and in each that it is there in; empty where it is not.
+    /// One entry for each of these languages and for each other language in `texts`. Missing translations are empty.
     pub(super) fn each<T: Clone + Default>(&self, texts: &Translations<T>) -> Vec<Translation<T>> {
         let mut all = self.0.clone();
         for tag in texts.0.keys() {
@@ -51,17 +51,17 @@ impl Languages {
         all.into_iter().map(translation).collect()
     }
 
-    /// One line for each.
+    /// A single-line input for each language.
     pub(super) fn lines(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
         self.inputs(at, label, texts, |name, label, text| Input::line(name, label, HINT, text))
     }
 
-    /// Paragraphs for each.
+    /// A text area for each language.
     pub(super) fn paragraphs(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
         self.inputs(at, label, texts, |name, label, text| Input::text(name, label, HINT, text))
     }
 
-    /// A list for each.
+    /// A list input for each language.
     pub(super) fn lists(&self, at: &str, label: &str, texts: &Translations<Vec<String>>) -> Vec<Input> {
         self.inputs(at, label, texts, |name, label, list| Input::lines(name, label, LIST_HINT, list))
     }

@@ -1,5 +1,5 @@
-//! A form that may come with files (`multipart/form-data`, RFC 7578), as any other form: the value of a file is its content in
-//! base64, so that the pages which carry a form on carry its files too.
+//! Reads a form that may contain files (`multipart/form-data`, RFC 7578) into an ordinary form. The value of a file is
+//! its content in base64, so that pages which pass a form on also pass on its files.
 
 use super::looks;
 use crate::extract::source::form_limit;
@@ -39,7 +39,7 @@ impl FromRequest<App> for Upload {
     }
 }
 
-/// What is said of a file that is larger than a whole form may be.
+/// The message for a file that exceeds the size limit of the whole form.
 fn too_large(parts: &Parts) -> String {
     let sent = parts
         .headers
@@ -71,7 +71,7 @@ async fn read(request: Request, app: &App) -> Result<Form, Failure> {
                 .push((name, String::from_utf8(content.into()).map_err(|error| broken(error.to_string()))?));
         }
     }
-    // A file that was chosen now takes the place of the one that the form carries; no file leaves it.
+    // A newly chosen file replaces the one that the form carries. If none is chosen, the carried file stays.
     let chosen = files.into_iter().filter(|(_, content)| !content.is_empty());
     Ok(chosen.fold(Form::from(fields), |form, (name, content)| form.with(&name, Some(content))))
 }

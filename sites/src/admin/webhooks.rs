@@ -1,7 +1,7 @@
-//! The page for webhooks: which addresses get audit records, and whether they take them.
+//! The page for webhooks: which URLs receive audit records, and whether delivery succeeds.
 //!
-//! The inputs of a webhook are called by its id, never by its place in the list: so what was typed for one stays with it when somebody
-//! else has changed the list meanwhile.
+//! The inputs of a webhook are named by its id, never by its index. So typed values stay with their webhook if another
+//! administrator changes the list meanwhile.
 
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
@@ -25,13 +25,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const PART: &str = "/admin/webhooks";
 
-/// What the paths of all webhooks begin with, in the configuration and in the form.
+/// The prefix of every webhook's path, in the configuration and in the form.
 const AT: &str = "general.webhooks[";
 
 const NEW: &str = "The service posts each audit record of the ticked groups to this address as JSON. It starts with the record of this change.";
 const NO_MORE: &str = "Leave name and address empty for no webhook.";
 
-/// How the inputs of a webhook begin; where there is none yet, those of a new one.
+/// The name prefix of a webhook's inputs. `None` stands for a new webhook.
 fn place(webhook: Option<&Webhook>) -> String {
     let place = webhook.map_or_else(|| "new".to_owned(), |webhook| webhook.id.to_string());
     format!("{AT}{place}]")
@@ -41,13 +41,13 @@ fn field(webhook: Option<&Webhook>, name: &str) -> String {
     format!("{}.{name}", place(webhook))
 }
 
-/// The places of the form: one for each webhook, and an empty one while there may be more.
+/// The slots of the form: one for each webhook, and an empty one unless the limit is reached.
 fn places(webhooks: &[Webhook]) -> impl Iterator<Item = Option<&Webhook>> {
     let free = (webhooks.len() < Webhook::MOST).then_some(None);
     webhooks.iter().map(Some).chain(free)
 }
 
-/// What the form proposes for another webhook.
+/// The form's defaults for a new webhook.
 #[derive(Clone, Default, Serialize, Deserialize)]
 struct Plain {
     name: String,
@@ -74,7 +74,7 @@ fn inputs(webhook: Option<&Webhook>) -> Vec<Input> {
         described::own(&at, &settings::URL, Control::Line(url)).saying(NO_MORE),
         described::own(&at, &settings::SECRET, Control::Secret(None)),
     ];
-    // Address and secret stand behind the name.
+    // The URL and the secret follow the name.
     inputs.splice(1..1, own);
     inputs
 }
@@ -152,7 +152,7 @@ fn read_secret(
     }
 }
 
-/// One place of the form; nothing when it is empty or cannot be read.
+/// Reads one slot of the form. Returns `None` if it is empty or invalid.
 fn read(
     desk: &Desk,
     fields: &mut Fields,
@@ -183,7 +183,7 @@ fn read(
     Ok(Some(Webhook { id, name, url, secret, events, authorities }))
 }
 
-/// A problem of the configuration under the name of its input; what is wrong with the choice of events stands beside the last of them.
+/// Maps a problem of the configuration to its input. A problem with the selected events goes to their last checkbox.
 fn located(problem: Problem, webhooks: &[Webhook], kept: &[Webhook]) -> Problem {
     let path = problem.field.strip_prefix(AT).and_then(|rest| rest.split_once("]."));
     let found = path.and_then(|(index, name)| Some((webhooks.get(index.parse::<usize>().ok()?)?, name)));
@@ -194,14 +194,12 @@ fn located(problem: Problem, webhooks: &[Webhook], kept: &[Webhook]) -> Problem 
     Problem { field, ..problem }
 }
 
-/// The form.
 pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     let state = desk.app.ports.current().await?;
     let config = desk.config().await?;
     telling(&state, &config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-/// Saves it.
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let state = desk.app.ports.current().await?;
     let config = desk.config().await?;

@@ -1,4 +1,4 @@
-//! The workflows of a policy: what there is, and the way to the designer of each. Custom ones can be removed.
+//! Lists the workflows of a policy, each with a link to its designer. Administrators can remove custom workflows.
 
 use super::confirm;
 use super::edit::{Desk, Edit, Notice, Verdict, saved};
@@ -43,7 +43,6 @@ struct Row {
     steps: Vec<&'static str>,
 }
 
-/// What a kind is called.
 pub(super) fn kind_label(kind: WorkflowKind) -> &'static str {
     match kind {
         WorkflowKind::Register => "Register",
@@ -97,13 +96,12 @@ fn page(
     render_as(status, &template)
 }
 
-/// The list.
 pub(super) async fn list(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = desk.config().await?;
     page(&desk, find(&config, &id)?, StatusCode::OK, config.revision, Notice::after(desk.saved))
 }
 
-/// Removes a custom one.
+/// Removes a custom workflow.
 pub(super) async fn remove(
     desk: Desk,
     Path((id, workflow)): Path<(String, String)>,

@@ -119,7 +119,7 @@ pub(super) async fn change_config(ports: &Ports, actor: Actor, edit: Edit) -> Re
     change_saying(ports, actor, edit, "").await
 }
 
-/// The same with a note for the history and the audit.
+/// Validates and commits an edit, with a note for the history and the audit.
 pub(super) async fn change_saying(
     ports: &Ports,
     actor: Actor,

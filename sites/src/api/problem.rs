@@ -64,7 +64,8 @@ impl ApiProblem {
         Self { detail: format!("{field}: {}", problem.detail), ..problem }
     }
 
-    /// The same, but the detail does not name the field. For texts that users read, who do not know its name.
+    /// Like [`Self::bad_input`], but the detail does not name the field. For texts shown to users, who do not know
+    /// field names.
     pub(super) fn about(field: &str, message: String) -> Self {
         let fields = vec![FieldProblem { field: field.to_owned(), message: message.clone() }];
         Self { fields, ..Self::new(ErrorCode::BadInput, message) }

@@ -1,9 +1,8 @@
-//! The domain controller that the visitor's computer uses, as an old client at the logon screen tells it: `?dc=NAME` of the
-//! first address. Each page hands it on to the next, until the form with the user name takes it along; from then on the run
-//! itself keeps to the controller that it began on.
+//! The domain controller of the visitor's computer. A legacy client at the logon screen sends it as `?dc=NAME` in the
+//! first URL. Each page passes it on to the next, until the form with the user name submits it. From then on the run
+//! stays with the controller that it began on.
 //!
-//! Invariant: what is handed on is a host's name and nothing else. Whether it counts for anything is said where the
-//! controllers are known.
+//! Invariant: only a host name is passed on. The code that knows the controllers decides whether to use it.
 
 use axum::extract::FromRequestParts;
 use http::Uri;
@@ -12,7 +11,7 @@ use passquorum_domain::directory::ClientController;
 use passquorum_sites_engine::self_service::tasks::CONTROLLER;
 use std::convert::Infallible;
 
-/// What a page was told of the visitor's computer.
+/// The domain controller that the request names for the visitor's computer, if any.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Computer(Option<ClientController>);
 
@@ -20,7 +19,7 @@ impl Computer {
     pub(crate) fn of(uri: &Uri) -> Self {
         let pairs = uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
         let value = pairs.filter(|(key, _)| *key == CONTROLLER).map(|(_, value)| value).next();
-        // An escaped backslash is the only one that such a name may have.
+        // A backslash is the only escaped character that such a name may contain.
         let value = value.map(|value| value.replace("%5C", "\\").replace("%5c", "\\"));
         Self(value.as_deref().and_then(ClientController::parse))
     }
@@ -29,12 +28,12 @@ impl Computer {
         Self(text.and_then(ClientController::parse))
     }
 
-    /// Behind an address: nothing, or `?dc=NAME`.
+    /// The query string for a URL: `?dc=NAME`, or empty.
     pub(crate) fn query(&self) -> String {
         self.0.as_ref().map_or_else(String::new, |named| format!("?{CONTROLLER}={}", named.as_str()))
     }
 
-    /// For the form: nothing, or the name.
+    /// The value for the form: the controller's name, or empty.
     pub(crate) fn name(&self) -> &str {
         self.0.as_ref().map_or("", ClientController::as_str)
     }

@@ -1,4 +1,4 @@
-//! Cookies, as the headers of a request have them and as those of an answer set them.
+//! Reads the cookies of requests and sets those of responses.
 //!
 //! Invariant: every cookie is `__Host-`, `Secure` and `HttpOnly`.
 
@@ -11,13 +11,13 @@ use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::session::{BrowserId, KeptRun, STAFF_SESSION, SealedCookie, Staff};
 
 const BROWSER: &str = "__Host-pq-browser";
-/// What the language that a visitor chose is kept under.
+/// The cookie with the language that a visitor chose.
 const LANGUAGE: &str = "__Host-pq-language";
 const LANGUAGE_KEPT: time::Duration = time::Duration::days(365);
-/// What the browser carries in place of a run that has ended.
+/// The value of the progress cookie after its run has ended.
 const ENDED: &str = "ended";
 
-/// What a request's cookies hold under a name.
+/// The value of the request's cookie with this name.
 pub(crate) fn value<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
     headers
         .get_all(header::COOKIE)
@@ -33,23 +33,23 @@ pub(crate) fn browser(headers: &HeaderMap) -> Option<BrowserId> {
     BrowserId::parse(value(headers, BROWSER)?)
 }
 
-/// Keeps it. Lax, so that a link from a mail finds the same browser.
+/// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id.
 pub(crate) fn set_browser(browser: BrowserId) -> HeaderValue {
     set(BROWSER, browser.text(), SameSite::Lax)
 }
 
-/// Keeps a sealed value.
+/// Sets a cookie to a sealed value.
 pub(crate) fn set_sealed(cookie: SealedCookie, sealed: String) -> HeaderValue {
     strict(cookie.name(), sealed)
 }
 
-/// The run that the browser carries, not opened yet.
+/// The run in the progress cookie, still sealed.
 pub(crate) fn run(headers: &HeaderMap) -> Option<KeptRun> {
     let held = value(headers, SealedCookie::Progress.name())?;
     Some(KeptRun(held.to_owned())).filter(KeptRun::is_whole)
 }
 
-/// Keeps a run.
+/// Stores a run in the progress cookie.
 pub(crate) fn set_run(run: KeptRun) -> Result<HeaderValue, Failure> {
     if !run.is_whole() {
         return Err(Failure::internal("a run that is to be kept is no sealed value"));
@@ -57,7 +57,7 @@ pub(crate) fn set_run(run: KeptRun) -> Result<HeaderValue, Failure> {
     Ok(set_sealed(SealedCookie::Progress, run.0))
 }
 
-/// Takes the run away, and leaves a word of it for a window that still shows one of its pages.
+/// Replaces the run with a marker, so that a window that still shows one of its pages can report the end.
 pub(crate) fn end_run() -> HeaderValue {
     set_sealed(SealedCookie::Progress, ENDED.to_owned())
 }
@@ -78,7 +78,7 @@ pub(crate) fn sign_in(ports: &Ports, browser: BrowserId, staff: &Staff) -> Resul
     Ok(set_sealed(cookie, cookie.seal(ports, browser, ports.now().plus(STAFF_SESSION), staff)?))
 }
 
-/// Has the browser forget who is signed in.
+/// Clears the session cookie.
 pub(crate) fn sign_out(site: Site) -> HeaderValue {
     cleared(Staff::cookie(site).name())
 }
@@ -96,7 +96,7 @@ pub(crate) async fn end_session(
     }
 }
 
-/// Keeps the language that a visitor chose.
+/// Stores the language that a visitor chose.
 pub(crate) fn set_language(language: &Language) -> HeaderValue {
     let mut cookie = build(LANGUAGE, language.to_string(), SameSite::Lax);
     cookie.set_max_age(LANGUAGE_KEPT);
@@ -108,12 +108,12 @@ pub(crate) fn language(headers: &HeaderMap) -> Option<Language> {
     value(headers, LANGUAGE)?.parse().ok()
 }
 
-/// Keeps a value that no other site may have the browser send.
+/// Sets a cookie that the browser does not send with requests from other sites.
 pub(crate) fn strict(name: &'static str, value: String) -> HeaderValue {
     set(name, value, SameSite::Strict)
 }
 
-/// Removes one.
+/// Removes a cookie.
 pub(crate) fn cleared(name: &'static str) -> HeaderValue {
     let mut cookie = build(name, String::new(), SameSite::Strict);
     cookie.set_max_age(time::Duration::ZERO);

@@ -1,16 +1,16 @@
-//! Through which door a visitor came in, told by the first part of the path and by nothing else, so that one browser
-//! may use all of them side by side and any node knows.
+//! The entry point ("door") through which a visitor uses the Self-Service site. Only the first segment of the path
+//! decides it. So one browser can use all doors side by side, and every node knows the door of a request.
 
 use passquorum_domain::policy::workflow::WorkflowKind;
 
-/// A door to the Self-Service site. Every page leads on within its own.
+/// An entry point of the Self-Service site. Pages link only to pages of the same door.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Door {
     /// A browser.
     Browser,
-    /// The small window of a logon screen: nothing leads out of it.
+    /// The small window of a logon screen. No link leads out of it.
     Logon,
-    /// The same for an old client, which is offered *Forgot My Password* and nothing else.
+    /// The logon screen of a legacy client, which offers only *Forgot My Password*.
     OldLogon,
 }
 
@@ -40,7 +40,7 @@ impl Door {
         }
     }
 
-    /// The present step.
+    /// The path of the present step.
     pub(crate) const fn step(self) -> &'static str {
         match self {
             Self::Browser => "/self-service/step",
@@ -54,12 +54,12 @@ impl Door {
         self != Self::Browser
     }
 
-    /// The task that is offered behind it, where it is only one.
+    /// The only task of this door, if it is limited to one.
     pub(crate) fn only(self) -> Option<WorkflowKind> {
         (self == Self::OldLogon).then_some(WorkflowKind::ForgotPassword)
     }
 
-    /// Whether a task is offered behind it.
+    /// Whether this door offers a task.
     pub(crate) fn offers(self, task: WorkflowKind) -> bool {
         self.only().is_none_or(|only| only == task)
     }

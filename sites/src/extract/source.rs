@@ -6,14 +6,15 @@ use passquorum_sites_engine::ports::SiteSettings;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Once;
 
-/// The most bytes that a form may have.
+/// The maximum size of a form, in bytes.
 const FORM_LIMIT: usize = 64 * 1024;
-/// The same of administrators' forms, which carry agreements in several languages, whole workflows, and a field for each policy.
+/// The limit for administrators' forms. They carry agreements in several languages, whole workflows, and a field for
+/// each policy.
 const ADMIN_FORM_LIMIT: usize = 1024 * 1024;
 /// How much of an oversized body is read and dropped, so that the client gets to read the answer.
 pub(crate) const DRAIN_LIMIT: usize = 8 * 1024 * 1024;
 
-/// The most bytes that a form may have which is sent to an address.
+/// The maximum size of a form that is sent to this URL, in bytes.
 pub(crate) fn form_limit(address: &Uri) -> usize {
     let path = address.path();
     let is_signed_in = path.starts_with("/admin/") && path != "/admin/sign-in";
@@ -28,8 +29,8 @@ pub struct PeerAddress(pub IpAddr);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LocalOperator;
 
-/// The address that a request comes from: the peer, or what a trusted proxy says, read from the right, so that a
-/// client cannot put words in front.
+/// The source address of a request: the peer, or the client that a trusted proxy reports. `X-Forwarded-For` is read
+/// from the right, so that entries which a client prepends do not count.
 pub(crate) fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
     let peer =
         request.extensions().get::<PeerAddress>().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.0);
@@ -47,13 +48,13 @@ pub(crate) fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpA
     source
 }
 
-/// What `X-Forwarded-For` says, nearest first.
+/// The entries of `X-Forwarded-For`, nearest hop first.
 fn forwarded(headers: &HeaderMap) -> impl Iterator<Item = &str> {
     let lines = headers.get_all("x-forwarded-for").iter().rev();
     lines.flat_map(|value| value.to_str().unwrap_or("?").rsplit(',')).map(str::trim)
 }
 
-/// The address that a proxy names. Some write the client's port behind it, and IPv6 in brackets.
+/// Parses an address that a proxy reports. Some proxies append the client's port and put IPv6 addresses in brackets.
 fn address_of(hop: &str) -> Option<IpAddr> {
     let hop = hop.trim_matches('"');
     let bare = hop.strip_prefix('[').and_then(|hop| hop.strip_suffix(']')).unwrap_or(hop);
@@ -61,7 +62,7 @@ fn address_of(hop: &str) -> Option<IpAddr> {
     address.ok().map(|address| address.to_canonical())
 }
 
-/// Tells the log, once in the life of the node, that people are not told apart: a busy proxy would fill it.
+/// Warns that all clients of a proxy count as one. Logs only once per process, since a busy proxy would flood the log.
 fn warn_once(proxy: IpAddr, hop: &str) {
     static SAID: Once = Once::new();
     SAID.call_once(|| {
@@ -74,13 +75,13 @@ fn warn_once(proxy: IpAddr, hop: &str) {
     });
 }
 
-/// The address that a request is counted under; none for the node's own operator, who is nobody's crowd.
+/// The address against whose limits a request counts. `None` for the operator at the local socket, who is exempt.
 pub(crate) fn counted<B>(request: &Request<B>, settings: &SiteSettings) -> Option<IpAddr> {
     let is_local = request.extensions().get::<LocalOperator>().is_some();
     (!is_local).then(|| source_of(request, settings))
 }
 
-/// Marks an answer as the work of a limit, for whoever counts.
+/// Marks a response with the limit that refused the request, for the metrics.
 pub(crate) fn marked<B>(mut response: Response<B>, limit: Limit) -> Response<B> {
     response.extensions_mut().insert(limit);
     response

@@ -1,7 +1,8 @@
-//! Which task a window is about. A browser carries one task at a time for all of its windows. So the address of a step names the task
-//! that was begun there, and a window whose task gave way to another window's says so, instead of showing that one.
+//! Tracks which task a browser window shows. All windows of a browser share one task at a time, so the URL of a step
+//! names the task that began in its window. If another window has begun a task since, the page reports that instead of
+//! showing the other task.
 //!
-//! Nothing depends on the name but this: a form is bound to its run by what the run says.
+//! Nothing else depends on this name: a form is bound to its run by the run's own data.
 
 use crate::extract::cookies;
 use http::{HeaderMap, HeaderValue, Uri};
@@ -9,10 +10,10 @@ use uuid::Uuid;
 
 const FIELD: &str = "task";
 const COOKIE: &str = "__Host-pq-task";
-/// Characters of a name.
+/// The length of a task's name, in characters.
 const LENGTH: usize = 8;
 
-/// The task that an address names, if it names one.
+/// The task that a URL names, if any.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Tab(Option<String>);
 
@@ -39,13 +40,13 @@ impl Tab {
         cookies::strict(COOKIE, self.0.clone().unwrap_or_default())
     }
 
-    /// Whether the browser has begun another one since.
+    /// Whether the browser has begun another task since.
     pub(crate) fn is_replaced(&self, headers: &HeaderMap) -> bool {
         let present = cookies::value(headers, COOKIE);
         self.0.as_deref().zip(present).is_some_and(|(own, present)| own != present)
     }
 
-    /// An address with the name behind it.
+    /// Appends the task's name to a URL.
     pub(crate) fn onto(&self, address: String) -> String {
         let Some(name) = &self.0 else { return address };
         let mark = if address.contains('?') { '&' } else { '?' };

@@ -1,8 +1,8 @@
-//! What the sessions of staff stand on, as this node last heard it from the directory: so that a page is shown to nobody who lost
-//! their role some seconds ago, and the directory is not asked for each picture of it.
+//! Caches whether the directory still supports the sessions of staff. A user who loses their role loses access within
+//! seconds, yet not every request costs a directory query.
 //!
-//! Invariants: of one person the directory is asked by one request at a time; no page waits for it longer than [`PATIENCE`], and one
-//! that cannot be asked is left alone for [`AGAIN`].
+//! Invariants: only one request at a time queries the directory about a user. No page waits for it longer than
+//! [`PATIENCE`]. If the directory does not answer, the query is not repeated for [`AGAIN`].
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::Site;
@@ -17,22 +17,22 @@ use std::time::Duration;
 use tokio::sync::Mutex as Turn;
 use tokio::time::timeout;
 
-/// For how long it holds what the directory said.
+/// How long an answer of the directory is cached.
 const HOLDS: Span = Span::seconds(5);
 
-/// For how long a directory is left alone that could not be asked.
+/// How long to wait before asking an unreachable directory again.
 const AGAIN: Span = Span::seconds(30);
 
 /// How long a page waits for the directory.
 const PATIENCE: Duration = Duration::from_secs(2);
 
-/// People who are remembered. Beyond that the directory is asked about each of them anew.
+/// The maximum number of cached users. Beyond it the cache is cleared, and each user is looked up again.
 const MOST: usize = 1_000;
 
-/// What was heard of one person.
+/// The cached answer about one user.
 struct Heard {
     at: Timestamp,
-    /// The configuration that it was asked under.
+    /// The revision of the configuration at the time of the query.
     revision: Revision,
     ground: Ground,
 }
@@ -46,12 +46,12 @@ impl Heard {
 
 type Person = Arc<Turn<Option<Heard>>>;
 
-/// What this node has heard of who is signed in.
+/// This node's cache of answers about signed-in users.
 #[derive(Clone, Default)]
 pub(super) struct Watch(Arc<Mutex<BTreeMap<(Site, KeyedHash), Person>>>);
 
 impl Watch {
-    /// What a session stands on, as of some seconds ago at most.
+    /// Whether the directory supports a session. The answer may be a few seconds old.
     pub(super) async fn ground(&self, ports: &Ports, config: &RealmConfig, staff: &Staff) -> Ground {
         let person = self.person(staff);
         let mut heard = person.lock().await;
@@ -67,7 +67,7 @@ impl Watch {
     fn person(&self, staff: &Staff) -> Person {
         let mut people = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if people.len() >= MOST {
-            // Those about whom somebody is asking just now stay.
+            // Keep the entries that a request is using right now.
             people.retain(|_, person| Arc::strong_count(person) > 1);
         }
         Arc::clone(people.entry((staff.site, staff.subject)).or_default())

@@ -1,7 +1,7 @@
-//! The organisation's own looks on the pages, and the two files that they take: a picture and the colours. Both are named by what is
-//! in them, so that browsers keep them and never show an old one.
+//! The organisation's branding, and its two files: the logo and the style sheet with the colours. Their URLs depend on
+//! their content, so that browsers cache them and never show an old version.
 //!
-//! A picture comes with a policy of its own: who opens it by its address is shown a picture, and nothing in it is run or loaded.
+//! The logo has its own Content Security Policy. If a visitor opens it directly, nothing in it is run or loaded.
 
 use crate::page_error::PageError;
 use axum::Router;
@@ -14,16 +14,16 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::app::App;
 
-/// The product's own picture.
+/// The built-in logo.
 const LOGO: &str = "/static/logo.svg";
-/// What may be done with a picture.
+/// The Content Security Policy of a logo.
 const PICTURE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; sandbox";
 const KEPT: &str = "public, max-age=31536000, immutable";
 
-/// What the shell of a page has of the organisation's own.
+/// The branding that the shell of a page shows.
 pub(crate) struct Branding {
     pub(crate) logo: String,
-    /// Whether that is the organisation's.
+    /// Whether the logo is the organisation's own.
     pub(crate) own_logo: bool,
     /// The style sheet with the colours.
     pub(crate) colours: Option<String>,
@@ -52,7 +52,8 @@ impl Branding {
     }
 }
 
-/// Where the colours are: the address holds them, so that any node has them whatever configuration it knows.
+/// The URL of the colours' style sheet. It contains the colours, so that any node can serve it whatever revision it
+/// has.
 fn address(accent: Accent) -> Option<String> {
     let digits = |colour: Option<Colour>| {
         colour.map(|colour| colour.to_string().trim_start_matches('#').to_owned()).unwrap_or_default()
@@ -65,7 +66,7 @@ pub(crate) fn routes() -> Router<App> {
     Router::new().route("/static/logo/{hash}", get(logo)).route("/static/colours/{colours}", get(colours))
 }
 
-/// The picture. A node that knows another one than the page that asks shows that, and nobody keeps it.
+/// Serves this node's logo. If the URL names another hash, the response must not be cached.
 async fn logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Response, PageError> {
     let not_there = || Failure::new(ErrorCode::NotFound);
     let config = app.ports.local_config().ok_or_else(not_there)?;
@@ -98,7 +99,7 @@ async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
     Ok((headers, sheet(accent)).into_response())
 }
 
-/// The tokens of the style sheet that follow from the colours.
+/// The CSS variables that are derived from the accent colours.
 fn sheet(accent: Accent) -> String {
     let tokens = |(mode, accent): (Mode, Colour)| {
         format!(

@@ -1,4 +1,4 @@
-//! How a browser is to take what is typed into a field.
+//! The HTML attributes that control how a browser treats the input in a field.
 
 use passquorum_sites_engine::run::step_form::Typing;
 
@@ -8,7 +8,7 @@ pub(crate) struct InputKind {
     pub(crate) direction: &'static str,
     /// What a password manager may fill in.
     pub(crate) complete: &'static str,
-    /// The keyboard of a telephone, where it is not the usual one.
+    /// The on-screen keyboard of a phone, if it is not the default.
     pub(crate) keys: Option<&'static str>,
     pub(crate) capitals: &'static str,
     pub(crate) is_checked: bool,

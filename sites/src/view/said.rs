@@ -1,8 +1,8 @@
-//! What a form was answered with, on its way to the page that says it. The form is answered with a redirect to its own address, so that
-//! the page can be loaded again, and come back to, without sending anything twice; the browser carries the answer there.
+//! Carries the result of a posted form to the page that shows it (Post/Redirect/Get). The site redirects to the form's
+//! own URL, and a cookie holds the result. So reloading or going back does not send the form twice.
 //!
-//! It is told once. It holds nothing but what its page shows, so that nodes without the realm key can tell it too; nobody but this
-//! site can give a browser such a cookie.
+//! The result is shown once. The cookie holds only what the page shows, so that nodes without the realm key can show it
+//! too. Only this site can set such a cookie.
 
 use crate::extract::Visit;
 use crate::extract::cookies;
@@ -21,15 +21,15 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 const COOKIE: &str = "__Host-pq-said";
-/// The longest that is carried: browsers take 4,096 bytes with the name.
+/// The maximum length of the cookie's value. Browsers accept 4,096 bytes including the name.
 const MOST: usize = 3_800;
 
-/// An answer to a form.
+/// The result of a posted form.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Said {
     /// The form's address.
     path: String,
-    /// The request that is in the log.
+    /// The request id under which the post was logged.
     request: Uuid,
     what: What,
 }
@@ -40,7 +40,7 @@ enum What {
     Wrong(Wrong),
 }
 
-/// Where *try again* leads from a form that is answered so; none for another address.
+/// The target of *try again* for a form that uses this redirect. `None` for any other path.
 fn again(path: &str) -> Option<&'static str> {
     let door = Door::of(path);
     if path == door.step() {
@@ -52,7 +52,8 @@ fn again(path: &str) -> Option<&'static str> {
     }
 }
 
-/// Whether a failure is one of what was sent, and not of a form that belongs to nothing here: its own page says the same each time.
+/// Whether a failure concerns the values that were sent. A malformed or stale form needs no redirect, since sending it
+/// again shows the same error page.
 fn is_about_the_form(code: ErrorCode) -> bool {
     !matches!(
         code,
@@ -66,21 +67,21 @@ fn is_about_the_form(code: ErrorCode) -> bool {
 }
 
 impl Said {
-    /// What the browser brings for the page that is asked for.
+    /// The result that the browser's cookie holds for the requested page.
     pub(crate) fn brought(method: &Method, visit: &Visit) -> Option<Self> {
         let held = cookies::value(&visit.cookies, COOKIE).filter(|_| method == Method::GET)?;
         let said: Self = serde_json::from_slice(&URL_SAFE_NO_PAD.decode(held).ok()?).ok()?;
         (said.path == visit.path).then_some(said)
     }
 
-    /// The failure, with the request that is in the log.
+    /// The failure, with the request id under which it was logged.
     pub(crate) fn failure(&self) -> Option<(Uuid, Failure)> {
         let What::Failed { failure, again: may_try } = &self.what else { return None };
         let again = again(&self.path).filter(|_| *may_try);
         Some((self.request, Failure { again, ..failure.clone() }))
     }
 
-    /// What was wrong.
+    /// The problems of the form's fields.
     pub(crate) fn wrong(self) -> Option<Wrong> {
         match self.what {
             What::Wrong(wrong) => Some(wrong),
@@ -88,8 +89,8 @@ impl Said {
         }
     }
 
-    /// The redirect that brings it to the form's page. None where that cannot be: programs of the release before do not know it, and
-    /// may serve that page until the upgrade is finished.
+    /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long, or before
+    /// feature level 7: a node of the previous release may serve the page, and does not know the cookie.
     fn send(self, app: &App, visit: &Visit) -> Option<Response> {
         if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return None;
@@ -100,7 +101,7 @@ impl Said {
     }
 }
 
-/// Answers a form that failed, if it is one of those.
+/// Redirects with a failure, if both the form and the failure qualify for it.
 pub(crate) fn failed(app: &App, visit: &Visit, failure: &Failure) -> Option<Response> {
     again(&visit.path).filter(|_| is_about_the_form(failure.code))?;
     let failure = failure.clone().said_in(&visit.spoken.texts);
@@ -108,20 +109,20 @@ pub(crate) fn failed(app: &App, visit: &Visit, failure: &Failure) -> Option<Resp
     Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit)
 }
 
-/// Answers a form with what is wrong with it.
+/// Redirects with the problems of a form's fields.
 pub(crate) fn wrong(app: &App, visit: &Visit, wrong: &Wrong) -> Option<Response> {
     let Wrong { problems, entered } = wrong.clone();
     let what = What::Wrong(Wrong { problems: problems.said_in(&visit.spoken.texts), entered });
     Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit)
 }
 
-/// The `Set-Cookie` that takes it away, for whoever has one.
+/// The `Set-Cookie` that clears the result, if the browser has one.
 pub(crate) fn over(visit: &Visit) -> Option<HeaderValue> {
     let held = cookies::value(&visit.cookies, COOKIE).filter(|held| !held.is_empty());
     held.map(|_| cookies::cleared(COOKIE))
 }
 
-/// Whether an answer brings something of its own.
+/// Whether a response sets this cookie itself.
 pub(crate) fn is_sent(response: &Response) -> bool {
     let mut cookies = response.headers().get_all(header::SET_COOKIE).iter();
     cookies.any(|cookie| cookie.as_bytes().starts_with(COOKIE.as_bytes()))

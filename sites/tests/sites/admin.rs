@@ -20,7 +20,7 @@ fn config(world: &World) -> Arc<RealmConfig> {
     world.consensus.state().config().unwrap().clone()
 }
 
-/// Makes a policy by the site's own form, and answers its path.
+/// Creates a policy through the site's form, and returns its path.
 pub(crate) async fn new_policy(browser: &mut Browser, name: &str) -> String {
     let page = browser.get("/admin/policies/new").await;
     let action = page.html.split("action=\"/admin/policies/").nth(1).unwrap().split('"').next().unwrap();

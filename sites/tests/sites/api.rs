@@ -1,4 +1,4 @@
-//! The operators' API: who gets in, what each answer says, and what a configuration and a token promise.
+//! The operators' API: access control, its responses, and the guarantees for configuration and tokens.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -61,7 +61,7 @@ impl Answer {
         serde_json::from_slice(&self.body).unwrap()
     }
 
-    /// Checks that this is a problem with a code and what to do about it.
+    /// Asserts that the response is a problem with this status and code, and with a remedy.
     fn problem(&self, status: u16, code: &str) -> Value {
         assert_eq!(self.status.as_u16(), status, "{}", String::from_utf8_lossy(&self.body));
         assert_eq!(self.content_type, "application/problem+json");
@@ -139,13 +139,13 @@ fn concrete(path: &str) -> String {
     path.replace("{key}", "k").replace("{id}", "2")
 }
 
-/// What asks for no token: it carries a credential of its own, or tells nothing of the realm.
+/// The routes that need no token. They take their own credential, or reveal nothing about the realm.
 const OPEN: [&str; 2] = ["/api/v1/join", "/api/v1/openapi.yaml"];
 
 #[tokio::test]
 async fn no_route_answers_without_credentials_but_those_that_need_none() {
     for route in ROUTES {
-        // One address may be wrong so often only, and there are more routes than that.
+        // A new node for each route, since there are more routes than wrong tokens allowed from one address.
         let api = Api::new();
         let request =
             Request::builder().method(&route.method).uri(concrete(route.path)).body(Body::empty()).unwrap();

@@ -1,4 +1,5 @@
-//! Scripts and commands around built-in activities: when they are asked, what they are told, and what a refusal or failure stops.
+//! Scripts and commands around built-in activities: when they run, what they receive, and what a refusal or failure
+//! stops.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -35,7 +36,7 @@ fn reset(command: Option<&str>) -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around })
 }
 
-/// Alice, who has given her password, on her way to the next page.
+/// Alice's browser and the next page, after she has entered her password.
 async fn proved(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
@@ -77,7 +78,7 @@ async fn a_script_is_asked_before_the_page_and_before_the_deed_and_keeps_values_
     let (mut browser, page) = proved(&world).await;
     assert_eq!(page.heading(), "Choose a new password");
     assert!(page.html.contains("<p>Office &#60;hours&#62; only.</p>"), "{}", page.html);
-    // The rest is done by another node, for one in the perimeter.
+    // The run continues at a perimeter node, which passes its steps to another node.
     browser.node = world.perimeter(Wire::to(&world));
     assert!(browser.get(STEP).await.html.contains("<p>Office &#60;hours&#62; only.</p>"));
     world.extensions.told();
@@ -121,7 +122,7 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
     let sent = browser.post(STEP, &NEW).await;
     world.extensions.told();
     let (mut browser, never_shown) = proved(&world).await;
-    // A form that was open before, or that nobody was shown, is refused as its page is.
+    // A post is refused like the page itself, whether its form was opened earlier or never shown.
     for page in [sent, never_shown] {
         assert!(page.status == StatusCode::FORBIDDEN, "{}", page.html);
         assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
@@ -155,7 +156,7 @@ async fn what_fails_stops_the_activity() {
         }
         assert!(page.html.contains(code) && !page.html.contains("secret detail"), "{}", page.html);
         assert!(!has_new_password(&world) && !tickets(&world).contains(&TicketKind::Reset), "{at:?}");
-        // Once it answers again, the same run goes on.
+        // Once the script answers again, the same run continues.
         world.extensions.answer(|_| Ok(Answered::default()));
         browser.get(STEP).await;
         assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed", "{at:?}");
@@ -205,7 +206,7 @@ async fn whoever_goes_away_while_a_command_is_asked_has_the_new_password_all_the
     let sent = tokio::spawn(async move { browser.post(STEP, &NEW).await });
     request.set(sent.abort_handle()).unwrap();
     assert!(sent.await.unwrap_err().is_cancelled());
-    // Nobody waits for the rest: let that task run.
+    // No request waits for the remaining work, so yield until its task is done.
     for _ in 0..1000 {
         if !has_new_password(&world) {
             tokio::task::yield_now().await;

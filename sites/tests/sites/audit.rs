@@ -1,4 +1,4 @@
-//! The audit on the Admin site: what concerns one person, and what came before the latest records.
+//! The audit on the Admin site: filtering by user, and paging to earlier records.
 
 use crate::browser::{Browser, Page, register};
 use crate::fakes::World;

@@ -1,4 +1,4 @@
-//! The authorities that a form takes: certificates however they were saved, and never a private key.
+//! Forms accept CA certificates however they were saved, and never a private key.
 
 use crate::fakes::World;
 use crate::staff::{administrator, fields_of, location, send, set};

@@ -15,7 +15,7 @@ use tower::ServiceExt;
 
 pub(crate) const FORM: &str = "application/x-www-form-urlencoded";
 
-/// One answer.
+/// One response.
 #[derive(Debug)]
 pub(crate) struct Page {
     pub(crate) status: StatusCode,
@@ -47,7 +47,7 @@ pub(crate) struct Browser {
     pub(crate) step: String,
 }
 
-/// A page without the name of its task, which is another one each time.
+/// Removes the task's name from a page, since it differs in each run.
 pub(crate) fn without_task(html: &str) -> String {
     let mut parts = html.split("task=");
     let first = parts.next().unwrap().to_owned();
@@ -64,7 +64,7 @@ impl Browser {
         Request::builder().method(method).uri(path).header(header::COOKIE, cookies.join("; "))
     }
 
-    /// Sends a request, keeps the cookies, and does not follow.
+    /// Sends a request and keeps the cookies. Does not follow redirects.
     pub(crate) async fn send(&mut self, request: Request<Body>) -> Page {
         let response = self.node.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
@@ -92,7 +92,7 @@ impl Browser {
         self.follow(page).await
     }
 
-    /// Submits a form with the hidden fields of the last page, and follows where it leads.
+    /// Submits a form with the hidden fields of the last page, and follows redirects.
     pub(crate) async fn post(&mut self, path: &str, fields: &[(&str, &str)]) -> Page {
         let page = self.submit(path, fields).await;
         self.follow(page).await
@@ -128,7 +128,7 @@ impl Browser {
     }
 }
 
-/// Encodes every byte.
+/// Percent-encodes every byte.
 pub(crate) fn encode(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }

@@ -1,4 +1,4 @@
-//! Workflows that leave a realm and come into another one, on the Admin site.
+//! Export and import of workflows between realms on the Admin site.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -55,7 +55,7 @@ fn file(workflows: &[Workflow]) -> String {
     signed("the test realm", &contents(workflows))
 }
 
-/// Chooses a file in the form of a policy, and says whom to trust.
+/// Uploads a file in a policy's import form, with the fingerprint to trust.
 async fn bring(browser: &mut Browser, policy: PolicyId, text: &str, trust: &str) -> Page {
     let path = path(policy, "import");
     let mut fields = fields_of(&browser.get(&path).await);
@@ -63,7 +63,7 @@ async fn bring(browser: &mut Browser, policy: PolicyId, text: &str, trust: &str)
     upload(browser, &path, &fields, ("bundle", "workflows.toml", text.as_bytes())).await
 }
 
-/// By what the other realm is known.
+/// The fingerprint of the other realm.
 fn trust() -> String {
     "0e".repeat(32)
 }
@@ -106,7 +106,7 @@ async fn another_realms_workflows_are_taken_once_it_is_trusted_and_what_they_cha
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     let told = format!("signed by “the test realm” with the fingerprint {}", trust());
     assert!(page.html.contains(&told), "{}", page.html);
-    // The file is kept while people compare.
+    // The form keeps the file while the administrator compares the fingerprint.
     let mut fields = fields_of(&page);
     set(&mut fields, "trust", &trust());
     let borrowed: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();

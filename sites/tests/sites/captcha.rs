@@ -1,4 +1,4 @@
-//! The check that keeps programs out: work for the browser, or a question and a pause, of use in one run only.
+//! The captcha: a proof of work for the browser, or a question and a delay. A solution is valid for one run only.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -61,7 +61,7 @@ async fn work_passes_at_any_node_and_in_its_own_run_only() {
     let mut replay = browser.clone();
     browser.node = world.node("n2");
     assert_eq!(browser.post(STEP, &fields).await.heading(), NEXT);
-    // Whoever passes again is where they were, with the same person before them.
+    // A replay only reaches the same step of the same user's run.
     assert_eq!(replay.post(STEP, &fields).await.heading(), NEXT);
     assert!(!replay.get(STEP).await.html.contains("captcha.js"));
 }

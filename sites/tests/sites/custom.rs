@@ -1,4 +1,4 @@
-//! Custom activities: administrators' own forms with a script and a command, from the designer to whoever fills them in.
+//! Custom activities, which are forms with a script and a command: from the designer to the user who fills them in.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what a test reads must be there")]
 
@@ -95,7 +95,7 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
     ] {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
-    // The rest is done by another node, for one in the perimeter.
+    // The run continues at a perimeter node, which passes its steps to another node.
     browser.node = world.perimeter(Wire::to(&world));
     let page = browser.post(STEP, &[("own-badge", "12"), FILLED[1]]).await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
@@ -139,7 +139,7 @@ async fn who_is_refused_reads_why_and_stays() {
     world.extensions.answer(|_| Ok(Answered::default()));
     let (mut browser, _) = at_the_form(&world).await;
     world.extensions.answer(refusing(Phase::PreLoad));
-    // A form that was open before, or that nobody was shown, is refused as its page is.
+    // A post is refused like the page itself, whether its form was opened earlier or never shown.
     for page in [browser.post(STEP, &FILLED).await, at_the_form(&world).await.1] {
         assert!(page.status == StatusCode::FORBIDDEN, "{}", page.html);
         assert!(page.html.contains("Not &#60;you&#62;."), "{}", page.html);

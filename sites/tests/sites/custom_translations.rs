@@ -1,4 +1,5 @@
-//! Custom activities in several languages: read in the one of the page, the same for scripts in each, and edited in the designer.
+//! Translated custom activities: users read them in the page's language, scripts get the same values in every language,
+//! and the designer edits the translations.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what a test reads must be there")]
 
@@ -16,7 +17,7 @@ fn german(text: &str) -> Translations {
     [(Language::german(), text)].into()
 }
 
-/// The activity of the other tests, with all that it says in German too.
+/// The activity of the other tests, with German translations of all its texts.
 fn in_german() -> CustomActivity {
     let mut activity = badge();
     activity.names = german("Ihr Ausweis");
@@ -29,7 +30,7 @@ fn in_german() -> CustomActivity {
     activity
 }
 
-/// What a browser sends for a thing to choose from.
+/// The value of the option with this label.
 fn value_of(html: &str, called: &str) -> String {
     let (before, _) = html.split_once(&format!(">{called}</option>")).unwrap_or_else(|| panic!("{html}"));
     before.rsplit("value=\"").next().unwrap().split('"').next().unwrap().to_owned()

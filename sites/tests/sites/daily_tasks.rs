@@ -1,4 +1,4 @@
-//! What the realm does once a day, over leaders that die, clocks that jump, and days without a quorum.
+//! The daily tasks, with leaders that die, clocks that jump, and days without a quorum.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -51,7 +51,7 @@ fn inviting(days: &[u16]) -> EnforcementRules {
     EnforcementRules { registration: Some(ReminderRule::on(days.iter().copied())), password_expiry: None }
 }
 
-/// More people of the policy, with mail addresses.
+/// Adds users with mail addresses whom the policy serves.
 fn hire(world: &World, names: impl IntoIterator<Item = String>) {
     for name in names {
         let mut user = world.directory.user("bob");
@@ -64,7 +64,7 @@ fn hire(world: &World, names: impl IntoIterator<Item = String>) {
     }
 }
 
-/// A node that leads from now on, one step at a time. It leads until the sender says otherwise.
+/// The daily tasks of a new leader, which take one step at a time. The returned sender can end its leadership.
 fn leader(world: &World, term: u64) -> (DailyTasks, watch::Sender<Leadership>) {
     *world.consensus.term.lock().unwrap() = term;
     let leader = Some(passquorum_domain::types::ids::NodeId(1));
@@ -78,7 +78,7 @@ fn run(world: &World) -> TaskRun {
     world.consensus.state().task(REGISTRATION).unwrap().run.clone().unwrap()
 }
 
-/// Looks until nothing more is due.
+/// Runs the tasks until none is due.
 async fn finish(world: &World, tasks: &DailyTasks) {
     while !world.consensus.state().due_tasks(world.clock.now()).is_empty() {
         tasks.look().await;
@@ -94,7 +94,7 @@ fn told(world: &World) -> BTreeMap<(String, String), usize> {
     told
 }
 
-/// Has the mail server take everything that waits.
+/// Marks every waiting mail as sent.
 fn send_all(world: &World) -> usize {
     let state = world.consensus.state();
     let waiting: Vec<_> =
@@ -115,7 +115,7 @@ async fn whoever_leads_goes_on_where_a_leader_died_and_everybody_is_invited_once
     world.clock.forward(DAY);
     first.look().await;
     assert_eq!(mails(&world).len(), TaskAdvance::MOST);
-    // Its next step is committed, and it dies before it hears of that.
+    // The leader's next step is committed, but the leader dies before it gets the answer.
     world.consensus.set_quorum(Quorum::Silent);
     first.look().await;
     world.consensus.set_quorum(Quorum::Whole);
@@ -152,7 +152,7 @@ async fn days_without_a_quorum_are_made_up_for_and_a_clock_that_jumps_invites_no
     ];
     assert_eq!(subjects, expected.map(|(to, subject)| (to.to_owned(), subject.to_owned())));
     send_all(&world);
-    // Ten days ahead and back again, as far as a majority of clocks can go.
+    // The clocks of a majority jump ten days ahead and back again.
     world.clock.forward(Span(10 * DAY.0));
     finish(&world, &tasks).await;
     let reminded = send_all(&world);
@@ -209,7 +209,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
     send_all(&world);
-    // A choice counts where the policy lets people choose.
+    // A user's opt-out applies only if the policy lets users choose.
     let deaf = world.directory.user("deaf").record.user.guid;
     let subject = world.vault.keyed_hash(Purpose::Subject, &deaf.0).unwrap();
     let events = [NotificationEvent::Reminders].into();
@@ -287,7 +287,7 @@ async fn with_runs_on_working_days_nobody_is_written_to_on_a_weekend_and_everybo
     let schedules = [TaskKind::Registration, TaskKind::PasswordExpiry].map(|kind| (kind, mornings)).into();
     let general = world.consensus.state().config().unwrap().general.clone();
     world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { schedules, ..general }));
-    // It is Monday afternoon; this is Sunday evening.
+    // It is Monday afternoon, and the password expires on Sunday evening.
     let expires = world.clock.now().plus(Span::hours(6 * 24 + 6));
     world.directory.edit("alice", |user| user.password_expires = Some(expires));
     let (tasks, _leads) = leader(&world, 1);

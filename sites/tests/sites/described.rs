@@ -13,7 +13,7 @@ fn project(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
 }
 
-/// Holds a file against what it should be, or writes it.
+/// Asserts that a file has the expected content. Writes it first if `PASSQUORUM_WRITE_GOLDEN` is set.
 fn hold(path: &str, wanted: &str) {
     if std::env::var_os("PASSQUORUM_WRITE_GOLDEN").is_some() {
         std::fs::write(project(path), wanted).unwrap();
@@ -58,7 +58,7 @@ fn quoted(text: &str) -> String {
     format!("'{}'", text.replace('\'', "''"))
 }
 
-/// The line with the words of its setting at the end.
+/// The line with its setting's title and description at the end.
 fn with_words(line: &str, setting: &Setting) -> String {
     let bare = line.split(", title: '").next().unwrap();
     let bare = if bare == line { line.strip_suffix('}').unwrap() } else { bare };
@@ -77,7 +77,7 @@ fn the_document_of_the_api_has_the_words_of_the_admin_site() {
     for (schema, settings) in types(&document) {
         for setting in settings {
             let line = property(&document, &schema, setting.field);
-            // By its address, since another type may have the same line.
+            // Find the line by its memory address, since another type may have an identical line.
             let place = document[..line.as_ptr() as usize - document.as_ptr() as usize].lines().count();
             *lines.get_mut(place).unwrap() = with_words(line, &setting);
         }
@@ -105,7 +105,8 @@ fn every_value_that_the_api_takes_has_a_name_on_the_admin_site() {
     }
 }
 
-/// A file has no field to leave empty for the stored password, and the API counts in milliseconds.
+/// Descriptions must not assume a form: a file has no password field to leave empty, and the API counts in
+/// milliseconds.
 #[test]
 fn the_words_of_a_setting_hold_outside_of_forms() {
     let document = std::fs::read_to_string(project("sites/src/api/openapi.yaml")).unwrap();

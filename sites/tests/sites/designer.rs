@@ -1,5 +1,5 @@
-//! The workflow designer of the Admin site: workflows composed by buttons alone, seen before they are saved, and tried on
-//! somebody without anything being changed.
+//! The workflow designer of the Admin site: editing with buttons alone, previews before saving, and dry runs that
+//! change nothing.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -27,7 +27,7 @@ fn kept(world: &World) -> Vec<Workflow> {
     world.consensus.state().config().unwrap().policies[0].workflows.clone()
 }
 
-/// Where the form of the page in hand is sent.
+/// The URL to which the page's form is sent.
 pub(crate) fn action(page: &Page) -> String {
     let form = page.html.split("<main").nth(1).unwrap().split("action=\"").nth(1).unwrap();
     form.split('"').next().unwrap().to_owned()

@@ -1,4 +1,4 @@
-//! A stranger cannot tell which names are users': the pages are the same.
+//! A stranger cannot find out which user names exist: the pages are the same for all names.
 
 use crate::browser::*;
 use crate::fakes::*;
@@ -8,8 +8,8 @@ use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-/// A page without what differs from visit to visit, and without what differs from person to person: which of the optional
-/// questions they chose, and what they wrote as a question of their own, where a policy asks for one (docs/limits.md).
+/// Removes from a page what differs between visits and between users. Users differ in the optional questions that they
+/// chose, and in their own question if the policy asks for one (docs/limits.md).
 fn shape(browser: &Browser, page: &Page, name: &str) -> String {
     let task = browser.cookies.get("__Host-pq-task").map_or("no task", String::as_str);
     page.html
@@ -26,10 +26,10 @@ fn shape(browser: &Browser, page: &Page, name: &str) -> String {
         .join("\n")
 }
 
-/// What the line of the question of one's own has.
+/// Identifies the line with the user-defined question.
 const OWN_QUESTION: &str = "for=\"answer-3\"";
 
-/// A realm whose policy asks for so many questions of one's own, and where alice has registered.
+/// A realm whose policy asks for `own` user-defined questions, and where alice has registered.
 pub(crate) async fn world_with(own: u32) -> World {
     let world = World::new();
     let mut policy = policy();
@@ -40,7 +40,7 @@ pub(crate) async fn world_with(own: u32) -> World {
     world
 }
 
-/// What a stranger sees of a name: every page until the lock.
+/// Every page that a stranger sees for a name until the lockout.
 async fn pages(world: &World, task: &str, name: &str, fields: &[(&str, &str)]) -> Vec<String> {
     let mut browser = Browser::new(world.node("n1"));
     let page = start(&mut browser, task, name).await;
@@ -56,7 +56,7 @@ async fn pages(world: &World, task: &str, name: &str, fields: &[(&str, &str)]) -
 
 const WRONG: [(&str, &str); 4] = [("answer-0", "a"), ("answer-1", "b"), ("answer-2", "c"), ("answer-3", "d")];
 
-/// That nobody is told from alice.
+/// Asserts that the pages for other names cannot be told apart from alice's.
 async fn all_are_alike(world: &World, task: &str, fields: &[(&str, &str)]) {
     let user = pages(world, task, "alice", fields).await;
     for (name, who) in [("zelda", "unknown"), ("bob", "without a profile"), ("olga", "outside the scope")] {

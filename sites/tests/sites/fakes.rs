@@ -59,7 +59,7 @@ pub(crate) const POLICY: PolicyId = PolicyId(Uuid::from_u128(0xb0));
 pub(crate) struct World {
     pub(crate) consensus: Arc<FakeConsensus>,
     pub(crate) directory: Arc<FakeDirectory>,
-    /// What the other connection shows of it: nobody at first.
+    /// The domain as the second connection sees it. It starts without users.
     pub(crate) second: Arc<FakeDirectory>,
     pub(crate) clock: Arc<FakeClock>,
     pub(crate) vault: Arc<FakeVault>,
@@ -171,7 +171,7 @@ impl World {
         self.node_for(name, 512)
     }
 
-    /// The sites of one node that answers so many requests of one source at a time.
+    /// The sites of one node, with this limit on concurrent requests from one source.
     pub(crate) fn node_for(&self, name: &str, requests_per_source: usize) -> axum::Router {
         self.sites(name, requests_per_source).router()
     }
@@ -180,7 +180,7 @@ impl World {
         Sites::new(self.ports(), settings(name, requests_per_source))
     }
 
-    /// The site of a node in the perimeter, whose work is done behind this port.
+    /// The site of a perimeter node that passes its steps to this port.
     pub(crate) fn perimeter(&self, work: Arc<dyn SelfService>) -> axum::Router {
         let ports = Ports { vault: Arc::new(NoVault), ..self.ports() };
         passquorum_sites::perimeter_router(ports, settings("perimeter", 512), work)

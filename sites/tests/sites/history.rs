@@ -1,4 +1,4 @@
-//! The history on the Admin site: who changed what, and the way back with a look before it.
+//! The history on the Admin site: who changed what, and rollback with a preview.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 

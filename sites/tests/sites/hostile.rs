@@ -1,4 +1,4 @@
-//! Input that no page of ours sends, and what a browser is told to guard against.
+//! Input that none of our pages sends, and the security headers.
 
 use crate::browser::*;
 use crate::fakes::*;

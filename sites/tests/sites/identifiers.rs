@@ -1,4 +1,4 @@
-//! What people are found by: another attribute than the logon name, and the domain that they choose.
+//! Finding users by an attribute other than the logon name, and by the domain that they choose.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 

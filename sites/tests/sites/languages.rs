@@ -1,4 +1,4 @@
-//! In which language a visitor reads the pages, and that it is the same one on every page, in every message and in mail.
+//! How a visitor's language is chosen, and that every page, message and mail uses it.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -13,7 +13,7 @@ use passquorum_domain::mail::Notices;
 
 const HOME: &str = "/self-service/";
 
-/// A page as a browser that likes these languages gets it.
+/// Loads a page with this `Accept-Language` header.
 async fn accepting(browser: &mut Browser, path: &str, accepted: &str) -> Page {
     let request = browser.request("GET", path).header(header::ACCEPT_LANGUAGE, accepted);
     browser.send(request.body(Body::empty()).unwrap()).await
@@ -47,7 +47,7 @@ async fn a_page_is_in_the_language_that_the_browser_likes_best_of_those_there_ar
         let vary = page.headers.get(header::VARY).unwrap().to_str().unwrap();
         assert!(vary.contains("Accept-Language") && vary.contains("Cookie"), "{vary}");
     }
-    // What a new realm begins with is known in every language.
+    // The default texts of a new realm are translated into every language.
     let page = accepting(&mut browser, HOME, "de").await;
     assert!(page.html.contains("Mein Kennwort vergessen") && !page.html.contains("Forgot"), "{}", page.html);
     let page = browser.get(HOME).await;
@@ -90,7 +90,7 @@ async fn what_a_visitor_chooses_goes_before_what_the_browser_says_and_is_kept() 
         assert!(kept.contains(part), "{kept}");
     }
     assert_eq!(language(&accepting(&mut browser, HOME, "de").await), ("ar", "rtl"));
-    // What there is no catalogue for is as if nothing had been chosen, and nothing is kept.
+    // A language without a catalogue is ignored and sets no cookie.
     for unknown in ["xx", "fr", "..%2f", "%3Cscript%3E", "", "de;q=1"] {
         let mut browser = Browser::new(world.node("n1"));
         let page = accepting(&mut browser, &format!("/self-service/?lang={unknown}"), "de").await;
@@ -131,7 +131,7 @@ async fn messages_failures_and_mail_are_in_the_language_of_the_page() {
         let page = browser.post(STEP, &wrong).await;
         assert!(page.html.contains("Wir konnten Sie mit diesen Antworten nicht bestätigen. Sie haben noch"));
         browser.post(STEP, &ANSWERS).await;
-        // The language of the page at the time counts, not the one of its beginning.
+        // The present language applies, not the one in which the task began.
         browser.get("/self-service/step?lang=ar").await;
         let page = browser.post(STEP, &[("new", "kurz"), ("confirm", "anders")]).await;
         assert!(page.html.contains("كلمتا المرور الجديدتان غير متطابقتين."), "{}", page.html);
@@ -157,7 +157,7 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
     assert!(page.html.contains("Kein Benutzer, dem Sie helfen dürfen"), "{}", page.html);
     let page = hilda.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(page.html.contains("Nicht registriert") && page.html.contains("Nicht gesperrt"), "{}", page.html);
-    // What was posted cannot be had by GET.
+    // A page that answers a POST cannot be loaded by GET, so the link leads to the front page.
     assert!(page.html.contains("href=\"/helpdesk/?lang=ar\""), "{}", page.html);
     let page = accepting(&mut Browser::new(world.node("n1")), "/admin/sign-in?lang=de", "ar").await;
     assert_eq!((language(&page), page.heading()), (("en", "ltr"), "Sign in"));

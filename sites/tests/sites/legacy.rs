@@ -38,7 +38,7 @@ async fn the_mirror_is_turned_on_moved_and_off_in_the_general_settings() {
     let expected =
         MirrorSettings { connection: CONNECTION, container: DistinguishedName::parse(CONTAINER).unwrap() };
     assert_eq!(mirror(&world), Some(expected.clone()));
-    // Saved again as it is shown, it stays.
+    // Saving the form unchanged keeps the mirror.
     let mut fields = fields_of(&browser.get("/admin/general").await);
     send(&mut browser, "/admin/general", &fields).await;
     assert_eq!(mirror(&world), Some(expected));
@@ -74,7 +74,7 @@ async fn a_stranger_is_removed_by_who_is_sure_and_the_container_made_anew() {
     assert_eq!(location(&removed), "/admin/directory?done=removed");
     assert_eq!(legacy.points.lock().unwrap().len(), 1);
 
-    // Nobody can replace what is under the fence of a term that has not come.
+    // No leader can replace a point whose fence has a future term.
     let term = world.consensus.status().term;
     legacy.put("passquorum-00000000-0000-0000-0000-000000000001-2", Vec::new());
     for (point, term) in legacy.points.lock().unwrap().iter_mut().zip([term, term + 1]) {

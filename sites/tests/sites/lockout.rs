@@ -1,4 +1,4 @@
-//! Wrong answers lock, wherever they are given, and a lock holds against the right one.
+//! Wrong answers lead to a lockout wherever they are given. During a lockout even the right answer is refused.
 
 use crate::browser::*;
 use crate::fakes::*;

@@ -1,5 +1,4 @@
-//! The site in the small window of a logon screen: nothing leads out of it, on any page, and an old client is offered
-//! one task.
+//! The site in the small window of a logon screen: no page links out of it, and a legacy client is offered one task.
 
 use crate::browser::*;
 use crate::fakes::*;
@@ -10,7 +9,7 @@ use http::StatusCode;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-/// Every address in the page, of links, forms and what is loaded.
+/// Every URL in the page: of links, forms and loaded resources.
 fn addresses(html: &str) -> Vec<&str> {
     let of = |attribute: &'static str| {
         html.split(attribute).skip(1).filter_map(|rest| rest.split_once('"').map(|(address, _)| address))
@@ -48,7 +47,7 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, door: &str)
     let page = browser.post(&step, &NEW).await;
     assert_eq!(page.heading(), "Your password is changed");
     stays_inside(&page, door);
-    // A failure, too.
+    // The same holds for an error page.
     let page = browser.get(&format!("{door}nothing")).await;
     assert_eq!(page.status, StatusCode::NOT_FOUND);
     stays_inside(&page, door);
@@ -74,7 +73,7 @@ async fn the_same_holds_on_a_node_in_the_perimeter() {
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
-/// From the first address to the lookup, page by page, as a browser walks; on the node itself and through the perimeter.
+/// Follows the pages from the first URL to the lookup, both on a voter and through a perimeter node.
 #[tokio::test]
 async fn the_controller_of_the_visitors_computer_is_handed_on_to_the_lookup() {
     let world = World::new();
@@ -87,7 +86,7 @@ async fn the_controller_of_the_visitors_computer_is_handed_on_to_the_lookup() {
         assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
         let page = browser.get(start).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);
-        // What was mistyped does not lose it.
+        // The controller is kept after an invalid user name.
         let start = "/logon-old/start/forgot-password";
         let page = browser.post(start, &[("name", "\\alice"), ("dc", "dc7.corp.example")]).await;
         assert!(page.html.contains("name=\"dc\" value=\"dc7.corp.example\""), "{}", page.html);

@@ -1,4 +1,4 @@
-//! The organisation's own looks: set on the Admin site, worn by every page, and served so that nothing in a picture runs.
+//! Branding: it is set on the Admin site, appears on every page, and is served so that no script in a logo runs.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -21,7 +21,7 @@ async fn choose(browser: &mut Browser, fields: &[(String, String)], (name, conte
     upload(browser, PATH, fields, ("general.looks.logo", name, content)).await
 }
 
-/// Sends what a page holds that shows a change.
+/// Submits a confirmation page.
 async fn confirm(browser: &mut Browser, page: &Page) -> Page {
     let mut fields = fields_of(page);
     set(&mut fields, "stage", "confirmed");
@@ -53,7 +53,7 @@ async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
     assert_eq!(header("content-security-policy"), "default-src 'none'; style-src 'unsafe-inline'; sandbox");
     assert!(header("cache-control").ends_with("immutable") && header("x-content-type-options") == "nosniff");
 
-    // No file leaves the present one.
+    // If no file is chosen, the present logo stays.
     let page = choose(&mut browser, &fields_of(&page), ("", b"")).await;
     assert!(page.html.contains("Nothing would change"), "{}", page.html);
     let mut fields = fields_of(&browser.get(PATH).await);
@@ -132,7 +132,7 @@ async fn every_page_of_every_node_wears_them() {
         assert_eq!(sheet.headers["content-type"], "text/css; charset=utf-8");
         let hostile = format!("/static/colours/{}-", encode("7a1f5c;}body{"));
         assert_eq!(look(&mut browser, &hostile).await.status, StatusCode::NOT_FOUND);
-        // The page of a node that knows another picture gets what there is, and keeps it not.
+        // A request for another logo's hash gets the present logo, which must not be cached.
         let other = look(&mut browser, "/static/logo/0123").await;
         assert_eq!(
             (other.html.as_str(), &other.headers["cache-control"]),

@@ -1,4 +1,4 @@
-//! A code by mail, and the choice among ways to prove who one is.
+//! Codes by mail, and the choice between authentication methods.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -20,7 +20,7 @@ fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
 }
 
-/// A realm that sends mail, but tells nobody of what is done.
+/// A realm with mail but without notifications.
 fn world(proof: Activity) -> World {
     let world = World::raised();
     with_mail(&world, Notices { user: false, administrators: false });
@@ -57,7 +57,7 @@ fn codes(world: &World) -> Vec<String> {
     letters(world).iter().map(|mail| code(&mail.text)).collect()
 }
 
-/// Another code than these, of as many digits.
+/// A six-digit code that is not among these.
 fn other_than(codes: &[String]) -> String {
     (0..).map(|number| format!("{number:06}")).find(|code| !codes.contains(code)).unwrap()
 }
@@ -82,7 +82,7 @@ async fn a_code_goes_by_mail_is_taken_at_another_node_and_once() {
     assert!(page.html.contains("A code has 6 digits.") && !page.html.contains("attempts left"));
     let page = browser.post(STEP, &[("code", &other_than(std::slice::from_ref(&code)))]).await;
     assert!(page.html.contains("You have 4 attempts left."), "{}", page.html);
-    // The answer to the first form is lost on the way, and it comes again: at another node, which spends nothing.
+    // The response is lost, and the browser sends the form again to another node. The repeat uses up nothing.
     let mut again = browser.clone();
     let typed = format!(" {}-{} ", &code[..3], &code[3..]);
     assert_eq!(browser.post(STEP, &[("code", &typed)]).await.heading(), PASSED);
@@ -237,10 +237,10 @@ async fn a_way_is_chosen_and_another_one_gives_no_new_guesses() {
     let code = codes(&world).remove(0);
     let page = browser.post(STEP, &[("code", &other_than(std::slice::from_ref(&code)))]).await;
     assert!(page.html.contains("You have 2 attempts left."), "{}", page.html);
-    // A page that was left goes on where it was, and counts on.
+    // The page of an earlier method still works, and its attempts count towards the same limit.
     let mut left = stale;
     assert!(left.post(STEP, &wrong).await.html.contains("You have 1 attempt left."));
-    // Back at the choice and again at the mail: the code that is under way is still asked for.
+    // After the user chooses mail again, the page still asks for the code that was already sent.
     browser.post(STEP, &[("other", "on")]).await;
     assert_eq!(browser.post(STEP, &[("method", "0")]).await.heading(), "Enter the code from your mail");
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), PASSED);

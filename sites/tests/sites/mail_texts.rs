@@ -1,4 +1,5 @@
-//! The texts of mails on the Admin site: seen, tried with example values, put in place of the program's, and taken away again.
+//! Mail texts on the Admin site: viewing, previewing with example values, replacing the built-in text, and restoring
+//! it.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 

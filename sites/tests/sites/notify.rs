@@ -1,4 +1,4 @@
-//! Who is told by mail, in which words, and that nobody's task fails for it.
+//! Notifications by mail: who gets them, what they say, and that they never make a task fail.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -53,7 +53,7 @@ pub(crate) fn letters(world: &World) -> Vec<Mail> {
     state.outbox().filter_map(open).collect()
 }
 
-/// To whom they go, in which language, about what.
+/// The recipient, language and subject of each waiting mail.
 pub(crate) fn mails(world: &World) -> Vec<(String, String, String)> {
     let about = |mail: Mail| (mail.to.to_string(), mail.language.to_string(), mail.subject);
     let mut mails: Vec<_> = letters(world).into_iter().map(about).collect();
@@ -109,7 +109,7 @@ async fn a_workflow_may_have_others_told_than_its_policy() {
     }
 }
 
-/// A node that is told to stop goes once its tickets are closed.
+/// The order matters, since a stopping node exits as soon as its tickets are closed.
 #[tokio::test]
 async fn the_mail_about_a_task_is_queued_by_the_time_its_ticket_is_closed() {
     let world = World::new();

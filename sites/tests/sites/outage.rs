@@ -1,4 +1,4 @@
-//! Without a quorum or a directory: said plainly, nothing done, and the same browser goes on afterwards.
+//! Without a quorum or a directory, the page says so and nothing is changed. The same browser can continue afterwards.
 
 use crate::browser::*;
 use crate::fakes::*;
@@ -8,7 +8,7 @@ use std::time::Duration;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-/// Nothing here takes longer on a slow machine.
+/// A timeout that is long enough for a slow machine.
 const LIMIT: Duration = Duration::from_secs(20);
 
 async fn at_new_password(world: &World) -> Browser {

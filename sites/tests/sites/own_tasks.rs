@@ -1,4 +1,4 @@
-//! Notifications that people choose, profiles that are up to date, agreements with parameters, and tasks of administrators' own.
+//! Notifications that users choose, up-to-date profiles, agreements with parameters, and custom workflows.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -73,7 +73,7 @@ async fn people_turn_off_what_they_may_and_are_told_the_rest() {
     browser.post(STEP, &[("current", "Alice-0ld-Secret"), NEW[0], NEW[1]]).await;
     assert_eq!(mails(&world).len(), 1, "what nobody may turn off");
 
-    // What the policy does not let people turn off any more is told again, whatever they chose.
+    // Once the policy no longer lets users turn a notification off, it is sent whatever they chose.
     change(&world, |policy| policy.workflows.retain(|workflow| workflow.id != OWN));
     register(&world.node("n1"), "alice", "Correct-Horse-7").await;
     assert_eq!(mails(&world).len(), 2);

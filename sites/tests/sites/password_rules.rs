@@ -1,4 +1,5 @@
-//! The password rules of a policy beside length and kinds: told on the page, held when a password is sent, edited on the Admin site.
+//! Password rules other than length and complexity: shown on the page, enforced on submit, and edited on the Admin
+//! site.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -106,7 +107,7 @@ async fn without_its_list_a_node_takes_no_password_under_the_rule_and_says_so_be
         "{}",
         page.html
     );
-    // The list comes and goes again while somebody types.
+    // The breach list is there when the page loads, and gone when the user submits.
     *world.breaches.0.lock().unwrap() = Some(Vec::new());
     assert_eq!(browser.get(STEP).await.heading(), "Choose a new password");
     *world.breaches.0.lock().unwrap() = None;
@@ -135,7 +136,7 @@ async fn the_rule_is_turned_on_only_where_there_is_a_list() {
     let kept = world.consensus.state().config().unwrap().policies[0].password_rules.clone();
     let sequence = PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: false });
     assert_eq!(kept[2..], [sequence, PasswordRule::Breached(BreachedRule {})]);
-    // What holds already is in nobody's way, so that everything else can be changed.
+    // Once the rule is saved, a missing list does not block other edits.
     *world.breaches.0.lock().unwrap() = None;
     let mut fields = fields_of(&browser.get(&path).await);
     set(&mut fields, "name", "All of them");

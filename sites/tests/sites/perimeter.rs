@@ -20,7 +20,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 const NODE: NodeId = NodeId(4);
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-/// A voter behind a stream: everything is written and read again on its way there and back.
+/// A voter behind a simulated stream: every request and answer is serialised and parsed again.
 pub(crate) struct Wire {
     voter: Arc<dyn SelfService>,
     is_cut: AtomicBool,
@@ -55,7 +55,7 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
     let mut browser = Browser::new(perimeter.clone());
     let page = start(&mut browser, "forgot-password", "alice").await;
     assert!(page.html.contains("Which town were you born in?"), "{}", page.html);
-    // A run may go on at any node, the other way round as well.
+    // A run can move between a perimeter node and a voter in both directions.
     browser.node = world.node("inside");
     let page = browser.post(STEP, &ANSWERS).await;
     assert_eq!(page.heading(), "Choose a new password", "{}", page.html);

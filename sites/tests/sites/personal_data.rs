@@ -1,4 +1,4 @@
-//! What the pages show of a person: as it was typed, the display name alone, or nothing.
+//! How pages name a user: by the typed name, by the display name alone, or not at all.
 
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::fakes::World;
@@ -10,7 +10,7 @@ use passquorum_domain::policy::workflow::{
 
 const NAMES: [&str; 4] = ["alice", "Alice", "Ames", "EXAMPLE\\al"];
 
-/// Has the pages show so much.
+/// Sets how much personal data the pages show.
 pub(crate) fn show(world: &World, personal_data: PersonalData) {
     let mut general = crate::fakes::config().general;
     general.personal_data = personal_data;

@@ -1,4 +1,4 @@
-//! A private mail address: registered with a code that went there, kept beside the questions, and a way back in.
+//! A private mail address: confirmed with a code, stored beside the questions, and used to regain access.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -35,7 +35,7 @@ fn by_code(to: CodeAddress) -> Activity {
     Activity::AuthenticateWithMailCode(MailCodeAuthentication { to, ..MailCodeAuthentication::default() })
 }
 
-/// A realm in which a code that goes there leads to a new password, and *Manage My Profile* asks for an address.
+/// A realm in which a code sent to `to` allows a reset, and *Manage My Profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
     let world = World::raised();
     with_mail(&world, Notices { user: false, administrators: false });
@@ -52,7 +52,7 @@ fn usual() -> World {
     world(CodeAddress::Private, RegisterPrivateAddress::default())
 }
 
-/// Somebody on the page that asks for an address.
+/// Brings a user to the page that asks for an address.
 async fn managing(world: &World, name: &str, password: &str) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "manage-profile", name).await;
@@ -66,7 +66,7 @@ async fn forgotten(world: &World, name: &str) -> (Browser, Page) {
     (browser, page)
 }
 
-/// The codes for a task in the mails that wait for an address.
+/// The codes for a task in the queued mails to an address.
 fn codes(world: &World, to: &str, task: &str) -> Vec<String> {
     let mails = letters(world).into_iter();
     let meant = mails.filter(|mail| mail.to.as_str() == to && mail.subject.contains(task));
@@ -74,7 +74,7 @@ fn codes(world: &World, to: &str, task: &str) -> Vec<String> {
     meant.map(|mail| code(&mail.text)).collect()
 }
 
-/// Has an address registered, and waits until another code may be sent.
+/// Registers an address, and waits until another code may be sent.
 async fn register_address(world: &World, name: &str, password: &str, address: &str) -> Page {
     let (mut browser, _) = managing(world, name, password).await;
     browser.post(STEP, &[("address", address)]).await;

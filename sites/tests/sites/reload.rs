@@ -1,4 +1,4 @@
-//! Browsers as people use them: pages are loaded again and come back to, buttons are pressed twice, and two tabs stand open.
+//! Browsers as people use them: reloads, the back button, double clicks, and two open tabs.
 
 use crate::browser::*;
 use crate::fakes::*;
@@ -20,7 +20,7 @@ async fn world() -> World {
     world
 }
 
-/// Attempts that count against people now.
+/// The attempts that now count towards the lockout of any user.
 fn attempts(world: &World) -> u32 {
     let state = world.consensus.state();
     let of = |record: &passquorum_domain::state::audit::AuditRecord| record.subject;
@@ -29,7 +29,7 @@ fn attempts(world: &World) -> u32 {
     counters.map(|counter| counter.failures).sum()
 }
 
-/// Both the site of a node with the key, and that of one in the perimeter.
+/// The sites of a node with the realm key and of a perimeter node.
 fn nodes(world: &World) -> [Router; 2] {
     [world.node("n1"), world.perimeter(Wire::to(world))]
 }
@@ -238,7 +238,7 @@ async fn a_password_manager_finds_the_page_that_changes_a_password() {
         assert!(sent.status.is_redirection(), "{}", sent.status);
         assert_eq!(location(&sent), "/self-service/start/change-password");
         assert_eq!(browser.get(KNOWN).await.heading(), "Manage My Passwords");
-        // By this one they tell whether a site answers everything with a page.
+        // Password managers request this URL to detect sites that answer every path with 200.
         let none = "/.well-known/resource-that-should-not-exist-whose-status-code-should-not-be-200";
         assert_eq!(browser.get(none).await.status, StatusCode::NOT_FOUND);
     }

@@ -1,4 +1,4 @@
-//! An earlier profile that another hand puts back: nobody gets in with it, and it shows to those who help.
+//! An old profile that another program writes back authenticates no user, and staff can see that it was rewritten.
 
 use crate::browser::*;
 use crate::fakes::*;

@@ -34,7 +34,7 @@ fn dn(name: &str) -> DistinguishedName {
     DistinguishedName::parse(&format!("CN={name},DC=example,DC=com")).unwrap()
 }
 
-/// Gives a role to a group of which somebody is the only member.
+/// Gives a role to a new group with this user as its only member.
 pub(crate) fn give(world: &World, name: &str, role: AdminRole) {
     let group = dn(&format!("Role of {name}"));
     world.directory.edit(name, |user| user.groups.push(group.clone()));
@@ -64,7 +64,7 @@ pub(crate) async fn signed_in(world: &World, name: &str) -> Browser {
     browser
 }
 
-/// The address of a route that is about the first policy, where it is about one.
+/// Fills in a route's path. A route about a policy gets the first policy.
 fn address(path: &str) -> String {
     let path = if path.starts_with("/admin/policies") {
         path.replace("{id}", &POLICY.to_string())
@@ -100,13 +100,13 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
         for route in ROUTES.iter().filter(|route| route.access != Access::Open) {
             let what = format!("{name}: {} {}", route.method, route.path);
             let permission = route.permission.unwrap_or_else(|| panic!("{what} names no permission"));
-            // What ends a session ends it for each copy of the browser.
+            // Signing out ends the session for every clone of the browser, so that route gets its own session.
             let ends = route.path == "/admin/sign-out";
             let mut own = if ends { signed_in(&world, name).await } else { browser.clone() };
             let (before, count) = (config(&world), refused(&world));
             let page = ask(&mut own, &route.method, &address(route.path)).await;
             let is_refused = page.status == StatusCode::FORBIDDEN;
-            // Of the history she sees what is about her policy, and this revision added another.
+            // Olga sees only revisions about her policy, and this revision added another policy.
             let is_hers = name != "olga" || !route.path.starts_with("/admin/history/");
             assert_eq!(!is_refused, name == "root" || permitted.contains(&permission) && is_hers, "{what}");
             if is_refused {
@@ -161,7 +161,7 @@ async fn an_administrator_of_a_policy_edits_it_and_is_refused_by_name_what_would
     let path = format!("/admin/policies/{POLICY}");
     let page = olga.get(&path).await;
     assert!(page.html.contains("Only administrators with the full role can change this."), "{}", page.html);
-    // A browser sends nothing of what is disabled.
+    // A browser does not send disabled inputs.
     let mut fields = fields_of(&page);
     fields.retain(|(name, _)| {
         !["name", "scope.", "notices.", "helpdesk.groups"].iter().any(|locked| name.starts_with(locked))
@@ -292,7 +292,7 @@ async fn roles_are_given_by_a_form_that_warns_before_one_takes_ones_own() {
     assert_eq!(send(&mut root, "/admin/roles", &fields).await.status, StatusCode::SEE_OTHER);
     let olga = config(&world).administrators.iter().find(|group| group.group == dn("Role of olga")).cloned();
     assert_eq!(olga.unwrap().role, AdminRole::PolicyAdministrator([POLICY, OTHER].into()));
-    // It holds at once, for who is signed in too.
+    // The change applies at once, also to existing sessions.
     assert_eq!(look(&mut root, "/admin/audit").await.status, StatusCode::OK);
     assert_eq!(look(&mut root, "/admin/roles").await.status, StatusCode::FORBIDDEN);
     assert_eq!(send(&mut root, "/admin/roles", &fields).await.status, StatusCode::FORBIDDEN);
@@ -328,7 +328,8 @@ async fn nobody_wins_a_role_by_a_policy_that_others_administer() {
     assert_eq!(page.status, StatusCode::FORBIDDEN, "{}", page.html);
     assert!(page.html.contains("You may use the Admin or the Helpdesk site"), "{}", page.html);
     let groups = config(&world).administrators.iter().filter(|group| group.role.is_full()).cloned().collect();
-    // She could else lock them out, or let them be guessed at.
+    // The policy's lockout must not govern the sign-in of staff. Its administrator could otherwise lock them out, or
+    // allow guessing of their passwords.
     let mut policy = config(&world).policies[0].clone();
     policy.lockout.threshold = 1;
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));

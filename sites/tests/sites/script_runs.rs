@@ -1,4 +1,4 @@
-//! What administrators see of how their scripts went, and that people see nothing of it.
+//! What administrators see of their scripts' runs, and that users see none of it.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -12,7 +12,7 @@ use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::ports::{Answered, Phase, ScriptFault};
 
-/// Whoever has given their password unlocks their account, with a script around it.
+/// A password check, then an unlock with a script around it.
 fn steps() -> Vec<Activity> {
     let around = Around {
         script: "fn pre_load(run) {}".into(),
@@ -25,7 +25,7 @@ fn steps() -> Vec<Activity> {
     ]
 }
 
-/// What Alice comes to once she has given hers.
+/// The page that Alice gets after she enters her password.
 async fn proved(node: &axum::Router) -> Page {
     let mut browser = Browser::new(node.clone());
     start(&mut browser, "forgot-password", "alice").await;
@@ -97,7 +97,7 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
     }
 }
 
-/// It runs as the node's user, and nothing was entered here.
+/// A command runs under the node's account, so its output is restricted even without any user input.
 #[tokio::test]
 async fn what_a_command_writes_is_for_the_full_role_alone() {
     let world = realm();

@@ -74,7 +74,7 @@ async fn the_access_account_is_nobody_here_whatever_the_password() {
         let failure = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
         assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials));
     }
-    // It counts as a name that nobody has does, and the domain never hears of it.
+    // Attempts on the access account count like those on an unknown name, and never reach the domain.
     for _ in 0..3 {
         sign_in(&world, Site::Helpdesk, "root", "wrong").await.unwrap_err();
     }

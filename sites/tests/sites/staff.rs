@@ -11,14 +11,14 @@ use http::header;
 use std::fmt::Write as _;
 use uuid::Uuid;
 
-/// Signs in, and answers with the first answer.
+/// Signs in, and returns the response without following its redirect.
 pub(crate) async fn sign_in(browser: &mut Browser, site: &str, name: &str, password: &str) -> Page {
     let path = format!("/{site}/sign-in");
     browser.get(&path).await;
     browser.submit(&path, &[("name", name), ("password", password)]).await
 }
 
-/// Somebody signed in on the Admin site.
+/// A browser that is signed in on the Admin site.
 pub(crate) async fn administrator(world: &World) -> Browser {
     let mut browser = Browser::new(world.node("n1"));
     let page = sign_in(&mut browser, "admin", "root", "Rita-0ld-Secret").await;
@@ -26,17 +26,17 @@ pub(crate) async fn administrator(world: &World) -> Browser {
     browser
 }
 
-/// Where an answer leads.
+/// The `Location` header of a response.
 pub(crate) fn location(page: &Page) -> &str {
     page.headers.get(header::LOCATION).map_or("", |value| value.to_str().unwrap())
 }
 
-/// Loads a page without following where it leads.
+/// Loads a page without following redirects.
 pub(crate) async fn look(browser: &mut Browser, path: &str) -> Page {
     browser.send(browser.request("GET", path).body(Body::empty()).unwrap()).await
 }
 
-/// The path of a route with ids that exist where they can.
+/// Fills in the parameters of a route's path, with existing ids where possible.
 pub(crate) fn concrete(path: &str) -> String {
     path.replace("{id}", &CONNECTION.to_string())
         .replace("{question}", &Uuid::nil().to_string())
@@ -86,13 +86,13 @@ pub(crate) fn set(fields: &mut Vec<(String, String)>, name: &str, value: &str) {
     fields.push((name.to_owned(), value.to_owned()));
 }
 
-/// Sends a form, and again from the page that shows what it would change.
+/// Submits a form and confirms the change.
 pub(crate) async fn send(browser: &mut Browser, path: &str, fields: &[(String, String)]) -> Page {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     save(browser, path, &fields).await
 }
 
-/// The same for the fields of a small form.
+/// Like [`send`], for borrowed fields.
 pub(crate) async fn save(browser: &mut Browser, path: &str, fields: &[(&str, &str)]) -> Page {
     let page = browser.submit(path, fields).await;
     if !page.html.contains("value=\"confirmed\"") {
@@ -104,7 +104,7 @@ pub(crate) async fn save(browser: &mut Browser, path: &str, fields: &[(&str, &st
     browser.submit(path, &again).await
 }
 
-/// Sends a form as a browser does that has a file to send: the input, the file's name, and what is in it.
+/// Submits a multipart form with one file, given as input name, file name and content.
 pub(crate) async fn upload(
     browser: &mut Browser,
     path: &str,

@@ -1,5 +1,5 @@
-//! What administrators write, in several languages: read in the one of the page, the same question in each, and edited on the
-//! Admin site.
+//! Translations of administrators' texts: users read them in the page's language, a question stays the same question in
+//! every language, and the Admin site edits them.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -19,7 +19,7 @@ fn german(text: &str) -> Translations {
     [(Language::german(), text)].into()
 }
 
-/// A realm that asks and says something in German too.
+/// A realm with German translations of its questions and other texts.
 fn world() -> World {
     let world = World::raised();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
@@ -48,7 +48,7 @@ async fn what_administrators_wrote_is_read_in_the_language_of_the_page() {
         assert!(home.contains("Verloren") && home.contains("Ein neues Kennwort bekommen."), "{home}");
         let page = start(&mut browser, "forgot-password", "alice").await;
         assert!(page.html.contains("<p>Für Verloren gilt:</p>\n<p>Seien Sie nett.</p>"), "{}", page.html);
-        // The page is in the language that it is looked at in, whatever the task was begun in.
+        // The page uses the present language, not the one in which the task began.
         let page = browser.get("/self-service/step?lang=ar").await;
         assert!(page.html.contains("<p>For Lost it: be good.</p>"), "{}", page.html);
         browser.post(STEP, &[("accept", "on")]).await;

@@ -1,5 +1,5 @@
-//! A person whom two connections show is one person; the first policy that serves them by either decides which is used. And
-//! how a connection is changed for one policy alone.
+//! A user who is visible through two connections is one user. The first policy that serves them through either decides
+//! which connection is used. Also tests changing a connection for one policy alone.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -39,7 +39,7 @@ fn strict(connection: ConnectionId) -> ManagementPolicy {
     strict
 }
 
-/// Two connections, the second of which shows these people too; its policy stands first.
+/// Two connections, of which the second also sees these users. The second connection's policy comes first.
 fn world(also: &[&str]) -> World {
     let world = World::raised();
     let second = DomainConnection {
@@ -64,7 +64,7 @@ fn world(also: &[&str]) -> World {
 async fn the_first_policy_by_either_way_serves_and_decides_which_is_used() {
     let world = world(&["alice"]);
     let mut admin = administrator(&world).await;
-    // Nobody chooses by what they type.
+    // A user cannot choose the policy by how they write their name.
     for name in ["alice", "EXAMPLE\\alice", "other\\alice", "alice@example.com"] {
         let page = admin.post("/admin/policies/explain", &[("name", name)]).await;
         for text in
@@ -177,7 +177,7 @@ async fn whom_two_connections_show_is_counted_once_and_for_the_first_policy() {
     assert!(page.html.contains("2 users, 0 of them registered."), "without alice: {}", page.html);
 }
 
-/// The connection behind LDAPS, with a second policy that uses it.
+/// A realm with an LDAPS connection that two policies use.
 fn shared() -> World {
     let world = World::raised();
     let mut connection = world.consensus.state().config().unwrap().connections[0].clone();

@@ -1,5 +1,5 @@
-//! The page of the webhooks: one is added, told of, changed and taken away, and its secret is on no page. Settings stay with their
-//! webhook whoever else edits.
+//! The Webhooks page: adding, showing, changing and removing a webhook. No page shows its secret. Typed settings stay
+//! with their webhook when another administrator edits the list.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -21,7 +21,7 @@ fn webhooks(world: &World) -> Vec<Webhook> {
     world.consensus.state().config().unwrap().general.webhooks.clone()
 }
 
-/// What a webhook's input is called.
+/// The name of a webhook's input.
 fn input(webhook: &Webhook, name: &str) -> String {
     format!("general.webhooks[{}].{name}", webhook.id)
 }
@@ -66,7 +66,7 @@ async fn a_webhook_is_added_told_of_changed_and_taken_away() {
     let page = browser.get(PATH).await;
     assert!(page.html.contains(": it answers 503. Waiting records: 0."), "{}", page.html);
 
-    // Without a secret the kept one stays, but not for another host.
+    // An empty field keeps the stored secret, unless the host changes.
     let mut fields = fields_of(&page);
     set(&mut fields, &input(&siem, "name"), "Other");
     assert_eq!(send(&mut browser, PATH, &fields).await.status, StatusCode::SEE_OTHER);

@@ -1,4 +1,4 @@
-//! Workflows beyond the default ones: several actions, agreements, ways back, chosen questions, passcodes.
+//! Workflows beyond the default ones: several actions, agreements, restarts, selected questions, passcodes.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
@@ -165,7 +165,7 @@ async fn chosen_questions_are_asked_of_everyone_and_only_who_answered_them_passe
     }
     assert_eq!(browser.post(STEP, &ANSWERS[..1]).await.heading(), "Choose a new password");
 
-    // A question that this person has not answered: nobody passes, whatever is typed.
+    // If the user has not registered one of the questions, no answer passes.
     let world = ask(&[TOWN, PET]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world).await;
@@ -211,7 +211,7 @@ fn with_passcodes(world: &World) {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
 }
 
-/// Has the helpdesk give alice a passcode.
+/// Gives alice a passcode through the helpdesk.
 pub(crate) async fn assign(desk: &mut Browser, hours: &str) -> (Page, String) {
     let page = desk.submit("/helpdesk/find", &[("name", "alice")]).await;
     let guid = page.hidden("guid").unwrap();
@@ -258,7 +258,7 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     let mut again = browser.clone();
     let page = browser.post(STEP, &[("passcode", &typed)]).await;
     assert_eq!(page.heading(), "Choose your security questions");
-    // The same form once more, as if its answer had been lost: it spends nothing, and counts no attempt.
+    // The same form again, as if the response had been lost. It uses up nothing and counts no attempt.
     again.node = world.node("n2");
     let page = again.post(STEP, &[("passcode", &passcode)]).await;
     assert_eq!(page.heading(), "Choose your security questions", "{}", page.html);

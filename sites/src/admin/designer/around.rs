@@ -1,4 +1,4 @@
-//! What stands around a built-in activity, as inputs beside the activity's own and back.
+//! Builds and reads the inputs for the script and the command that run around a built-in activity.
 
 use super::custom::{attributes, identifier};
 use crate::admin::fields::Fields;
@@ -7,7 +7,7 @@ use passquorum_domain::policy::workflow::{Activity, Around, Identifier};
 
 const SCRIPT: &str = "Written in Rhai, at most 20000 characters. Leave empty for no script. pre_load(run) runs before the page and may show(text). post_load(run) and pre_executing(run) run before the activity does its work and may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.time contains the date, weekday, hour and minute in UTC. run.values contains the values that were set before. The script does not see what the user types on the page. Administrators see the output of print(text) on the page Scripts and in a dry run: print no secrets.";
 
-/// None for an activity that may not have anything around it.
+/// Returns no inputs for an activity that cannot have a script or a command.
 pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
     if !activity.acts() {
         return Vec::new();

@@ -1,5 +1,5 @@
-//! An activity's settings as inputs, and back. A description is enough for most; the others know the policy's questions or further
-//! languages.
+//! Builds and reads the inputs of an activity's settings. Most come from the settings' descriptions. The others need
+//! the policy's questions or the available languages.
 
 use super::{custom, settings};
 use crate::admin::described;

@@ -1,4 +1,4 @@
-//! The settings of a custom activity as inputs and back. Its fields are rows; rows that are empty are for more of them.
+//! Builds and reads the inputs of a custom activity. Each of its fields is a row, and empty rows take new fields.
 
 use crate::admin::fields::Fields;
 use crate::admin::inputs::Input;
@@ -61,7 +61,7 @@ pub(in crate::admin) fn inputs(at: &str, activity: &CustomActivity, languages: &
     inputs
 }
 
-/// The attributes of the person that a script is told.
+/// The input for the user attributes that a script receives.
 pub(super) fn attributes(name: String, label: &str, reads: &BTreeSet<UserAttribute>) -> Input {
     Input::lines(
         name,
@@ -114,7 +114,7 @@ fn control_inputs(
         Input::number(name("most"), &label("maximum length"), "At most 256.", bounds.most),
         Input::lines(name("options"), &label("options"), "For a choice. One per line.", options),
     ]);
-    // At every field: one that moves up for another that is taken out keeps them.
+    // Every row has these inputs, so that a field keeps its translations when a removal moves it up.
     let none = Translations::default();
     let options = control.map_or(&none, |control| &control.options);
     inputs.extend(languages.lists(&name("options"), &label("options"), options));
@@ -174,7 +174,7 @@ fn read_control(fields: &mut Fields, at: &str) -> Option<FormControl> {
     })
 }
 
-/// A name for scripts. Another one stands in for what is none, so that its row stays on the page.
+/// Reads an identifier for scripts. A placeholder replaces an invalid one, so that its row stays on the page.
 pub(super) fn identifier(fields: &mut Fields, name: &str) -> Option<Identifier> {
     fields
         .text(name)
@@ -186,7 +186,7 @@ pub(super) fn identifier(fields: &mut Fields, name: &str) -> Option<Identifier> 
         .ok()
 }
 
-/// The input of a field of the activity, as the configuration's check names that.
+/// Maps the path of an activity's field, as validation reports it, to the name of its input.
 pub(in crate::admin) fn input_at(path: &str) -> String {
     path.replace("controls[", "field.").replace(']', "")
 }
@@ -200,7 +200,7 @@ pub(in crate::admin) mod tests {
         [(Language::german(), text)].into()
     }
 
-    /// One with every kind of field.
+    /// A custom activity with every kind of field.
     pub(in crate::admin) fn full() -> CustomActivity {
         let bounds = TextBounds { least: 4, most: 12 };
         let options = vec!["Red".to_owned(), "Blue".to_owned()];

@@ -1,5 +1,5 @@
-//! A workflow that is being composed. It travels in the form: every press sends all of it, and nothing is kept before it is
-//! saved.
+//! A workflow that is being edited. It exists only in the form: every button press sends all of it, and nothing is
+//! stored until it is saved.
 
 use super::shared::Origin;
 use super::{around, catalogue, custom};
@@ -12,7 +12,7 @@ use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowProblem};
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
-/// A workflow as it stands in the form.
+/// A workflow as the form holds it.
 pub(super) struct Draft {
     pub(super) workflow: Workflow,
     /// What each of its activities was before it was edited, in their order.
@@ -20,19 +20,19 @@ pub(super) struct Draft {
 }
 
 impl Draft {
-    /// One that nobody has edited yet.
+    /// The draft of a stored workflow, before any edit.
     pub(super) fn of(workflow: Workflow) -> Self {
         let origins = workflow.activities.iter().map(Origin::of).collect();
         Self { workflow, origins }
     }
 
-    /// One that is not there yet: empty, or a copy of another workflow.
+    /// The draft of a new workflow: empty, or a copy of another one.
     pub(super) fn unsaved(workflow: Workflow) -> Self {
         let origins = workflow.activities.iter().map(Origin::unsaved).collect();
         Self { workflow, origins }
     }
 
-    /// Adds an activity: at this place, or as the last.
+    /// Adds an activity at this index, or at the end.
     pub(super) fn add(&mut self, activity: Activity, place: Option<usize>) -> Done {
         let last = self.workflow.activities.len();
         let at = place.unwrap_or(last).min(last);
@@ -53,12 +53,12 @@ impl Draft {
     }
 }
 
-/// What an administrator pressed.
+/// The button that an administrator pressed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Press {
-    /// Nothing that changes it: the page again.
+    /// Show the page again without a change.
     Show,
-    /// Add the activity with this key: at this place, or as the last.
+    /// Add the activity with this key at this index, or at the end.
     Add(&'static str, Option<usize>),
     /// Add a copy of the custom activity with this digest.
     Copy(Uuid, Option<usize>),
@@ -66,11 +66,11 @@ pub(super) enum Press {
     Move { from: usize, to: usize },
     /// Take an activity out.
     Remove(usize),
-    /// Save it.
+    /// Save the workflow.
     Save,
-    /// See one of its pages as the user will; the page for the name is 0.
+    /// Preview one of its pages. Page 0 asks for the user name.
     Preview(usize),
-    /// Try it on somebody without changing anything.
+    /// Start a dry run for a test user.
     Rehearse,
 }
 
@@ -100,15 +100,15 @@ impl Press {
     }
 }
 
-/// What a press did to the list.
+/// The effect of a button press on the list of activities.
 pub(super) struct Done {
-    /// The activity that it was about, where it is now.
+    /// The new index of the affected activity.
     pub(super) at: Option<usize>,
-    /// In words.
+    /// The message for the administrator.
     pub(super) told: String,
 }
 
-/// Does to the list what a press says; nothing where there is nothing to do.
+/// Applies a button press to the list of activities. Returns `None` if the list does not change.
 pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<Done> {
     let last = draft.workflow.activities.len();
     match press {
@@ -127,12 +127,12 @@ pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<Done> {
     }
 }
 
-/// How the inputs of an activity begin.
+/// The name prefix of an activity's inputs.
 pub(super) fn prefix(place: usize) -> String {
     format!("a.{place}")
 }
 
-/// The inputs about the workflow as a whole that a realm at this level may have.
+/// The inputs for the workflow as a whole.
 pub(super) fn about(workflow: &Workflow, languages: &Languages) -> Vec<Input> {
     let mut inputs =
         vec![Input::line("name", "Name", "The name that users see. 1 to 100 characters.", &workflow.name)];
@@ -164,7 +164,7 @@ const fn to(user: bool, administrators: bool) -> Option<Notices> {
     Some(Notices { user, administrators })
 }
 
-/// Who may be told how a workflow ended.
+/// The options for who gets a mail when a workflow ends.
 const TOLD: [(&str, Option<Notices>, &str); 5] = [
     ("", None, "As set in the policy"),
     ("user", to(true, false), "The user"),
@@ -173,7 +173,7 @@ const TOLD: [(&str, Option<Notices>, &str); 5] = [
     ("nobody", to(false, false), "Nobody"),
 ];
 
-/// The workflow as it was sent, under the id and kind of `base`.
+/// Reads the workflow from the form. It keeps the id and kind of `base`.
 pub(super) fn read(fields: &mut Fields, base: &Workflow) -> Draft {
     let (mut activities, mut origins) = (Vec::new(), Vec::new());
     while let Some(blank) = activity::blank(fields.raw(&format!("{}.kind", prefix(activities.len())))) {
@@ -203,7 +203,7 @@ fn read_notices(fields: &mut Fields) -> Option<Notices> {
     TOLD.iter().find(|(key, ..)| *key == sent).and_then(|(_, notices, _)| *notices)
 }
 
-/// What is wrong with the list, under the names of what it is about: an activity, or one of its inputs.
+/// The problems of the list of activities, each mapped to its activity or to one of that activity's inputs.
 pub(super) fn problems(workflow: &Workflow) -> Vec<Problem> {
     let of = |place: &usize, input: &str| format!("{}{input}", prefix(place.saturating_sub(1)));
     let field = |problem: &WorkflowProblem| match problem {
@@ -224,7 +224,7 @@ pub(super) fn problems(workflow: &Workflow) -> Vec<Problem> {
     problems.iter().map(|problem| Problem { field: field(problem), message: problem.to_string() }).collect()
 }
 
-/// The configuration's problems with this workflow under the names of the form's inputs; those of [`problems`] left out.
+/// Maps the configuration's problems with this workflow to the form's inputs. Skips those that [`problems`] reports.
 pub(super) fn located(found: Vec<Problem>, place: usize) -> Vec<Problem> {
     let own = format!(".workflows[{place}].");
     let input = |problem: Problem| {
@@ -252,7 +252,7 @@ mod tests {
     use passquorum_domain::policy::workflow::CustomActivity;
     use passquorum_domain::types::ids::WorkflowId;
 
-    /// One with nothing in it.
+    /// A draft without activities.
     fn empty() -> Draft {
         let fresh = || WorkflowId(Uuid::nil());
         let workflow = Workflow::defaults(fresh).remove(0);

@@ -1,4 +1,4 @@
-//! The draft's pages, one at a time, as people will see them. The draft goes with the bar above.
+//! Previews the draft's pages one at a time, as users will see them. The bar above the page carries the draft.
 
 use super::{Subject, rehearsal};
 use crate::admin::edit::Desk;

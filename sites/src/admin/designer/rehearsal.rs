@@ -1,5 +1,6 @@
-//! The dry run: a draft tried on somebody by name. It tells whom the name means, which policy serves them, what each step
-//! would show and what would be done; the directory is read, nothing is changed and nothing is counted but the audit record.
+//! The dry run of a draft for a named user. It reports which user the name matches, which policy serves them, what each
+//! step would show and what would be done. It reads the directory and writes an audit record, but changes and counts
+//! nothing else.
 
 use super::Subject;
 use crate::admin::edit::Desk;
@@ -30,15 +31,15 @@ use passquorum_sites_engine::run::step_form::{Field, StepForm, Takes};
 use passquorum_sites_engine::self_service::rehearsal::{Trial, Tried, rehearse};
 use std::sync::Arc;
 
-/// The field with the name of the person.
+/// The field with the name of the test user.
 pub(super) const TESTER: &str = "tester";
 
 const NOT_SERVED: &str = "This policy serves no user with this name.";
 
-/// The field with the language that the pages are to be seen in.
+/// The field with the language in which to show the pages.
 const LANGUAGE: &str = "tester-language";
 
-/// The inputs for them.
+/// The inputs for the test user and the language.
 pub(super) fn inputs(languages: &Languages) -> Vec<Input> {
     let name = Input::line(TESTER, "Test user", "Such as jdoe or CORP\\jdoe.", "");
     let none = (String::new(), "Original texts".to_owned());
@@ -63,25 +64,25 @@ struct RehearsalPage {
     found: Found,
 }
 
-/// Who the name is.
+/// The result of looking up the name.
 enum Found {
-    /// Nobody, or several.
+    /// There is no single user to report on, for this reason.
     NotOne(&'static str),
-    /// This person.
+    /// Exactly one user.
     One(Box<PersonReport>),
 }
 
-/// What is told of a person.
+/// The result of the dry run for one user.
 struct PersonReport {
     dn: String,
     domain: String,
-    /// What was found out before the first step: in words, and whether it stands in the way.
+    /// The findings before the first step, each with whether it blocks the user.
     facts: Vec<(String, bool)>,
     steps: Vec<Step>,
     mails: Vec<String>,
 }
 
-/// One step in words.
+/// The description of one step.
 struct Step {
     label: &'static str,
     reached: bool,
@@ -93,7 +94,7 @@ struct Step {
     obstacle: Option<String>,
 }
 
-/// Tries a draft under a configuration that has it.
+/// Shows the dry run of a draft. `config` already contains the draft.
 pub(super) async fn page(
     desk: &Desk,
     subject: &Subject,
@@ -127,7 +128,7 @@ async fn found(
         Person::One(ways) => Some(people::subject(ports, ways.guid())?),
         Person::Nobody | Person::Several => None,
     };
-    // Before anything that only they and their administrator are to know is read.
+    // Write the audit record before reading anything that only the user and their administrator may know.
     let note = format!("{} of {} on {name}, by {}", draft.name, subject.policy.name, desk.staff.display_name);
     let event = AuditEvent::WorkflowRehearsed(subject.policy.id);
     ports.record(desk.staff.actor(), event, hash, &note).await?;
@@ -146,7 +147,7 @@ async fn found(
         }
     };
     let served = people::serving(&config, &ways).await?;
-    // Whoever edits some policies only is told of their people only.
+    // An administrator without the full role sees only the users whom this policy serves.
     if !desk.rights.are_full() && served.is_none_or(|(policy, _)| policy.id != subject.policy.id) {
         return Ok(Found::NotOne(NOT_SERVED));
     }
@@ -243,7 +244,7 @@ fn prints(run: &Run) -> impl Iterator<Item = String> {
     run.printed.lines().map(move |line| format!("{}, {line}", run.place.phase.name()))
 }
 
-/// What a step shows, in short; never an answer.
+/// Summarises what a step shows. Never includes an answer.
 fn shown(form: StepForm) -> Vec<String> {
     let text = form.text.into_iter().flat_map(|paragraph| paragraph.lines());
     let fields = form.groups.into_iter().flat_map(|group| group.fields);
@@ -259,7 +260,7 @@ fn shown(form: StepForm) -> Vec<String> {
     std::iter::once(form.title).chain(text).chain(fields.filter_map(field)).collect()
 }
 
-/// Who would be told by mail of what is done.
+/// Describes who would get a mail about the result.
 fn mails(
     config: &RealmConfig,
     policy: &ManagementPolicy,

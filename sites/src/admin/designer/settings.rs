@@ -1,4 +1,4 @@
-//! The settings of the activities that ask security questions, as inputs and back.
+//! Builds and reads the inputs of the activities that ask security questions.
 
 use crate::admin::described;
 use crate::admin::fields::Fields;
@@ -12,7 +12,7 @@ use passquorum_domain::types::ids::QuestionId;
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::configuration::settings::Setting;
 
-/// Questions that a draw begins with.
+/// The default number of questions to draw at random.
 const USUAL_DRAW: u32 = 2;
 
 const SORTS: [(QuestionSort, &str, &str); 3] = [
@@ -63,7 +63,7 @@ pub(super) fn question_inputs(at: &str, settings: &QuestionAuthentication, qa: &
             settings.name_wrong,
         ),
     ]);
-    // Those that are chosen stand first, in their order, which is the order in which they are asked.
+    // The selected questions come first, in the order in which they are asked.
     let chosen = these.iter().filter_map(|id| qa.listed(*id));
     let others = qa.questions.iter().filter(|question| !these.contains(&question.id));
     inputs.extend(chosen.chain(others).map(|question| {
@@ -96,7 +96,7 @@ fn mail_code_settings() -> &'static [Setting] {
     activity::settings(&Activity::AuthenticateWithMailCode(MailCodeAuthentication::default()))
 }
 
-/// A way to prove who one is, without its settings.
+/// An authentication method, without its settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Method {
     Questions,

@@ -1,5 +1,5 @@
-//! The mails that wait: since when, why, and when each is tried again. One that is set aside, or whose next attempt is far off, can be
-//! tried at once. To whom they go is not shown.
+//! Lists the waiting mails: since when and why each waits, and when it is tried again. An administrator can retry a
+//! mail at once if it is set aside or its next attempt is far off. Recipients are not shown.
 
 use super::PART;
 use crate::admin::edit::{Desk, Notice};
@@ -20,7 +20,7 @@ use serde::Deserialize;
 
 pub(in crate::admin) const QUEUE: &str = "/admin/mail/queue";
 
-/// More are not listed; `passquorum mail queue` has all.
+/// The maximum number of mails on the page. `passquorum mail queue` lists all.
 const MOST: usize = 100;
 
 #[derive(Template)]
@@ -62,13 +62,13 @@ impl QueuePage {
     }
 }
 
-/// What was asked for, in the query of the page that follows.
+/// The query parameter that reports a retry after a redirect.
 #[derive(Deserialize)]
 pub(in crate::admin) struct Asked {
     retried: Option<String>,
 }
 
-/// The mails, those that are set aside first, then the oldest.
+/// Lists the mails that are set aside, then the others, each oldest first.
 pub(in crate::admin) async fn show(desk: Desk, Query(query): Query<Asked>) -> Result<Response, PageError> {
     let state = desk.app.ports.current().await?;
     let now = desk.app.ports.now();
@@ -83,7 +83,7 @@ pub(in crate::admin) async fn show(desk: Desk, Query(query): Query<Asked>) -> Re
     render(&QueuePage { page: desk.page("Waiting mails")?, part: PART, notice, waiting, rows })
 }
 
-/// Has one tried at once.
+/// Releases a waiting mail, so that the leader tries it at once.
 pub(in crate::admin) async fn retry(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let id = form.text("mail").and_then(|id| id.parse().ok());
     let id = id.ok_or_else(|| Failure::bad_input("Choose a mail from the list."))?;

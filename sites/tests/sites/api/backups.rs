@@ -1,4 +1,4 @@
-//! Backups as the API hands them out, another access account, and a configuration from another realm.
+//! The API exports backups, changes the access account, and imports the configuration of another realm.
 
 use super::Api;
 use axum::body::Body;

@@ -1,4 +1,4 @@
-//! Workflows for another realm by the API: signed there, looked at here, and put in force as any other change.
+//! Workflow bundles over the API: one realm signs them, and another previews them and saves them like any other change.
 
 use super::Api;
 use crate::fakes::POLICY;

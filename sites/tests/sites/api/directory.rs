@@ -1,4 +1,5 @@
-//! What is kept for legacy clients: listed whosever it is, tidied up by name, and audited first.
+//! The directory objects for legacy clients. The API lists them whoever owns them, removes them by name, and writes the
+//! audit record first.
 
 use super::Api;
 use crate::fakes::Controller;
@@ -59,7 +60,7 @@ async fn points_are_told_apart_and_only_strangers_can_be_removed() {
     assert_eq!(records(&api, &AuditEvent::PointRemoved), 1);
     assert!(legacy.points.lock().unwrap().iter().all(|point| point.dn != foreign));
 
-    // Nobody keeps it any more where the realm is not mirrored.
+    // Without a mirror, no node maintains this point any more.
     api.consensus.mirror(false);
     assert_eq!(api.call("POST", &path, &[], remove(&own)).await.status.as_u16(), 204);
 }

@@ -1,5 +1,5 @@
-//! The OpenAPI document tells of each route, with its scope and body limit, and of nothing else. It is read by its layout:
-//! one line for each path, method, scope and limit. `ops/rig/openapi.py` holds what it says against a running realm.
+//! The OpenAPI document describes exactly the API's routes, each with its scope and body limit. The tests rely on its
+//! layout: one line for each path, method, scope and limit. `ops/rig/openapi.py` checks it against a running realm.
 
 use super::{Access, Api, ROUTES};
 use crate::fakes::policy;
@@ -26,7 +26,7 @@ use uuid::Uuid;
 
 const DOCUMENT: &str = include_str!("../../../src/api/openapi.yaml");
 
-/// What it says of one operation.
+/// What the document says about one operation.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Operation {
     security: String,
@@ -65,7 +65,7 @@ fn operations() -> BTreeMap<(String, String), Operation> {
 #[test]
 fn the_document_tells_of_each_route_and_its_scope_and_of_no_other() {
     let mut told = operations();
-    // Of the node, and not of this table.
+    // The node serves these routes itself, so the route table does not list them.
     for path in ["/live", "/ready"] {
         let operation = told.remove(&(path.to_owned(), "GET".to_owned()));
         assert_eq!(operation.unwrap().security, "[]", "{path}");
@@ -96,7 +96,7 @@ fn the_document_tells_of_each_route_and_its_scope_and_of_no_other() {
     }
 }
 
-/// Within braces a text without quotes ends at a comma, and what follows is read as a field.
+/// In a YAML flow mapping, a comma ends an unquoted text, and the rest is read as another field.
 #[test]
 fn no_description_is_cut_short_by_a_comma() {
     for line in DOCUMENT.lines() {
@@ -111,7 +111,7 @@ fn no_description_is_cut_short_by_a_comma() {
     }
 }
 
-/// The later of two with one name would stand for both.
+/// Of two schemas with the same name, the later would replace the earlier.
 #[test]
 fn no_type_is_described_twice() {
     let types = DOCUMENT.lines().skip_while(|line| *line != "  schemas:");
@@ -138,7 +138,7 @@ fn words_of(schema: &str) -> BTreeSet<&'static str> {
     text.lines().take(1).chain(others).flat_map(|line| line.split(is_apart)).collect()
 }
 
-/// The names that an enum is read from, as it tells them where it refuses another.
+/// The variant names of an enum, taken from serde's error for an unknown variant.
 fn names_of<T: DeserializeOwned + Debug>() -> BTreeSet<String> {
     let refused = serde_json::from_value::<T>("no such name".into()).unwrap_err().to_string();
     let (_, expected) = refused.split_once("expected ").unwrap();

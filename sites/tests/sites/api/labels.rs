@@ -1,4 +1,4 @@
-//! What a label promises: bytes as they were put, conditions, repetitions, and honest failures.
+//! Labels: values come back unchanged, requests can be conditional or repeated, and failures are reported truthfully.
 
 use super::Api;
 use crate::fakes::Quorum;

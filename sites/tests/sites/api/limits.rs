@@ -1,4 +1,4 @@
-//! What is refused when too much is asked: of the realm as a whole, and by one network source.
+//! The limits on load, for the realm as a whole and for one network source.
 
 use super::{Answer, Api, PROXY};
 use crate::fakes::Quorum;
@@ -11,10 +11,10 @@ use std::time::Duration;
 use tower::ServiceExt;
 use uuid::Uuid;
 
-/// Nothing here takes longer on a slow machine.
+/// A timeout that is long enough for a slow machine.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Through the proxy that names its clients.
+/// A request from `client` through the trusted proxy.
 fn from(client: &str, request: http::request::Builder, body: impl Into<Body>) -> Request<Body> {
     let mut request = request.header("x-forwarded-for", client).body(body.into()).unwrap();
     request.extensions_mut().insert(PROXY);
@@ -94,7 +94,7 @@ async fn a_source_that_holds_all_its_places_is_refused_and_the_others_behind_its
             from(client, request, endless())
         };
         let mut held = Box::pin(api.router.clone().oneshot(slow("203.0.113.9")));
-        // Without time, so that it comes as far as it can.
+        // The zero timeout runs the request until it blocks.
         assert!(tokio::time::timeout(Duration::ZERO, &mut held).await.is_err());
         let refused = tokio::time::timeout(LIMIT, api.send(slow("203.0.113.9"))).await.unwrap();
         assert_eq!(refused.status.as_u16(), 429, "{path}");

@@ -1,4 +1,4 @@
-//! Tasks over many profiles: what each says line by line, whom it leaves alone, and what the audit keeps.
+//! Tasks on many profiles: the lines that each reports, the users that it skips, and its audit records.
 
 use super::Api;
 use crate::fakes::{Controller, config, policy};
@@ -27,7 +27,7 @@ fn person(user: &str, last: &str) -> Value {
 }
 
 impl Api {
-    /// What a user's records are kept under.
+    /// The keyed hash that identifies a user in records.
     fn subject(&self, account: &str) -> KeyedHash {
         let guid = self.world.directory.user(account).record.user.guid;
         self.world.vault.keyed_hash(Purpose::Subject, &guid.0).unwrap()
@@ -110,7 +110,7 @@ async fn a_migration_leaves_alone_what_is_right_or_does_not_open_and_tells_when_
     assert_eq!((counts(last), &last["done"]), ([2, 0, 2, 0], &json!(true)), "{last}");
     assert_eq!((api.profile("alice"), api.profile("bob")), (before.clone(), Some(foreign)));
 
-    // Sealed under a key that is not the present one, and not to be opened.
+    // A profile that is sealed under another key and cannot be decrypted.
     let other = Blob::from(vec![2, 1, 0, 0, 0, 9, 7, 7]);
     api.world.directory.edit("bob", |user| user.profile = Some(other.clone().into()));
     let lines = api.task("/api/v1/profiles/migrate", migrate.clone()).await;

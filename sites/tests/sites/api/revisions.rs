@@ -1,4 +1,4 @@
-//! Past revisions of the configuration: who made which, their contents, and the way back.
+//! Past revisions of the configuration: their authors, their contents, and rollback.
 
 use super::Api;
 use http::StatusCode;
@@ -30,7 +30,8 @@ impl Api {
         self.call("POST", "/api/v1/config/rollback", &[], request).await
     }
 
-    /// Puts the one connection behind LDAPS, with this sealed password; around the API, as an older release might have.
+    /// Switches the connection to LDAPS with this sealed password. It bypasses the API's checks, as an older release
+    /// might.
     pub(super) fn connect(&self, bind_password: Sealed) {
         let mut connection = self.consensus.state().config().unwrap().connections[0].clone();
         connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {

@@ -1,4 +1,4 @@
-//! Workflows over the API: a program gets for its people what their browsers would get, and nothing more.
+//! Workflows over the API: a program gets what its users' browsers would get, and nothing more.
 
 use super::{Answer, Api, PROXY};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
@@ -20,12 +20,12 @@ use serde_json::{Map, Value, json};
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 const WRONG: [(&str, &str); 4] = [("answer-0", "a"), ("answer-1", "b"), ("answer-2", "c"), ("answer-3", "d")];
 
-/// A program that people talk to, in the middle of a run.
+/// A program that leads a user through a run.
 pub(super) struct Program {
     pub(super) api: Api,
     token: String,
     peer: PeerAddress,
-    /// Whom it names as the person's address.
+    /// The address that the program reports for its user.
     person: Option<&'static str>,
     pub(super) run: Value,
 }
@@ -133,8 +133,8 @@ async fn wrong_answers_are_counted_with_those_at_the_site_and_lock_there_too() {
     assert_eq!(portal.take(&ANSWERS).await.turn()["step"]["kind"], "ResetPassword");
 }
 
-/// All that a program hears of a name until the lock, but for the run, of which only the length counts, and for the optional
-/// question, which everyone chose themselves.
+/// Every response that a program gets for a name until the lockout. Of the sealed run only the length is kept. The
+/// optional question is left out, since each user chooses their own.
 async fn heard(name: &str) -> Vec<String> {
     let mut portal = Program::of(world_with(0).await);
     let mut answers = vec![portal.begin("forgot-password", name).await];
@@ -220,7 +220,7 @@ async fn the_program_is_the_source_unless_it_is_trusted_to_name_its_people() {
     portal.begin("register", "bob").await.problem(429, "PQ-TOO-MANY-REQUESTS");
     portal.person = Some("198.51.100.4");
     portal.begin("register", "bob").await.turn();
-    // Whoever has the token keeps nobody from the site whom they name.
+    // A token holder cannot lock a browser out of the site by reporting its address.
     let mut browser = Browser::new(portal.world().node("n1"));
     browser.get("/self-service/start/register").await;
     let form = format!("csrf={}&name=bob", browser.csrf);

@@ -1,4 +1,4 @@
-//! What is judged when a configuration is saved, and what is only told then.
+//! Which problems prevent saving a configuration, and which only cause a warning.
 
 use super::{Answer, Api};
 use crate::fakes::{POLICY, policy};

@@ -1,4 +1,4 @@
-//! A program is told of each step what its page shows: the same heading, fields, options and hints, and no other words.
+//! For each step a program gets what the page shows: the same heading, fields, options and hints, and no other text.
 
 use super::Answer;
 use super::runs::Program;
@@ -17,14 +17,14 @@ use passquorum_domain::types::translations::Translations;
 use serde_json::Value;
 use std::collections::BTreeSet;
 
-/// The same person in the same task, once in a browser and once by way of a program.
+/// The same user in the same task, once in a browser and once through a program.
 struct Pair {
     browser: Browser,
     portal: Program,
     seen: BTreeSet<String>,
 }
 
-/// What people read of a page, but for numbers: what a check asks is drawn for each run.
+/// The visible text of a page. Numbers are removed, since the captcha draws new ones for each run.
 fn words(html: &str) -> String {
     let text: String =
         html.split('<').filter_map(|part| part.split_once('>')).map(|(_, text)| text).collect();
@@ -35,14 +35,14 @@ fn without_numbers(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_ascii_digit()).collect()
 }
 
-/// The names of what a page's form sends, but for what every form has.
+/// The field names of a page's form, except those that every form has.
 fn names(html: &str) -> BTreeSet<String> {
     let (_, form) = html.split_once("<input type=\"hidden\" name=\"step\"").unwrap();
     let (form, _) = form.split_once("</form>").unwrap();
     form.split(" name=\"").skip(1).map(|rest| rest.split_once('"').unwrap().0.to_owned()).collect()
 }
 
-/// Every text that stands at one of these keys, however deep.
+/// Every string under one of these keys, at any depth.
 fn texts(value: &Value, keys: &[&str]) -> Vec<String> {
     match value {
         Value::Object(fields) => {
@@ -59,7 +59,7 @@ fn texts(value: &Value, keys: &[&str]) -> Vec<String> {
 }
 
 impl Pair {
-    /// Each in a realm of their own, since one person's codes and tickets would stand in the other's way.
+    /// Browser and program each get their own realm, since their codes and tickets would otherwise conflict.
     async fn begin(worlds: [World; 2], task: &str) -> Self {
         let [one, other] = worlds;
         let mut browser = Browser::new(one.node("n1"));
@@ -70,7 +70,7 @@ impl Pair {
         pair
     }
 
-    /// Both send the same.
+    /// Sends the same fields from the browser and from the program.
     async fn take(&mut self, fields: &[(&str, &str)]) -> Value {
         let page = self.browser.post(STEP, fields).await;
         let answer = self.portal.take(fields).await;
@@ -92,7 +92,7 @@ impl Pair {
         let (_, rules) = page.html.split_once("<ul class=\"rules\"").unwrap_or_default();
         let rules = rules.split("</ul>").next().unwrap_or_default().matches("<li").count();
         if rules > 0 {
-            // The last one is about the second field.
+            // The page's last rule is about the confirmation field.
             assert_eq!(texts(&step["fields"], &["hints"]).len(), rules - 1, "{step}");
         }
         self.seen.insert(step["kind"].as_str().unwrap().to_owned());
@@ -233,7 +233,7 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
         own.take(fields).await;
     }
     pair.seen.append(&mut own.seen);
-    // As the configuration calls them: all but the mark that has no page.
+    // Every kind of activity in the configuration was seen, except `RestartOnError`, which has no page.
     let kinds = include_str!("../../../src/api/openapi.yaml").split_once("    Activity:\n").unwrap().1;
     let kinds = kinds.lines().skip_while(|line| !line.ends_with("properties:")).skip(1);
     let kinds = kinds.map_while(|line| line.strip_prefix("        ")?.split_once(':'));

@@ -1,4 +1,4 @@
-//! The register of tokens over the API: which there are, when they were used, and the end of one.
+//! The register of tokens over the API: the list, the last use, and revocation.
 
 use super::Api;
 use passquorum_domain::state::command::Action;
@@ -12,7 +12,7 @@ use uuid::Uuid;
 const OWN: ApiTokenId = ApiTokenId(Uuid::from_u128(1));
 
 impl Api {
-    /// When the token that this test asks with was last used, once what was begun beside its requests is done.
+    /// When this test's token was last used. Lets the background tasks of its requests finish first.
     async fn last_used(&self) -> Option<Timestamp> {
         for _ in 0..100 {
             tokio::task::yield_now().await;

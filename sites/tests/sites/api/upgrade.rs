@@ -1,4 +1,4 @@
-//! The end of an upgrade, drills in the audit, and programs that are too old to join.
+//! Finishing an upgrade, drills in the audit, and nodes that are too old to join.
 
 use super::Api;
 use passquorum_domain::state::audit::AuditEvent;
@@ -62,6 +62,6 @@ async fn a_node_that_joins_says_what_it_supports_in_a_header_and_else_supports_t
         join(vec![("passquorum-supported-level", old)]).await.problem(409, "PQ-PROGRAM-TOO-OLD");
     }
     join(vec![("passquorum-supported-level", "x")]).await.problem(400, "PQ-BAD-INPUT");
-    // Past the level, the fake knows no such token.
+    // The level is accepted, and the fake then refuses the unknown token.
     join(vec![("passquorum-supported-level", "7")]).await.problem(403, "PQ-TOKEN-INVALID");
 }

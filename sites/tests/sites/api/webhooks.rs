@@ -1,4 +1,4 @@
-//! Webhooks over the API: secrets go in and never come out, and hold for one webhook at one host.
+//! Webhooks over the API: a secret can be written but never read, and is valid for one webhook at one host.
 
 use super::{Answer, Api};
 use axum::body::Body;
@@ -47,12 +47,12 @@ async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
     let open = |context: &[u8]| api.world.vault.open(Purpose::Webhook, context, &kept.secret);
     assert_eq!(open(&Webhook::context(kept.id, &kept.url)).unwrap().len(), 24);
 
-    // The same host keeps it, another one does not.
+    // The stored secret stays for the same host, but not for another.
     assert_eq!(api.on_top("PUT", &path(1), &body("https://SIEM.corp.example:8443/", None)).await.status, 200);
     assert_eq!(api.webhooks()[0].secret, kept.secret);
     api.on_top("PUT", &path(1), &body("https://other.example", None)).await.problem(422, "PQ-INVALID-CONFIG");
     api.on_top("PUT", &path(2), &body(siem, None)).await.problem(422, "PQ-INVALID-CONFIG");
-    // Nor can whoever writes the whole configuration lead it elsewhere.
+    // Replacing the whole configuration cannot move the secret to another host either.
     let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
     config["general"]["webhooks"][0]["url"] = "https://other.example/".into();
     let refused = api.on_top("PUT", "/api/v1/config", &config).await.problem(422, "PQ-INVALID-CONFIG");

@@ -1,4 +1,4 @@
-//! Bundles that say in their first line who signed them, and are JSON below it.
+//! Fake bundles: the first line names the signer, and the rest is JSON.
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
@@ -7,7 +7,7 @@ use passquorum_domain::ports::{Bundle, BundleError, Bundles, Fingerprint, Signer
 
 pub(super) struct FakeBundles;
 
-/// What every world signs as.
+/// The signer's name in every test world.
 const OWN: &str = "this realm";
 
 /// Workflows as a realm of this name would have signed them.

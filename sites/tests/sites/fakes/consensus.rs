@@ -1,4 +1,4 @@
-//! A cluster of one that applies commands to a real state, and can be told to lose its quorum or its voice.
+//! A cluster of one that applies commands to a real state. Tests can make it lose its quorum or its answers.
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
@@ -16,7 +16,7 @@ use passquorum_domain::types::ids::{NodeId, RequestId};
 use std::sync::{Arc, Mutex};
 use uuid::Uuid;
 
-/// How the next proposals fare.
+/// What happens to the next proposals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Quorum {
     Whole,
@@ -27,14 +27,14 @@ pub(crate) enum Quorum {
     Silent,
     /// This node may not propose.
     Forbidden,
-    /// Too much waits already.
+    /// Too many proposals are already waiting.
     Flooded,
 }
 
 pub(crate) struct FakeConsensus {
     pub(super) state: Mutex<State>,
     pub(super) quorum: Mutex<Quorum>,
-    /// What this node knows while it is behind.
+    /// The stale state that this node sees while it lags.
     pub(super) behind: Mutex<Option<State>>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
@@ -45,7 +45,7 @@ impl FakeConsensus {
         *lock(&self.quorum) = quorum;
     }
 
-    /// From now on this node learns nothing more by itself.
+    /// Freezes this node's local state, as if replication lagged.
     pub(crate) fn fall_behind(&self) {
         *lock(&self.behind) = Some(self.state());
     }
@@ -54,8 +54,7 @@ impl FakeConsensus {
         lock(&self.state).clone()
     }
 
-    /// Commits a change of the configuration.
-    /// Has the realm mirrored in its one domain, or nowhere.
+    /// Turns the mirror in the realm's domain on or off.
     pub(crate) fn mirror(&self, wanted: bool) {
         let mut general = self.state().config().unwrap().general.clone();
         let container = DistinguishedName::parse("CN=_QPMStorageContainer,DC=example,DC=com").unwrap();
@@ -63,7 +62,7 @@ impl FakeConsensus {
         self.configure(ConfigChange::SetGeneral(general));
     }
 
-    /// As a recovery does.
+    /// Starts a new epoch, as a recovery does.
     pub(crate) fn begin_epoch(&self, epoch: u32) {
         let at = self.state().totals().latest;
         let new = NewEpoch { epoch, founder: Founder::Recovered(NodeId(1)), at, index: 1 };

@@ -17,7 +17,7 @@ use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-/// How the next changing directory call fares.
+/// What happens to the next call that changes the directory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Controller {
     Up,
@@ -25,13 +25,13 @@ pub(crate) enum Controller {
     Down,
     /// Does what is asked, but its answer is lost.
     Mute,
-    /// Refuses the next new password as one of the history.
+    /// Refuses the next new password because it is in the password history.
     Remembers,
     /// Says that the access account may not do the next change.
     Forbids,
-    /// Never has the next one's password changed at a logon.
+    /// Refuses the next change because the account cannot be made to change its password at logon.
     NeverDemands,
-    /// Fails whatever is asked, for this reason.
+    /// Fails every call with this reason.
     Fails(DirectoryReason),
 }
 
@@ -41,9 +41,9 @@ pub(crate) struct FakeUser {
     pub(crate) password: String,
     pub(crate) groups: Vec<DistinguishedName>,
     pub(crate) profile: Option<ProfileValue>,
-    /// How often that was written, by whomever.
+    /// How often any program has written the profile.
     pub(crate) profile_version: u32,
-    /// Whether the former attribute holds one.
+    /// Whether the former attribute holds a profile.
     pub(crate) has_former: bool,
     /// The attribute that another program uses.
     pub(crate) foreign_in: Option<String>,
@@ -52,7 +52,7 @@ pub(crate) struct FakeUser {
     pub(crate) password_expires: Option<Timestamp>,
     /// employeeID.
     pub(crate) employee: Option<String>,
-    /// Whether the domain takes no password of theirs in this way, as of members of Protected Users.
+    /// Whether the domain refuses even the right password, as it does for members of Protected Users.
     pub(crate) is_restricted: bool,
 }
 
@@ -68,7 +68,7 @@ pub(crate) struct FakeDirectory {
     pub(super) controller: Mutex<Controller>,
     /// Changing calls that reached the controller, in order.
     pub(crate) changes: Mutex<Vec<&'static str>>,
-    /// The controllers of visitors' computers that it was told of.
+    /// The domain controllers that visitors' computers have named.
     pub(crate) near: Mutex<Vec<String>>,
     /// Groups that are gone.
     lost: Mutex<Vec<DistinguishedName>>,
@@ -159,7 +159,7 @@ impl FakeDirectory {
         }
     }
 
-    /// Has a group no more.
+    /// Removes a group.
     pub(crate) fn lose(&self, group: &str) {
         lock(&self.lost).push(DistinguishedName::parse(group).unwrap());
     }
@@ -169,12 +169,11 @@ impl FakeDirectory {
         *lock(&self.tried)
     }
 
-    /// Every group is there.
+    /// Restores all removed groups.
     pub(crate) fn find_again(&self) {
         lock(&self.lost).clear();
     }
 
-    /// Has a user in it as well.
     pub(crate) fn add(&self, user: FakeUser) {
         lock(&self.users).insert(user.record.user.guid.0, user);
     }
@@ -447,7 +446,7 @@ impl Directory for FakeDirectory {
     }
 }
 
-/// One domain, by two connections.
+/// One domain, reached through two connections.
 pub(super) struct OneDomain(pub(super) Arc<FakeDirectory>, pub(super) Arc<FakeDirectory>);
 
 #[async_trait]
@@ -460,7 +459,7 @@ impl Directories for OneDomain {
         }
     }
 
-    /// Takes every access account but `wrong`.
+    /// Accepts every access account except `wrong`.
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {

@@ -1,4 +1,4 @@
-//! Scripts and commands that answer what a test says, and the note of what they were told.
+//! Fake scripts and commands. They return what a test sets, and record their input.
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
@@ -14,7 +14,7 @@ type Answer = Box<dyn Fn(&ScriptInput) -> Result<Answered, ExtensionError> + Sen
 #[derive(Default)]
 pub(crate) struct FakeExtensions {
     answer: Mutex<Option<Answer>>,
-    /// As JSON.
+    /// The input of each run, as JSON.
     told: Mutex<Vec<String>>,
     printed: Mutex<Printed>,
 }
@@ -22,7 +22,7 @@ pub(crate) struct FakeExtensions {
 impl FakeExtensions {
     /// The command that the node allows.
     pub(crate) const COMMAND: &'static str = "new_badge";
-    /// What a script holds that cannot be read.
+    /// A script that contains this text has a syntax error.
     pub(crate) const SLIP: &'static str = "(((";
 
     pub(crate) fn answer(
@@ -32,12 +32,12 @@ impl FakeExtensions {
         *self.answer.lock().unwrap() = Some(Box::new(with));
     }
 
-    /// Has each run print this too.
+    /// Adds a line to the output of every run.
     pub(crate) fn print(&self, line: usize, text: &str) {
         self.printed.lock().unwrap().add(line, text);
     }
 
-    /// What was told since it was asked last.
+    /// The inputs recorded since the last call.
     pub(crate) fn told(&self) -> Vec<String> {
         std::mem::take(&mut self.told.lock().unwrap())
     }

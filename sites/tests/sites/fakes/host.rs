@@ -1,4 +1,4 @@
-//! What a node has of its own: a vault with a fixed key, a clock that stands, and randomness.
+//! Fakes of a node's local resources: a vault with a fixed key, a manual clock, and randomness.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "a fake that is wrong must stop the test")]
 
@@ -73,7 +73,7 @@ impl Vault for NoVault {
     }
 }
 
-/// A clock that stands until it is moved.
+/// A clock that moves only when a test moves it.
 pub(crate) struct FakeClock(pub(super) AtomicU64);
 
 impl FakeClock {
@@ -102,7 +102,7 @@ impl Entropy for RealEntropy {
     }
 }
 
-/// The passwords that are known from breaches; a node without a list at first.
+/// The list of breached passwords. At first the node has no list.
 #[derive(Default)]
 pub(crate) struct FakeBreaches(pub(crate) Mutex<Option<Vec<&'static str>>>);
 

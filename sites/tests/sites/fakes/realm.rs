@@ -113,7 +113,7 @@ pub(crate) fn policy() -> ManagementPolicy {
             PasswordRule::Length(LengthRule { min: 8, max: 64 }),
             PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),
         ],
-        // Those that a test needs besides, it adds.
+        // A test adds any other workflows that it needs.
         workflows: Workflow::defaults(|| {
             number += 1;
             WorkflowId(Uuid::from_u128(number))

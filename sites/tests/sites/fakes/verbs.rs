@@ -1,4 +1,4 @@
-//! The verbs on nodes, tokens and backups, as a cluster of two voters would answer them.
+//! Operations on nodes, tokens and backups, as a cluster of two voters would answer them.
 
 use async_trait::async_trait;
 use passquorum_domain::ports::*;
@@ -13,7 +13,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
-/// Node 2 can be promoted and removed, node 3 removed by force; any node can lead. The join token `good` lets in.
+/// Node 2 can be promoted and removed, node 3 removed by force; any node can lead. The join token `good` is valid.
 pub(super) struct Verbs;
 
 #[async_trait]
@@ -119,7 +119,7 @@ impl Admission for Verbs {
     }
 }
 
-/// A backup in two pieces for the recipient `good`; for `breaks`, one piece and no end.
+/// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
 #[async_trait]
 impl Backups for Verbs {
     async fn begin(&self, _: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {

@@ -1,5 +1,5 @@
-//! Who leaves a task behind: the next person at that browser finds nothing to go on with, nor does anybody with a copy of what it
-//! carried, on any node.
+//! A task that a user has left cannot be continued on any node: neither by the next person at that browser, nor with a
+//! copy of its cookies.
 
 use super::NEW;
 use crate::browser::*;
@@ -21,7 +21,7 @@ async fn world(world: World) -> World {
     world
 }
 
-/// A browser that has answered alice's questions, behind a door.
+/// A browser that has answered alice's questions through this door.
 async fn proved(node: Router, door: &str) -> Browser {
     let mut browser = Browser::new(node);
     let start = format!("{door}start/forgot-password");
@@ -32,7 +32,7 @@ async fn proved(node: Router, door: &str) -> Browser {
     browser
 }
 
-/// Neither the step's page nor its form does anything, and this is said.
+/// Asserts that loading and posting the step both return 410 with these words.
 async fn is_over(browser: &mut Browser, step: &str, words: &str) {
     for page in [browser.get(step).await, browser.post(step, &NEW).await] {
         assert_eq!(page.status, StatusCode::GONE, "{}", page.html);

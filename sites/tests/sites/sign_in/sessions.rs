@@ -1,4 +1,4 @@
-//! Sessions of staff end with what they stand on: with the sign-out, and with what the directory says of the account.
+//! A session of staff ends on sign-out, or when the directory no longer supports the account.
 
 use super::sign_in;
 use crate::browser::Browser;
@@ -15,7 +15,7 @@ const STAFF: [(&str, &str, &str, Site); 2] = [
     ("helpdesk", "hilda", "Hilda-0ld-Secret", Site::Helpdesk),
 ];
 
-/// For how long a page is shown at most to somebody who has lost their role.
+/// The longest time for which a user still sees pages after losing their role.
 const SECONDS: Span = Span::seconds(5);
 
 async fn signed_in(world: &World, site: &str, name: &str, password: &str) -> Browser {
@@ -79,7 +79,7 @@ async fn a_session_ends_within_seconds_once_the_directory_says_that_its_account_
             assert_eq!(location(&look(&mut browser, &home).await), format!("/{site}/sign-in"), "{case}");
             assert_eq!(ended(&world, known), 1, "{case}");
 
-            // It does not come back with the role.
+            // Restoring the role does not restore the session.
             world.directory.edit(name, |user| *user = before);
             let mut copy = Browser { node: world.node("n2"), ..copy };
             assert_eq!(location(&look(&mut copy, &home).await), format!("/{site}/sign-in"), "{case}");

@@ -1,4 +1,4 @@
-//! The page of the tokens: it shows each with where it comes from, makes one that ends, and revokes.
+//! The Tokens page: it lists each token with its creator, creates tokens that expire, and revokes tokens.
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
