@@ -63,7 +63,7 @@ pub struct LogStore<C: RaftConfig> {
 struct Accepted {
     pairs: Vec<Pair>,
     bytes: usize,
-    /// The last entry of the log, with these.
+    /// The last entry of the log, including these entries.
     last: Option<LogId<u64>>,
     /// Whether this node proposed them as the leader.
     own: bool,

@@ -1,9 +1,10 @@
-//! Real faults on real node processes: a realm of three or five nodes, each in a network of its own, under load while
-//! it is killed, frozen, cut off, slowed, filled up or damaged. What the clients saw is judged by `simulate check`.
+//! Injects real faults into real node processes. A realm of three or five nodes, each in its own network, runs under
+//! load. Meanwhile nodes are killed, frozen, cut off or slowed, or their disks are filled or damaged. `simulate check`
+//! then checks what the clients saw.
 //!
-//! A run is a world ([`world`]) inside a sandbox ([`sandbox`]) that the kernel takes away with the run, however it ends:
-//! processes, networks and mounts. A fault ([`kinds`]) only does harm and undoes it; [`trial`] does all else alike for
-//! all of them. Nothing here may touch an interface of the host, and nothing knows the product but by its binary, its
+//! A run is a [`world`] inside a [`sandbox`]. However the run ends, the kernel removes its processes, networks and
+//! mounts. Each of the [`kinds`] only injects its fault and undoes it; [`trial`] does the rest, in the same way for
+//! all. This code must not touch a network interface of the host. It uses the product only through its binary, its
 //! command line and the operators' API.
 
 pub mod api;

@@ -1,4 +1,4 @@
-//! HTTP requests as a server reads them that a test puts up.
+//! Parses HTTP requests for the mock servers of the tests.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -11,17 +11,16 @@ use tokio::net::TcpStream;
 pub struct HttpRequest {
     /// Path and query.
     pub path: String,
-    /// The headers by their names in small letters.
+    /// The headers, by their lowercase names.
     pub headers: BTreeMap<String, String>,
-    /// The body.
     pub body: Vec<u8>,
 }
 
 impl HttpRequest {
-    /// Reads one; `None` when the other side has left.
+    /// Reads one request. Returns `None` when the client has closed the connection.
     ///
     /// # Errors
-    /// The connection's.
+    /// The connection cannot be read.
     pub async fn read(stream: &mut TcpStream) -> io::Result<Option<Self>> {
         let mut bytes = Vec::new();
         loop {
@@ -34,7 +33,7 @@ impl HttpRequest {
         }
     }
 
-    /// What has come so far, if it is a whole one.
+    /// Parses the bytes received so far. Returns `None` while the request is incomplete.
     fn parse(bytes: &[u8]) -> Option<Self> {
         let mut headers = [httparse::EMPTY_HEADER; 32];
         let mut head = httparse::Request::new(&mut headers);

@@ -18,7 +18,7 @@ pub enum Trust<'a> {
 /// # Errors
 /// [`RigError::Http`] when the authority is not PEM.
 pub fn client(trust: Trust<'_>) -> Result<reqwest::Client, RigError> {
-    // Fails only when a provider is installed already, which then is ring as well.
+    // Fails only if a provider is already installed, and that provider is ring too.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let builder = reqwest::Client::builder()
         .cookie_store(true)

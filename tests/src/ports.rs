@@ -1,7 +1,7 @@
 //! Free ports on loopback, in blocks, so that clusters can run side by side.
 //!
-//! The ports lie in slots. Whoever listens on the first port of a slot has the others, as long as its process lives: so no two
-//! processes have a block in common, whenever they start.
+//! The port range is divided into slots. A process reserves a slot for its lifetime by listening on the slot's first
+//! port. So two processes never get the same block, whenever they start.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::ops::Range;
@@ -14,16 +14,16 @@ const SLOT: u16 = 120;
 
 static OWN: Mutex<Slots> = Mutex::new(Slots::new());
 
-/// The first of `count` free ports in a row on 127.0.0.1, or `None` when there is no such row. A block is given out once, and to
-/// no other process as long as this one lives.
+/// The first of `count` consecutive free ports on 127.0.0.1, or `None` if there are none. Each block is returned only
+/// once, and no other process gets it while this one runs.
 pub fn block(count: u16) -> Option<u16> {
     OWN.lock().unwrap_or_else(PoisonError::into_inner).block(count)
 }
 
-/// What one process has.
+/// The slots that this process has reserved.
 struct Slots {
     held: Vec<TcpListener>,
-    /// What is left of the newest.
+    /// The unused ports of the newest slot.
     left: Range<u16>,
 }
 
@@ -48,7 +48,8 @@ impl Slots {
         }
     }
 
-    /// Takes a slot that nobody has. Processes look from different places on, so that few meet what another has just left.
+    /// Reserves a free slot. Each process starts its search elsewhere, so that it rarely gets a slot that another has
+    /// just released.
     fn take_one(&mut self) -> Option<()> {
         let all = PORTS.step_by(usize::from(SLOT));
         let own = std::process::id() as usize % all.len();

@@ -25,7 +25,7 @@ pub enum RigError {
     Missing {
         /// The program looked for.
         program: String,
-        /// What to run so that it is there.
+        /// The command that installs or builds it.
         remedy: &'static str,
     },
     /// A program could not be started, or a file of the rig could not be used.
@@ -36,7 +36,7 @@ pub enum RigError {
         /// The system's reason.
         source: std::io::Error,
     },
-    /// A program ran and said that it failed.
+    /// A program ran and reported a failure.
     #[error("{what} failed: {output}")]
     Failed {
         /// The program and its arguments.
@@ -73,7 +73,7 @@ pub enum RigError {
     Leftovers {
         /// Their ids.
         pids: Vec<i32>,
-        /// The directory that names them.
+        /// The directory that appears in their arguments.
         dir: PathBuf,
     },
 }

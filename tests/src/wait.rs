@@ -32,7 +32,7 @@ where
     tokio::time::timeout(deadline, polling).await.map_err(|_| Elapsed { what: what.to_owned(), deadline })
 }
 
-/// Waits for something that ends by itself.
+/// Awaits `work` with a deadline.
 ///
 /// # Errors
 /// [`Elapsed`], naming `what`, when `deadline` passes first; it is then dropped.
@@ -40,7 +40,7 @@ pub async fn within<T>(what: &str, deadline: Duration, work: impl Future<Output 
     tokio::time::timeout(deadline, work).await.map_err(|_| Elapsed { what: what.to_owned(), deadline })
 }
 
-/// Lets a fault last. Only for that: what is to become true is waited for with [`until`].
+/// Sleeps for the duration of a fault. Use it for nothing else: wait for a condition with [`until`].
 pub async fn last(length: Duration) {
     tokio::time::sleep(length).await;
 }

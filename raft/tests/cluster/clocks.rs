@@ -6,7 +6,8 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::Effect;
 use std::collections::BTreeSet;
 
-/// On the runtime's own clock, so that the leader still leads when it is asked, and gives leadership up for its clock alone.
+/// Runs on the paused clock, so that the leader still leads when the proposal arrives, and steps down only because of
+/// its wrong clock.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_clock_goes_wrong_gives_leadership_up_and_writes_go_on() {
     let rig = Rig::wired().await;
@@ -42,7 +43,7 @@ async fn a_member_with_a_wrong_clock_is_not_elected() {
     assert!(matches!(refused, Err(MembershipError::Refused(_))), "{refused:?}");
     let leader = rig.leader().await;
     assert_ne!(leader, wrong);
-    // Who lacks what the one with the wrong clock has could not be elected either.
+    // The third node could not be elected either if its log were behind that of the node with the wrong clock.
     eventually("both others have the same log", || {
         let ends: BTreeSet<_> = rig.nodes.values().map(|node| node.cluster.status().log.last).collect();
         (ends.len() == 1).then_some(())

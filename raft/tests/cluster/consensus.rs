@@ -71,12 +71,12 @@ async fn many_writers_on_every_node_lose_nothing() {
     rig.stop().await;
 }
 
-/// So patient that a slow machine gets through all that was taken.
+/// A timeout long enough for a slow machine to commit every accepted proposal.
 fn patient() -> Tuning {
     Tuning { patience: LIMIT, ..tuning() }
 }
 
-/// On one thread, so that all of them are there before the leader looks at the first.
+/// Runs on one thread, so that all proposals arrive before the leader handles the first.
 #[tokio::test]
 async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed() {
     const FLOOD: usize = 6000;
@@ -105,7 +105,7 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
     rig.stop().await;
 }
 
-/// On one thread, so that all of them are there before the first is sent on.
+/// Runs on one thread, so that all proposals arrive before the node forwards the first.
 #[tokio::test]
 async fn a_flood_on_a_node_that_does_not_lead_is_told_that_it_is_busy() {
     const FLOOD: usize = 3000;
@@ -123,7 +123,7 @@ async fn a_flood_on_a_node_that_does_not_lead_is_told_that_it_is_busy() {
     rig.stop().await;
 }
 
-/// On the runtime's own clock, so that the leader changes only when it is crashed.
+/// Runs on the paused clock, so that the leader changes only when the test crashes it.
 #[tokio::test(start_paused = true)]
 async fn only_the_leader_reads_as_the_leader_and_tells_its_term_and_index() {
     let mut rig = Rig::wired().await;

@@ -1,4 +1,4 @@
-//! Members whose state is not what their log says.
+//! Members whose state does not match their log.
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, label, put, record, tuning};
 use openraft::{Entry, EntryPayload};
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 /// The envelope of a log entry.
 const ENTRY: Kind = Kind::new(1, 1);
 
-/// Gives a label another value in a stopped member's log, behind the back of everything that guards it.
+/// Changes a label's value in the log of a stopped member, in a way that the store's checks do not detect.
 fn forge_label(node: &Node, name: &str) {
     let Disk::Memory(disk) = &node.disk else { panic!("not in memory") };
     let holds = |key: &Vec<u8>| {
@@ -85,7 +85,8 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
     rig.stop().await;
 }
 
-/// On the runtime's own clock, so that who has just started is ready to stand when it is asked to, and leads until the third is back.
+/// Runs on the paused clock, so that the restarted node is ready to stand for election when asked. It then leads until
+/// the third node is back.
 #[tokio::test(start_paused = true)]
 async fn a_leader_that_differs_hands_over_and_leaves() {
     let mut rig = Rig::wired().await;
@@ -96,7 +97,7 @@ async fn a_leader_that_differs_hands_over_and_leaves() {
     let away = rig.crash(third).await;
     forge_label(&node, "victim");
     rig.restart(node).await;
-    // Of two voters that answer, of three, nobody is the majority yet.
+    // Only two of the three voters answer, so neither state has a majority yet.
     rig.leader().await;
     rig.any().transfer_leader(Some(damaged), Actor::Realm).await.unwrap();
     assert_eq!(rig.leader().await, damaged);

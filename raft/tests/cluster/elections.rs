@@ -1,4 +1,4 @@
-//! Who stands for election, and when.
+//! Which nodes stand for election, and when.
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, put, tuning};
 use passquorum_domain::state::instance::Role;
@@ -8,8 +8,8 @@ use passquorum_raft::{Cluster, Tuning};
 use std::time::Duration;
 use tokio::time::timeout;
 
-/// Crashes all nodes but one. On the runtime's own clock (`start_paused`), or those that still run could elect another leader between
-/// the first crash and the last.
+/// Crashes all nodes but one. Needs the paused clock (`start_paused`): otherwise the remaining nodes could elect
+/// another leader between the first crash and the last.
 async fn isolate(rig: &mut Rig, alone: NodeId) -> Vec<Node> {
     let others: Vec<NodeId> = rig.nodes.keys().copied().filter(|id| *id != alone).collect();
     let mut crashed = Vec::new();
@@ -19,7 +19,7 @@ async fn isolate(rig: &mut Rig, alone: NodeId) -> Vec<Node> {
     crashed
 }
 
-/// Whether a node opens a new term within several of its election times.
+/// Whether a node starts a new term within several election timeouts.
 async fn opens_a_term(cluster: &Cluster) -> bool {
     let mut leadership = cluster.leadership();
     let term = leadership.borrow().term;

@@ -67,7 +67,7 @@ async fn a_member_whose_disk_is_full_leaves_service() {
     let full = rig.leader().await;
     let Disk::Memory(disk) = rig.nodes[&full].disk.clone() else { panic!("not in memory") };
     disk.raft.refuse_writes(Some(Refusal::DiskFull));
-    // Whether this one is committed is not known.
+    // This write may or may not be committed.
     drop(rig.node(full.0).propose(put("full", "1")).await);
     eventually("it leaves", || (*rig.node(full.0).phase().borrow() == Phase::Failed).then_some(())).await;
     drop(rig.crash(full).await);

@@ -1,4 +1,4 @@
-//! Peers that should not be served: the node refuses them and goes on.
+//! Peers that must not be served: the node refuses them and keeps working.
 
 use crate::rig::{Authority, Disk, EPOCH, Rig, commit, eventually, identity, put, realm, tuning};
 use crate::stranger::{FORBIDDEN, REFUSED, REMOVED, STRANGER, Stranger, WELCOME};
@@ -13,7 +13,7 @@ use tokio::io::AsyncReadExt;
 use tokio::net::{TcpSocket, TcpStream};
 use uuid::Uuid;
 
-/// Handshakes that one address may have under way.
+/// The most concurrent handshakes from one address.
 const SHARE: usize = 32;
 const VOTE: u8 = 2;
 const PING: u8 = 11;
@@ -50,7 +50,7 @@ async fn nobody_gets_in_without_a_certificate_of_this_realm() {
     rig.stop().await;
 }
 
-/// A silent stream from another address of this host than the members'.
+/// Opens a stream that sends nothing, from a loopback address that no member uses.
 async fn silent(address: &str) -> TcpStream {
     let socket = TcpSocket::new_v4().unwrap();
     socket.bind("127.0.0.2:0".parse().unwrap()).unwrap();
@@ -127,7 +127,7 @@ async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() 
     let address = rig.nodes[&NodeId(1)].address.clone();
     let before = rig.any().leadership().borrow().term;
     let id = rig.admit(Role::SiteLearner, "127.0.0.1:1").await;
-    // The registry's word counts, whatever role the certificate names.
+    // The role in the registry counts, not the role in the certificate.
     for certified in [Role::SiteLearner, Role::Voter] {
         let certificate = rig.authority.issue(&identity(id, certified));
         let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;

@@ -1,5 +1,5 @@
-//! The cluster as its users see it: several members in one process over real TLS, and over real sockets unless a test runs on the
-//! runtime's own clock.
+//! Tests the cluster through its public interface, with several members in one process over real TLS. They use real
+//! sockets, unless a test runs on tokio's paused clock.
 
 #[cfg(test)]
 mod clocks;

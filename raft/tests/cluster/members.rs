@@ -1,4 +1,4 @@
-//! Nodes that come, go, and take over.
+//! Nodes that join, leave and take over.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, record, tuning};
 use passquorum_domain::ports::{
@@ -13,12 +13,12 @@ use std::time::Duration;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn leadership_moves_to_the_node_that_is_asked_for() {
-    // So patient that nobody stands for election by itself, however slow the machine is.
+    // The timeouts are so long that no node starts an election on its own, however slow the machine is.
     let (election_min, election_max) = (Duration::from_secs(10), Duration::from_secs(20));
     let rig = Rig::voters(Tuning { election_min, election_max, patience: LIMIT, ..tuning() }).await;
     let leader = rig.leader().await;
     let target = rig.follower().await;
-    // Asked on a node that does not lead.
+    // The request goes to a follower.
     let moved = rig.node(target.0).transfer_leader(Some(target), Actor::Realm).await;
     assert_eq!(moved, Ok(target));
     assert_eq!(rig.leader().await, target);
@@ -108,7 +108,7 @@ async fn a_leader_can_be_removed_and_another_takes_over() {
     rig.stop().await;
 }
 
-/// On the runtime's own clock, so that who wins is asked before it has heard from anybody.
+/// Runs on the paused clock, so that the winner gets the request before it has heard from any peer.
 #[tokio::test(start_paused = true)]
 async fn a_change_that_waited_for_an_election_is_made_by_who_wins_it() {
     let mut rig = Rig::wired().await;
@@ -170,7 +170,7 @@ async fn a_wiped_node_comes_back_under_a_new_id_by_snapshot() {
     rig.stop().await;
 }
 
-/// Waits until a member's registry has a node at an address.
+/// Waits until every member's registry has the node at this address.
 async fn wait_for_move(rig: &Rig, node: NodeId, address: &str) {
     eventually("every member knows where the node is", || {
         let knows = |state: &passquorum_domain::state::State| {
@@ -189,7 +189,7 @@ async fn a_node_that_comes_back_at_another_address_tells_the_others() {
     assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));
     let address = rig.restart_elsewhere(node).await;
     wait_for_move(&rig, moved, &address).await;
-    // It can be reached there: with another voter down, nothing is committed without it.
+    // The node is reachable at its new address: with another voter down, every commit needs it.
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|node| ![leader, moved].contains(node)).unwrap();
     drop(rig.crash(other).await);
@@ -222,7 +222,7 @@ async fn a_learner_is_called_silent_once_it_is_and_not_before() {
     };
     eventually("the leader has heard the voter", || (answers(gone) == Some(Some(true))).then_some(())).await;
     drop(rig.crash(gone).await);
-    // The round that says so began after the learner came.
+    // The round that finds the voter silent began after the learner joined.
     eventually("the leader knows that the voter is silent", || {
         (answers(gone) == Some(Some(false))).then_some(())
     })

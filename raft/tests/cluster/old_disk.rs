@@ -20,7 +20,7 @@ async fn write_everywhere(rig: &Rig, name: &str) {
     .await;
 }
 
-/// Starts a member on another disk than its own, which must be refused without harm to anybody.
+/// Restarts a member on a different disk. The cluster must refuse it and stay unharmed.
 async fn is_refused(rig: &mut Rig, id: NodeId, disk: Disk) {
     let node = rig.crash(id).await;
     assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));

@@ -1,4 +1,5 @@
-//! Nodes in the perimeter: they open no stream, ask over those that voters lend them, and nothing but what visitors need.
+//! Perimeter nodes. They open no stream, but send requests over the reverse streams that voters open. They may request
+//! only what visitors need.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, identity, label, put, tuning};
 use crate::stranger::{ANSWER, FORBIDDEN, REFUSED, Stranger, Taken, WELCOME};
@@ -20,16 +21,16 @@ use zeroize::Zeroizing;
 const LEND: u8 = 18;
 const GATEWAY: u8 = 19;
 const PING: u8 = 11;
-/// What a node in the perimeter may ask of a voter: a report, a ping, digests, to be recognised, a certificate, and a
+/// The requests that a perimeter node may send to a voter: report, ping, digests, recognition, certificate, and a
 /// visitor's step.
 const ALLOWED: [u8; 6] = [10, PING, 12, 13, 17, GATEWAY];
-/// Steps of one node that a voter does at a time, and more than three voters do.
+/// How many steps of one node a voter handles at a time. `FLOOD` is more than three voters handle.
 const AT_A_TIME: usize = 64;
 const FLOOD: usize = 300;
 const LEVEL: u8 = 20;
 const REQUESTS: std::ops::RangeInclusive<u8> = 1..=LEVEL;
 
-/// Answers with its own number and what it was asked, and remembers for whom.
+/// Answers with its own id and the request, and records which node asked.
 struct Echo {
     own: NodeId,
     asked_by: Mutex<Vec<NodeId>>,
@@ -78,7 +79,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     let mut rig = Rig::three().await;
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let echoes = open_gateways(&rig);
-    // The rig lets no node in the perimeter dial.
+    // The rig does not let perimeter nodes dial.
     let id = rig.join(Role::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &voters).await;
@@ -89,7 +90,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     assert_eq!(answered, BTreeSet::from(["1:step".into(), "2:step".into(), "3:step".into()]), "in turn");
     assert!(echoes.iter().all(|echo| *echo.asked_by.lock().unwrap() == [id]));
 
-    // It follows the log all the same, and knows whether there is a quorum.
+    // The node still follows the log, and knows whether there is a quorum.
     let leader = rig.leader().await;
     assert!(matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(Effect::Label(_))));
     eventually("it has what was written", || label(&node.local(), "a")).await;
@@ -131,14 +132,14 @@ async fn what_may_be_repeated_goes_on_to_the_one_voter_that_is_not_cut_off_and_t
     {
         assert_eq!(ask_and_judge(&node, repeat, is_cut_off).await.as_deref(), Ok(answered), "{repeat:?}");
     }
-    // Those that have said so lately are not all asked again.
+    // The node does not retry the voters that recently reported being cut off.
     assert_eq!(ask_and_judge(&node, Repeat::Harmless, |_| true).await.as_deref(), Ok("3:step"));
     let asked: Vec<_> = echoes.iter().map(|echo| echo.asked_by.lock().unwrap().len()).collect();
     assert_eq!(asked, [1, 1, 3]);
     rig.stop().await;
 }
 
-/// Answers once it is let.
+/// Answers only when the test gives it a permit.
 struct Slow(Semaphore);
 
 #[async_trait]
@@ -165,7 +166,7 @@ async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
         let node = Arc::clone(&node);
         asked.spawn(async move { ask(&node).await });
     }
-    // What has no place is refused while what has one still waits.
+    // Requests over the limit are refused while the accepted ones still wait.
     let refused = FLOOD - voters.len() * AT_A_TIME;
     for _ in 0..refused {
         let answer = timeout(LIMIT, asked.join_next()).await.expect("what has no place is refused at once");
@@ -200,7 +201,7 @@ async fn with_the_certificate_of_a_perimeter_node_every_request_but_a_visitors_i
             assert_eq!(stream.receive().await, None, "request {request}");
         }
     }
-    // No more than it may ask can be put behind a request that is allowed.
+    // The size limit also applies to a request of an allowed kind.
     let mut stream = taken.stream_that_begins_with(LEND).await;
     stream.send(80 * 1024 + 1, GATEWAY, &[]).await;
     assert_eq!(stream.receive().await, None);
@@ -222,7 +223,7 @@ async fn no_stream_is_taken_from_the_perimeter_and_only_a_voters_there() {
     };
     let refused = Some((REFUSED, vec![FORBIDDEN]));
     assert_eq!(meet(id, Role::DmzLearner, NodeId(1)).await, refused);
-    // The registry's word counts, whatever role the certificate names.
+    // The role in the registry counts, not the role in the certificate.
     assert_eq!(meet(id, Role::Voter, NodeId(1)).await, refused);
     assert_eq!(meet(learner, Role::SiteLearner, id).await, refused);
     assert_eq!(meet(learner, Role::Voter, id).await, refused);

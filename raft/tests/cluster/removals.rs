@@ -1,5 +1,5 @@
-//! Removals: decided first and then finished by whoever leads, refused when they would stop the realm, and those that the
-//! realm makes by itself.
+//! Removals of nodes, including automatic ones. A removal is decided first, and the current leader then completes it.
+//! It is refused if it would stop the realm.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, tuning};
 use passquorum_domain::ports::{Consensus, Membership, MembershipError, Removal};
@@ -19,7 +19,7 @@ async fn voters(tuning: Tuning, count: usize) -> Rig {
     rig
 }
 
-/// Waits until every member that runs knows that a node is gone for good.
+/// Waits until every running member knows that the node is removed.
 async fn wait_for_removal(rig: &Rig, node: NodeId) {
     eventually("the node is gone for good", || {
         let gone = |cluster: &passquorum_raft::Cluster| {
@@ -32,7 +32,7 @@ async fn wait_for_removal(rig: &Rig, node: NodeId) {
     .await;
 }
 
-/// Who was recorded to have decided and done a removal.
+/// The audit events for deciding and completing a removal, each with its actor.
 fn recorded(rig: &Rig, node: NodeId) -> Vec<(Actor, AuditEvent)> {
     let state = rig.any().local();
     let of_node =
@@ -138,7 +138,7 @@ async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_
     let tuning = Tuning { dead_learner_after: Some(Duration::from_secs(1)), ..tuning() };
     let mut rig = voters(tuning, 4).await;
     let learner = rig.join(Role::DmzLearner, Disk::memory()).await;
-    // Of several that are silent alike the last one is removed first.
+    // Among equally silent learners the newest is removed first, so these two would go first if they counted as silent.
     let living = [Role::SiteLearner, Role::DmzLearner];
     let living = [rig.join(living[0], Disk::memory()).await, rig.join(living[1], Disk::memory()).await];
     let voter = rig.follower().await;

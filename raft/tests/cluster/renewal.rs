@@ -1,4 +1,5 @@
-//! New certificates over the stream to the leader: named by the registry, recorded, and refused to who leaves.
+//! Certificate renewal over the stream to the leader. The names come from the registry, each renewal is recorded, and a
+//! node that is leaving is refused.
 
 use crate::rig::{Authority, Disk, Rig, commit, eventually, identity, label, put, tuning};
 use crate::stranger::Stranger;
@@ -14,7 +15,7 @@ use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use std::sync::Arc;
 
-/// Says for whom and what it would have signed.
+/// Returns the node's id, its role and the signing request in place of a certificate.
 struct Signature;
 
 const UNTIL: Timestamp = Timestamp(1_900_000_000_000);
@@ -88,7 +89,7 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
             assert!(matches!(commit(&node.cluster, put(&key, "1")).await, Ok(Effect::Label(_))));
         }
     }
-    // A node that starts opens new streams to all.
+    // A restarted node opens new streams to all peers.
     let follower = rig.follower().await;
     let stopped = rig.crash(follower).await;
     rig.restart(stopped).await;

@@ -1,5 +1,5 @@
-//! Several members in one process: real TLS over loopback sockets or [wires](crate::wires), an authority made on the spot, and
-//! waiting on conditions with a deadline.
+//! Runs several members in one process, with real TLS over loopback sockets or [wires](crate::wires). Also provides a
+//! temporary certificate authority, and waits for conditions with a deadline.
 
 use crate::wires::Wires;
 use async_trait::async_trait;
@@ -32,7 +32,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::net::TcpListener;
 use uuid::Uuid;
 
-/// No condition of these tests takes longer on a slow machine.
+/// The deadline of every wait in these tests, long enough for a slow machine.
 pub(crate) const LIMIT: Duration = Duration::from_secs(60);
 
 pub(crate) const EPOCH: u32 = 1;
@@ -41,7 +41,7 @@ pub(crate) fn realm() -> RealmId {
     RealmId(Uuid::from_u128(0x7ea1))
 }
 
-/// An authority and the certificates that it makes.
+/// A certificate authority for the members.
 pub(crate) struct Authority {
     issuer: Issuer<'static, KeyPair>,
     pub(crate) pem: String,
@@ -57,7 +57,7 @@ impl Authority {
         Self { issuer: Issuer::new(params, key), pem }
     }
 
-    /// Certificate and key, PEM.
+    /// Returns a certificate and its key in PEM.
     pub(crate) fn issue(&self, identity: &PeerIdentity) -> (String, String) {
         let key = KeyPair::generate_for(&PKCS_ED25519).unwrap();
         let mut params = CertificateParams::new(vec![identity.dns_name()]).unwrap();
@@ -78,7 +78,7 @@ pub(crate) fn identity(node: NodeId, role: Role) -> PeerIdentity {
     PeerIdentity { realm: realm(), epoch: EPOCH, node, role }
 }
 
-/// Gives out a socket that is bound already, so that its port is known and kept. Nothing is dialed from the perimeter.
+/// Provides a socket that is already bound, so that its port is known and reserved. A perimeter node cannot dial.
 struct Bound {
     socket: Mutex<Option<TcpListener>>,
     role: Role,
@@ -115,7 +115,7 @@ impl Clock for HostClock {
     }
 }
 
-/// The host's clock, so far off; members of one rig may share one.
+/// The host's clock plus an offset. Members of one rig may share one.
 #[derive(Default)]
 pub(crate) struct ShiftedClock(AtomicI64);
 
@@ -146,7 +146,7 @@ impl Disk {
     async fn open(&self) -> Store {
         match self {
             Self::Memory(disk) => Store::memory(disk).unwrap(),
-            // The member before may still be letting it go.
+            // The previous member may still hold the directory's lock.
             Self::Directory(path) => eventually("the directory is free", || Store::open(path).ok()).await,
         }
     }
@@ -167,7 +167,7 @@ pub(crate) struct Rig {
     pub(crate) authority: Authority,
     pub(crate) tuning: Tuning,
     pub(crate) nodes: BTreeMap<NodeId, Node>,
-    /// What its members dial over in place of loopback.
+    /// If set, the members dial over this network instead of loopback.
     wires: Option<Wires>,
 }
 
@@ -181,7 +181,7 @@ pub(crate) fn tuning() -> Tuning {
 }
 
 impl Rig {
-    /// One member that has made the realm.
+    /// Starts one member, which creates the realm.
     pub(crate) async fn first(tuning: Tuning, disk: Disk) -> Self {
         Self::found(tuning, disk, None).await
     }
@@ -206,17 +206,17 @@ impl Rig {
         rig
     }
 
-    /// Three voters on memory.
+    /// Three voters with disks in memory.
     pub(crate) async fn three() -> Self {
         Self::voters(tuning()).await
     }
 
-    /// Three voters on memory with these times.
+    /// Three voters with disks in memory and this tuning.
     pub(crate) async fn voters(tuning: Tuning) -> Self {
         Self::first(tuning, Disk::memory()).await.with_two_more().await
     }
 
-    /// The same on a network in memory, for a test on the runtime's own clock (`start_paused`).
+    /// Three voters on a network in memory, for a test on the paused clock (`start_paused`).
     pub(crate) async fn wired() -> Self {
         Self::found(tuning(), Disk::memory(), Some(Wires::default())).await.with_two_more().await
     }
@@ -229,7 +229,7 @@ impl Rig {
         self
     }
 
-    /// Admits a node and starts it; the leader adds it by itself.
+    /// Admits a node, starts it and has the leader add it as a learner.
     pub(crate) async fn join(&mut self, role: Role, disk: Disk) -> NodeId {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
@@ -239,7 +239,7 @@ impl Rig {
         id
     }
 
-    /// Lets a voter in that takes another's place.
+    /// Admits and starts a voter that replaces another one.
     pub(crate) async fn join_in_place_of(&mut self, replaces: NodeId) -> NodeId {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
@@ -299,7 +299,7 @@ impl Rig {
         Ok(())
     }
 
-    /// Stops a member at once, as a crash would: what it still has under way, such as a snapshot, reaches its disk no more.
+    /// Stops a member at once, as a crash would. Work in progress, such as a snapshot, no longer reaches its disk.
     pub(crate) async fn crash(&mut self, id: NodeId) -> Node {
         let mut node = self.nodes.remove(&id).unwrap();
         node.cluster.halt().await;
@@ -344,7 +344,7 @@ impl Rig {
         Arc::clone(&self.nodes.values().next().unwrap().cluster)
     }
 
-    /// The leader that a majority of the running members agrees on and that has a quorum.
+    /// Waits until a running member reports that it leads and has a quorum. Returns its id.
     pub(crate) async fn leader(&self) -> NodeId {
         eventually("there is a leader", || {
             self.nodes.values().find_map(|node| {
@@ -435,7 +435,7 @@ pub(crate) fn label(state: &State, name: &str) -> Option<String> {
     state.label(&key(name)).map(|label| String::from_utf8(label.value.as_bytes().to_vec()).unwrap())
 }
 
-/// Proposes until it is committed: through elections, always under one request id.
+/// Repeats a proposal under the same request id until it is committed, even across elections.
 pub(crate) async fn commit(cluster: &Cluster, command: Command) -> Outcome {
     let deadline = tokio::time::Instant::now() + LIMIT;
     loop {
@@ -448,7 +448,7 @@ pub(crate) async fn commit(cluster: &Cluster, command: Command) -> Outcome {
     }
 }
 
-/// Looks again and again, giving other tasks their turn, until a condition holds or the limit has passed.
+/// Polls until a condition holds or the limit has passed. Other tasks run in between.
 pub(crate) async fn eventually<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let mut turns = tokio::time::interval(Duration::from_millis(10));
     let waiting = async {

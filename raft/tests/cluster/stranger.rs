@@ -1,4 +1,4 @@
-//! A peer that speaks the protocol by hand, on either side of a stream, with whatever certificate it has.
+//! A peer that sends and receives raw frames, as client or server, with any certificate.
 
 use crate::rig::{Authority, identity};
 use passquorum_domain::state::instance::Role;
@@ -61,7 +61,7 @@ impl Stranger {
         Self(TlsStream::Client(stream))
     }
 
-    /// What the other side has shown.
+    /// The certificate that the other side presented.
     pub(crate) fn certificate(&self) -> Vec<u8> {
         self.0.get_ref().1.peer_certificates().unwrap()[0].to_vec()
     }
@@ -86,7 +86,7 @@ impl Stranger {
     }
 }
 
-/// A node of the realm whose host somebody took over: it listens where the node did.
+/// A compromised node of the realm. It listens at the real node's address.
 pub(crate) struct Taken {
     listener: TcpListener,
     acceptor: TlsAcceptor,

@@ -1,4 +1,4 @@
-//! A leader replicates what its own disk does not have yet: nothing may build on it.
+//! A leader replicates entries before its own disk has them. Nothing may depend on such entries.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, tuning};
 use passquorum_domain::ports::{Consensus, Consistency, Membership, MembershipError};
@@ -25,7 +25,7 @@ fn memory(disk: &Disk) -> MemoryDisk {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_led_on_from() {
-    // The cluster finds another leader later than this test looks.
+    // The timeouts are so long that no election starts before this test has made its checks.
     let (election_min, election_max) = (Duration::from_secs(3), Duration::from_secs(6));
     let tuning = Tuning { election_min, election_max, patience: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
@@ -93,10 +93,10 @@ async fn followers_learn_of_a_commit_as_soon_as_the_leaders_disk_has_it() {
     rig.stop().await;
 }
 
-/// On the runtime's own clock, so that only the disks can be taken for a silent leader.
+/// Runs on the paused clock, so that only the slow disks can make the leader seem silent.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledges_each_write() {
-    // Half of the times that a follower may wait for a silent leader are shorter.
+    // This latency is longer than half of the possible election timeouts.
     let Tuning { election_min, election_max, .. } = tuning();
     let slow = (election_min + election_max) / 2;
     let rig = Rig::wired().await;
@@ -115,13 +115,13 @@ async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledge
     rig.stop().await;
 }
 
-/// On the runtime's own clock too.
+/// Runs on the paused clock too.
 #[tokio::test(start_paused = true)]
 async fn one_election_is_enough_though_every_disk_is_slow() {
     let mut rig = Rig::wired().await;
     let dead = rig.leader().await;
     let term = rig.node(dead.0).leadership().borrow().term;
-    // A vote takes two syncs, one after the other: that is longer than a candidate rests before it may stand again.
+    // A vote takes two syncs in a row. That is longer than a candidate waits before it may stand again.
     let slow = tuning().election_min * 9 / 16;
     for node in rig.nodes.values() {
         memory(&node.disk).raft.set_latency(slow);
@@ -138,13 +138,13 @@ async fn one_election_is_enough_though_every_disk_is_slow() {
     rig.stop().await;
 }
 
-/// On the runtime's own clock too.
+/// Runs on the paused clock too.
 #[tokio::test(start_paused = true)]
 async fn a_voter_whose_vote_always_comes_too_late_is_elected_itself() {
     let mut rig = Rig::wired().await;
     let dead = rig.leader().await;
     let slow = rig.nodes.values().find(|node| node.id != dead).unwrap();
-    // A candidate waits for a vote for two thirds of the shortest election time.
+    // A candidate waits for a vote for two thirds of the shortest election timeout.
     memory(&slow.disk).raft.set_latency(tuning().election_min * 3 / 4);
     let slow = slow.id;
     let crashed = rig.crash(dead).await;
@@ -180,12 +180,13 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
     let rig = Rig::three().await;
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|id| **id != leader).unwrap();
-    // Not for ever: the old leader ends only once its disk has taken the vote for the new one.
+    // The stall must end: the old leader finishes only after its disk has stored the vote for the new one.
     memory(&rig.nodes[&leader].disk).raft.set_latency(Duration::from_secs(5));
     let proposer = rig.node(leader.0);
     let proposed = tokio::spawn(async move { proposer.propose(put("stuck", "1")).await });
     let elsewhere = rig.node(other.0);
-    // People go on reading, and for each of them the leader asks its followers. None waits for what the disk does not have.
+    // Clients keep reading, and the leader contacts its followers for each read. No read waits for the unsynced
+    // entries.
     let reader = Arc::clone(&elsewhere);
     let reads: JoinHandle<()> = tokio::spawn(async move {
         loop {
@@ -199,7 +200,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
     rig.stop().await;
 }
 
-/// On the runtime's own clock, so that the transfer ends after the leader has fallen silent.
+/// Runs on the paused clock, so that the transfer ends after the leader has stopped its heartbeats.
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfer() {
     let rig = Rig::wired().await;
@@ -208,7 +209,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfe
     let (unfit, other) = (others[0], others[1]);
     rig.nodes[&unfit].clock.shift(-90_000);
     eventually("it knows", || (!rig.node(unfit.0).status().clock_fit).then_some(())).await;
-    // For longer than anything here is waited for: once it moves this leader would go on.
+    // The stall outlasts every wait here, since this leader would continue once its disk responds.
     memory(&rig.nodes[&leader].disk).raft.set_latency(LIMIT * 2);
     let proposer = rig.node(leader.0);
     let proposed = tokio::spawn(async move { proposer.propose(put("stuck", "1")).await });

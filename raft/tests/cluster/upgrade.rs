@@ -1,4 +1,5 @@
-//! The feature level: what needs a higher one is refused until every node supports it and somebody says so.
+//! The feature level. A command that needs a higher level is refused until every node supports that level and an
+//! operator raises it.
 
 use crate::rig::{Disk, Rig, command, eventually, new_node, realm, tuning};
 use openraft::storage::{RaftLogStorage as _, RaftLogStorageExt as _};
@@ -112,7 +113,7 @@ fn entry(index: u64, payload: EntryPayload<TypeConfig>) -> Entry<TypeConfig> {
     Entry { log_id: LogId::new(CommittedLeaderId::new(1, 1), index), payload }
 }
 
-/// The disk of a realm of one whose log rises above this program.
+/// The disk of a single-node realm whose log raises the feature level beyond what this program supports.
 async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
     let disk = MemoryDisk::default();
     let Store { mut log, .. } = Store::memory(&disk).unwrap();

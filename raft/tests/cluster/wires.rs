@@ -1,5 +1,5 @@
-//! A network in memory. What is sent over it takes no time, so that a test can run on the runtime's own clock: that one stands still
-//! as long as anybody has something to do, and a machine that is busy is never taken for a peer that is silent.
+//! A network in memory. Sending takes no time, so a test can run on tokio's paused clock. That clock stands still while
+//! any task has work, so a busy machine is never mistaken for a silent peer.
 
 use async_trait::async_trait;
 use passquorum_raft::net::{BoxStream, Listener};
@@ -11,10 +11,10 @@ use tokio::io::{DuplexStream, duplex};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
-/// Bytes that are under way in one direction of a stream at most.
+/// The most bytes in flight in one direction of a stream.
 const UNDER_WAY: usize = 64 * 1024;
 
-/// Who listens where.
+/// The listeners, by address.
 #[derive(Clone, Default)]
 pub(crate) struct Wires(Arc<Mutex<BTreeMap<String, UnboundedSender<DuplexStream>>>>);
 
@@ -25,7 +25,7 @@ impl Wires {
         if is_taken { Ok(Box::new(near)) } else { Err(io::ErrorKind::ConnectionRefused.into()) }
     }
 
-    /// Listens at the address of a socket, which is kept so that nobody else gets it.
+    /// Listens at the address of a socket. Keeps the socket open to reserve the address.
     pub(crate) fn listen(&self, socket: TcpListener) -> io::Result<Box<dyn Listener>> {
         let (listener, streams) = unbounded_channel();
         self.0.lock().unwrap().insert(socket.local_addr()?.to_string(), listener);

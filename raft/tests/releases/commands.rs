@@ -1,5 +1,5 @@
-//! Every command and every audit event of the first release, some of them refused, and always the same: a realm that is made and
-//! rises to feature level 6 at once, as that release had it.
+//! A fixed sequence with every command and audit event of the first release. Some commands are refused. As in that
+//! release, the realm is created and rises to feature level 6 at once.
 
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{
@@ -67,7 +67,7 @@ pub(crate) fn put(name: &str, condition: LabelCondition) -> Action {
     Action::PutLabel { key: label(name), value: Blob::from(name.as_bytes()), condition }
 }
 
-/// The ones that commands write too are among them, since each of them can be recorded.
+/// Includes the events that commands write themselves, since any event can also be recorded directly.
 fn events() -> Vec<AuditEvent> {
     let ticket = TicketId(Uuid::from_u128(40));
     let api = ApiTokenId(Uuid::from_u128(50));
@@ -135,7 +135,7 @@ fn events() -> Vec<AuditEvent> {
     events
 }
 
-/// Nodes, keys, tokens, attempts, tickets and labels, in an order in which most of them are taken.
+/// Nodes, keys, tokens, attempts, tickets and labels, ordered so that most of the actions are accepted.
 fn actions() -> Vec<Action> {
     let subject = KeyedHash([3; 32]);
     let attempt = |number| AttemptId(Uuid::from_u128(number));
@@ -283,7 +283,7 @@ fn more() -> Vec<Action> {
     actions
 }
 
-/// The commands, by actors of every kind, some with a note, by nodes and by clients.
+/// All commands. They come from nodes and clients, with actors of every kind, and some have a note.
 pub(crate) fn all() -> Vec<Command> {
     let hash = KeyedHash([5; 32]);
     let actors = [

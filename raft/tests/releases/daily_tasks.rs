@@ -1,4 +1,4 @@
-//! Daily tasks, roles, looks, rules for passwords, and custom activities.
+//! Daily tasks, roles, branding, password rules and custom activities.
 
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 const POLICY: PolicyId = PolicyId(Uuid::from_u128(76));
-/// The connection that the mails' commands made.
+/// The connection that the commands in `mails.rs` created.
 const CONNECTION: ConnectionId = ConnectionId(Uuid::from_u128(61));
 
 fn group(name: &str) -> Value {
@@ -102,7 +102,7 @@ fn edits() -> Vec<Action> {
     (7..).zip(changes).map(|(base, change)| edit(base, change)).collect()
 }
 
-/// A run of each task: one with mails that is held and ends, one that counts, and one that is left under way.
+/// A run of each task. One has mails, is held and ends; one counts; one is left unfinished.
 fn tasks() -> Vec<Action> {
     let registration = DailyTask::Registration(CONNECTION);
     let plan = |number, rounds: &[(PolicyId, Round)]| {

@@ -1,4 +1,4 @@
-//! Codes by mail, kept answers and what people choose to be told of.
+//! Mail codes, stored answers and users' notification choices.
 
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
@@ -12,7 +12,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-/// What people may turn off here.
+/// The notifications that users may turn off here.
 const EVENTS: [NotificationEvent; 6] = [
     NotificationEvent::Password,
     NotificationEvent::Account,
@@ -22,7 +22,7 @@ const EVENTS: [NotificationEvent; 6] = [
     NotificationEvent::Helpdesk,
 ];
 
-/// Activities with a code, a choice and a check.
+/// Workflows with a mail code, a choice of methods and a captcha.
 fn workflows() -> Value {
     let questions = json!({ "ask": "All" });
     let code = json!({ "digits": 8, "life": 600_000 });
@@ -38,7 +38,7 @@ fn workflows() -> Value {
     ])
 }
 
-/// The same policy with each way to compare a caller's answer, which take kept answers.
+/// The same policy once for each way to compare a caller's answer. These need stored answers.
 fn edits() -> impl Iterator<Item = Action> {
     let checks = [json!("operator-types"), json!("operator-sees"), json!({ "characters": 3 })];
     (4..).zip(checks).map(|(base, how)| {

@@ -1,4 +1,5 @@
-//! Passcodes, mails, tickets of the helpdesk, and what is configured for them. The configuration as JSON, since its types gain fields.
+//! Passcodes, mails, helpdesk tickets and their configuration. The configuration is written as JSON, since its types
+//! gain fields.
 
 use super::commands::{SECRET, START, put, sealed};
 use passquorum_domain::authentication::lockout::AttemptTarget;
@@ -21,7 +22,7 @@ pub(crate) fn edit(base: u64, change: Value) -> Action {
     Action::EditConfig { base: Revision(base), change: Document(serde_json::from_value(change).unwrap()) }
 }
 
-/// Activities that prove who somebody is, and that do something.
+/// Workflows with activities that authenticate the user and activities that make a change.
 fn workflows() -> Value {
     let workflow = |number, kind: &str, activities: Value| {
         json!({ "id": id(number), "kind": kind, "name": kind, "description": "What it does", "enabled": true,

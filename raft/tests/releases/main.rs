@@ -1,8 +1,8 @@
-//! What the first release writes at its feature level, and that this one reads it and writes the same bytes there: a node that is
-//! started with the old program again reads what the new one left it.
+//! Tests that this release reads the data of the first release, and writes the same bytes at that feature level. So a
+//! node that goes back to the old program can read what the new one wrote.
 //!
-//! The files were written by this very test on the commit in `ops/previous-release`, with
-//! `PASSQUORUM_WRITE_GOLDEN=1`; see CONTRIBUTING.md. This file knows only what was public there too.
+//! This test wrote the files itself, on the commit in `ops/previous-release`, with `PASSQUORUM_WRITE_GOLDEN=1`; see
+//! CONTRIBUTING.md. This file uses only items that were public in that commit too.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests, where a panic is a failed test")]
 

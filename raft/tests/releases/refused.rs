@@ -1,11 +1,11 @@
-//! Edits that are refused for every reason there is: the state remembers the words.
+//! A refused edit for every possible reason, since the state stores the text of each refusal.
 
 use super::commands::sealed;
 use super::mails::{edit, id};
 use passquorum_domain::state::command::Action;
 use serde_json::{Value, json};
 
-/// The connection that the commands before made, and one that nobody made.
+/// A connection that the earlier commands created, and one that does not exist.
 const KNOWN: u128 = 61;
 const NOWHERE: u128 = 1;
 
@@ -204,7 +204,7 @@ fn of_workflows() -> Vec<Value> {
     ]
 }
 
-/// The same things twice, which only a whole configuration can bring.
+/// An edit with duplicates. Only replacing the whole configuration can introduce them.
 fn of_a_whole() -> Value {
     let connection =
         json!({ "id": id(KNOWN), "alias": "ONE", "profile_attribute": "comment", "endpoint": "Embedded" });
@@ -216,7 +216,7 @@ fn of_a_whole() -> Value {
         "general": general.remove("SetGeneral").unwrap() } })
 }
 
-/// Each at the revision that the commands before have led to.
+/// Each edit is based on `revision`, the result of the earlier commands.
 pub(crate) fn actions(revision: u64) -> Vec<Action> {
     let changes =
         [of_the_realm(), of_connections(), of_policies(), of_workflows(), vec![of_a_whole()]].concat();

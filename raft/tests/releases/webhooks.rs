@@ -1,4 +1,4 @@
-//! Webhooks, people who have left, scripts around activities, and private addresses.
+//! Webhooks, users who have left, scripts around activities, and private addresses.
 
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
@@ -17,7 +17,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-/// The connection that the mails' commands made.
+/// The connection that the commands in `mails.rs` created.
 const CONNECTION: ConnectionId = ConnectionId(Uuid::from_u128(61));
 const WEBHOOK: WebhookId = WebhookId(Uuid::from_u128(95));
 
@@ -63,7 +63,7 @@ fn edits() -> Vec<Action> {
     (10..).zip(changes).map(|(base, change)| edit(base, change)).collect()
 }
 
-/// A webhook that took something, missed something, failed and was asked from a wrong place.
+/// A delivery, a failure and a skip of a webhook. Each claims position 0, and is refused if the webhook is elsewhere.
 fn steps_of_webhooks() -> Vec<Action> {
     let steps = [
         WebhookStep::Delivered { to: 1_000 },

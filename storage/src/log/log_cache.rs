@@ -54,8 +54,8 @@ pub(crate) struct Shared<C: RaftConfig> {
 impl<C: RaftConfig> Shared<C> {
     /// Reads the log's bounds from the engine, and checks that every entry is intact and none is missing.
     pub(crate) fn open(engine: Arc<dyn Engine>) -> Result<Self, StoreError> {
-        // A killed process may have left unsynced data. This process could read it, but a power failure could still
-        // take it. So it must be durable first.
+        // A killed process may have left unsynced data. This process could read that data and then lose it in a power
+        // failure, so it syncs first.
         engine.sync()?;
         let read = |what, kind, key| layout::read_record(&*engine, what, kind, key);
         let purged: Option<LogId<u64>> = read("purge record", layout::PURGED, layout::PURGED_KEY)?;
@@ -164,8 +164,8 @@ impl<C: RaftConfig> LogCache<C> {
         }
     }
 
-    /// Whether this node proposes these entries as the leader by its durable vote, and none of them changes the
-    /// membership. Before the next change, a quorum must have such an entry durably.
+    /// Whether these entries are this node's own proposals, and none changes the membership. The node's durable vote
+    /// decides whether it leads. A membership entry must be durable on a quorum before the next change.
     pub(crate) fn are_own_proposals<'a>(&self, entries: impl IntoIterator<Item = &'a Entry<C>>) -> bool
     where
         C: 'a,
@@ -205,7 +205,7 @@ impl<C: RaftConfig> LogCache<C> {
         Ok(())
     }
 
-    /// Removes the oldest entries from memory while it holds too many, as far as the engine has them.
+    /// Removes the oldest entries from memory while there are too many. An entry stays until the engine has it.
     pub(crate) fn evict(&mut self) {
         while self.bytes > KEEP_BYTES || self.entries.len() > KEEP_ENTRIES {
             match self.entries.front() {

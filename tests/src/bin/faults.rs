@@ -1,9 +1,11 @@
-//! `faults`: does harm to a realm of real node processes and prints one JSON line for each fault.
+//! `faults` injects faults into a realm of real node processes and prints a report for each, as a JSON line with
+//! `--json`.
 //!
 //!     faults [--fault NAME|all] [--nodes 3|5] [--seconds N] [--seed S] [--json]
 //!
-//! Needs root, `ops/rig/install.sh`, and the binaries `passquorum` and `simulate` built beside it. It exits with 1 when
-//! a history is not linearizable or something else is wrong; history and logs are then kept in a directory that it names.
+//! Needs root, `ops/rig/install.sh`, and the binaries `passquorum` and `simulate` built beside it. It exits with 1 if a
+//! history is not linearizable or another check fails. It then keeps the history and the logs, and prints their
+//! directory.
 #![allow(clippy::print_stdout, clippy::print_stderr, reason = "its output is its purpose")]
 
 use std::path::{Path, PathBuf};
@@ -16,7 +18,7 @@ use passquorum_tests::faults::trial::{self, Plan, Report};
 use passquorum_tests::faults::{delay, sandbox};
 use passquorum_tests::rig::{RigError, process};
 
-/// What a trial may take beside its load: each of its waits has a deadline of its own, and these are together less.
+/// How long a trial may take in addition to its load. This exceeds the sum of the deadlines of its waits.
 const LIMIT: Duration = Duration::from_secs(600);
 
 /// Real faults on real node processes under load, judged by `simulate check`.
@@ -90,7 +92,7 @@ async fn main() -> ExitCode {
     }
 }
 
-/// Each fault in a sandbox of its own, so that no harm outlives its trial.
+/// Runs each fault in its own sandbox, so that no fault outlives its trial.
 async fn outside(arguments: &Arguments) -> Result<bool, RigError> {
     let chosen: Vec<&Kind> =
         KINDS.iter().filter(|kind| arguments.fault == "all" || arguments.fault == kind.name).collect();
@@ -110,7 +112,8 @@ async fn outside(arguments: &Arguments) -> Result<bool, RigError> {
         inner.extend(arguments.json.then(|| "--json".to_owned()));
         let limit = Duration::from_secs(arguments.seconds) + LIMIT;
         let ended = sandbox::run(&inner, limit).await;
-        // What was in a sandbox that is cut off ends a moment after it, and writes until then into the files that go now.
+        // The processes of a killed sandbox end a moment after it. Until then they write to the files that are about to
+        // be removed.
         process::none_left(files.path()).await?;
         let status = match ended {
             Ok(Some(status)) => Ok(status),

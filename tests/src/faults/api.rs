@@ -1,5 +1,5 @@
-//! The operators' API as the clients of the faults use it. It sorts what came back into an answer, the certainty that
-//! nothing was done, or neither; it never repeats a request by itself.
+//! The client of the operators' API for the fault trials. It classifies each result as answered, certainly without
+//! effect, or unknown. It never repeats a request on its own.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::path::Path;
@@ -19,14 +19,14 @@ const TRY: Duration = Duration::from_secs(2);
 /// The port of a node's sites and API.
 pub const PORT: u16 = 8443;
 
-/// What one request came to.
+/// The outcome of one request.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// An answer.
+    /// The node answered.
     Answer(Answer),
-    /// For certain nothing.
+    /// The request certainly had no effect.
     NothingDone,
-    /// Anything.
+    /// The request may or may not have taken effect.
     Unknown,
 }
 
@@ -61,7 +61,7 @@ impl Api {
         };
         match request.header("idempotency-key", key).send().await {
             Ok(response) => told(op, response).await,
-            // No connection came about, so that no request was sent.
+            // The connection failed, so the request was never sent.
             Err(error) if error.is_connect() => Reply::NothingDone,
             Err(_) => Reply::Unknown,
         }
@@ -70,13 +70,13 @@ impl Api {
     /// A JSON document of one node.
     ///
     /// # Errors
-    /// [`RigError::Http`] when it does not answer, or refuses.
+    /// [`RigError::Http`] when the node does not answer, or refuses.
     pub async fn document(&self, place: u64, path: &str) -> Result<Value, RigError> {
         let response = self.request(place, Method::GET, path).send().await?.error_for_status()?;
         Ok(response.json().await?)
     }
 
-    /// Posts a JSON document; gives the status and the answer.
+    /// Posts a JSON document. Returns the status and the body of the response.
     ///
     /// # Errors
     /// [`RigError::Http`] when the node does not answer.
@@ -86,7 +86,7 @@ impl Api {
         Ok((status, response.json().await?))
     }
 
-    /// The status that one node gives, when it answers.
+    /// A node's status, if the node answers.
     pub async fn status(&self, place: u64) -> Option<Value> {
         self.document(place, "status").await.ok()
     }
@@ -141,7 +141,7 @@ fn revision(headers: &HeaderMap) -> Option<u64> {
     headers.get(ETAG)?.to_str().ok()?.trim_matches('"').parse().ok()
 }
 
-/// A refusal names the revision that is there, and leaves it out when there is no label.
+/// A refusal contains the label's current revision, or none if the label does not exist.
 fn present(problem: &str) -> Present {
     let problem: Value = serde_json::from_str(problem).unwrap_or_default();
     Present { revision: problem["current"].as_u64() }

@@ -1,5 +1,5 @@
-//! What the audit of a healed realm must hold: one unbroken chain, alike on every node, with each acknowledged write of
-//! a label and each acknowledged edit of the configuration in it exactly once, edits in order.
+//! Checks the audit after the realm has recovered. It must be one unbroken chain, equal on every node. It must contain
+//! each acknowledged label write and configuration edit exactly once, and the edits in order.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::collections::BTreeMap;
@@ -13,10 +13,10 @@ use crate::rig::RigError;
 
 const PAGE: usize = 1000;
 
-/// The audit window as one node gives it.
+/// Reads the audit window from one node.
 ///
 /// # Errors
-/// [`RigError::Http`] when it does not.
+/// [`RigError::Http`] when a request fails.
 pub async fn records(api: &Api, place: u64) -> Result<Vec<Value>, RigError> {
     let mut records: Vec<Value> = Vec::new();
     loop {

@@ -1,5 +1,5 @@
-//! Holds packets back: the reader of a netfilter queue, a process in one node's network. Each packet goes on its way
-//! after the delay, give or take a random part of the jitter, so that packets overtake one another.
+//! Delays packets. This process runs in one node's network and reads a netfilter queue. It releases each packet after
+//! the delay, plus or minus a random jitter, so that packets get reordered.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -13,14 +13,14 @@ use crate::rig::RigError;
 
 /// The number of the queue that is read.
 pub const QUEUE: u16 = 1;
-/// How exactly times are kept.
+/// The resolution of the delays.
 const TICK: Duration = Duration::from_millis(1);
 
-/// Reads the queue and lets each packet go when its time has come. Runs until it is killed; the rules that fill the
-/// queue go first.
+/// Reads the queue and releases each packet when it is due. Runs until it is killed. Remove the rules that fill the
+/// queue before killing it.
 ///
 /// # Errors
-/// [`RigError::Io`] when the queue cannot be read: it takes root, and a kernel with `NFQUEUE`.
+/// [`RigError::Io`] when the queue cannot be read. Reading needs root and a kernel with `NFQUEUE`.
 pub async fn run(by: Duration, jitter: Duration) -> Result<(), RigError> {
     let failed = || RigError::io("the netfilter queue");
     let mut queue = Queue::open().map_err(failed())?;

@@ -1,5 +1,5 @@
-//! An administrator who edits the configuration all along, each edit on top of the revision seen last. An edit has no
-//! key to repeat it under, so that an edit of unknown outcome is given up.
+//! An administrator who edits the configuration throughout a trial. Each edit is based on the last revision seen. Edits
+//! have no idempotency key, so one with an unknown outcome is not repeated.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::sync::Arc;
@@ -15,7 +15,7 @@ use crate::rig::RigError;
 use crate::wait;
 
 const PACE: Duration = Duration::from_millis(100);
-/// Its last edit takes this long at most: two requests, each with its own deadline.
+/// The most time that the last edit can take: two requests, each with its own deadline.
 const LAST: Duration = Duration::from_secs(20);
 
 /// An edit that was acknowledged.
@@ -27,7 +27,6 @@ pub struct Edit {
     pub organisation: String,
 }
 
-/// A running editor.
 #[derive(Debug)]
 pub struct Editor {
     stop: Arc<AtomicBool>,
@@ -35,14 +34,13 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Starts to edit.
     pub fn start(course: &Course) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let task = tokio::spawn(edit(course.clone(), Arc::clone(&stop)));
         Self { stop, task }
     }
 
-    /// Ends editing, and gives the acknowledged edits in order.
+    /// Stops editing, and returns the acknowledged edits in order.
     ///
     /// # Errors
     /// [`RigError::Contract`] when the editor died, [`RigError::Elapsed`] when it does not end.

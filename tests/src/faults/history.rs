@@ -1,4 +1,5 @@
-//! What clients asked of the labels and were told, in the form that `simulate check` reads: one JSON object a line.
+//! The clients' operations on labels and their results, in the format that `simulate check` reads: one JSON object a
+//! line.
 
 use std::io::Write as _;
 use std::path::Path;
@@ -11,19 +12,16 @@ use crate::rig::RigError;
 /// One operation of one client. Times are microseconds since the start of the trial.
 #[derive(Debug, Clone, Serialize)]
 pub struct Operation {
-    /// Who asked.
     pub client: u32,
     /// When it was first sent.
     pub invoked: u64,
-    /// When the answer came, which may be that to a repetition; none when the outcome is unknown.
+    /// When the answer arrived, possibly to a retry. `None` if the outcome is unknown.
     pub returned: Option<u64>,
-    /// What was asked.
     pub op: Op,
-    /// What was answered.
     pub result: Option<Answer>,
 }
 
-/// What is asked of one label.
+/// An operation on one label.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Op {
@@ -33,7 +31,7 @@ pub enum Op {
         key: String,
         /// Its new value, which no other write has.
         value: String,
-        /// When it is to happen.
+        /// The precondition.
         #[serde(rename = "if")]
         condition: Condition,
     },
@@ -46,7 +44,7 @@ pub enum Op {
     Delete {
         /// The label.
         key: String,
-        /// When it is to happen.
+        /// The precondition.
         #[serde(rename = "if")]
         condition: Condition,
     },
@@ -61,7 +59,7 @@ impl Op {
     }
 }
 
-/// When a write is to happen.
+/// The precondition of a write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Condition {
@@ -73,22 +71,22 @@ pub enum Condition {
     Revision(u64),
 }
 
-/// What was answered.
+/// The result of an operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// To a put.
+    /// The result of a put.
     Put(Written),
-    /// To a get: what is there.
+    /// The result of a get.
     Get {
         /// The value, if the label is there.
         value: Option<String>,
         /// The revision that wrote it.
         revision: Option<u64>,
     },
-    /// To a delete.
+    /// The result of a delete.
     Delete(Deleted),
-    /// It is certain that nothing happened.
+    /// The request certainly had no effect.
     NothingDone,
 }
 
@@ -115,7 +113,7 @@ pub enum Deleted {
     Refused(Present),
 }
 
-/// What a refusal tells of the label.
+/// The state of the label that a refusal reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Present {
     /// The revision now; none for an absent label.
@@ -132,17 +130,16 @@ impl Operation {
 /// The figures of a history that a report shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Figures {
-    /// All operations.
     pub operations: usize,
     /// Writes whose outcome stayed unknown.
     pub unknown: usize,
-    /// Operations that the system refused to do, saying that it did nothing.
+    /// Operations that the realm refused, with the assurance that they had no effect.
     pub refused: usize,
     /// The longest time without an acknowledged write, from the start to `end`.
     pub max_gap: Duration,
 }
 
-/// Counts a history that ended at `end`.
+/// Calculates the figures of a history that ended at `end`.
 pub fn figures(history: &[Operation], end: Duration) -> Figures {
     let writes = history.iter().filter(|operation| operation.is_acknowledged());
     let mut times: Vec<u64> = writes.filter_map(|operation| operation.returned).collect();

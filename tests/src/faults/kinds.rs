@@ -1,4 +1,4 @@
-//! Every fault: one file each, which does harm for the length that it is given and undoes it.
+//! The kinds of faults, one file each. Each injects its fault for the given time and then undoes it.
 
 mod damage;
 mod deaf_leader;
@@ -35,7 +35,7 @@ pub struct Kind {
     pub what: &'static str,
     /// Whether each node has a small disk of its own.
     pub small_disks: bool,
-    /// Does it.
+    /// Injects the fault and undoes it.
     pub strike: for<'a> fn(&'a mut World) -> Strike<'a>,
 }
 
@@ -56,7 +56,6 @@ macro_rules! kind {
     };
 }
 
-/// Every fault there is.
 pub const KINDS: &[Kind] = &[
     kind!("kill-leader", kill_leader, "SIGKILL the leader and start it again, over and over"),
     kind!("kill-follower", kill_follower, "SIGKILL a follower, and start it again at the end"),
@@ -77,7 +76,7 @@ pub const KINDS: &[Kind] = &[
     kind!("wrong-clock", wrong_clock, "start the leader again with a clock ten minutes ahead"),
 ];
 
-/// The fault of a name.
+/// Looks a fault up by its name.
 pub fn named(name: &str) -> Option<&'static Kind> {
     KINDS.iter().find(|kind| kind.name == name)
 }

@@ -1,9 +1,9 @@
-//! A network of its own for each node: a network namespace, held by a sleeping process, with one cable to a bridge in
-//! the sandbox, where the clients sit too. Packets between nodes are dropped, lost or held back by rules in the
-//! receiver's or sender's namespace; what clients send always arrives, so that they see what a cut-off node answers.
+//! Gives each node its own network namespace. A sleeping process holds the namespace, and one link connects it to a
+//! bridge in the sandbox, where the clients run. Rules in the receiver's or sender's namespace drop or delay packets
+//! between nodes. Packets of clients always arrive, so that clients see what an isolated node answers.
 //!
-//! `tc netem` is a module that many kernels lack. The rules are `iptables`, which all have, and the time that packets
-//! are held back is kept by [`super::delay`].
+//! Many kernels lack the module for `tc netem`. So the rules use `iptables`, which all have, and [`super::delay`] times
+//! the delayed packets.
 
 use std::path::Path;
 use std::process::Command as Spawn;
@@ -35,10 +35,11 @@ pub fn address(place: u64) -> String {
 }
 
 impl Network {
-    /// Lays the network for `nodes` nodes. Only in a sandbox: a namespace with any interface but `lo` is refused.
+    /// Creates the network for `nodes` nodes. Works only in a sandbox: it refuses a namespace with any interface but
+    /// `lo`.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what `ip` said, [`RigError::Contract`] outside a sandbox.
+    /// [`RigError::Failed`] with the output of `ip`, [`RigError::Contract`] outside a sandbox.
     pub async fn lay(nodes: u64, dir: &Path) -> Result<Self, RigError> {
         let present = run("ip", &["-brief", "link"]).await?;
         if present.lines().any(|line| !line.starts_with("lo ")) {
@@ -87,7 +88,7 @@ impl Network {
     /// Drops what the node at `from` sends to the node at `to`; the other direction stays.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what `iptables` said.
+    /// [`RigError::Failed`] with the output of `iptables`.
     pub async fn cut(&self, from: u64, to: u64) -> Result<(), RigError> {
         self.inside(to, &["iptables", "-w", "-A", "INPUT", "-s", &address(from), "-j", "DROP"]).await
     }
@@ -106,7 +107,7 @@ impl Network {
         Ok(())
     }
 
-    /// Loses this share of the packets between nodes, at random.
+    /// Drops this share of the packets between nodes, at random.
     ///
     /// # Errors
     /// As [`Network::cut`].
@@ -121,7 +122,7 @@ impl Network {
         Ok(())
     }
 
-    /// Holds every packet between nodes back for this long, give or take `jitter`, so that packets overtake others.
+    /// Delays every packet between nodes by `by`, plus or minus `jitter`, so that packets get reordered.
     ///
     /// # Errors
     /// As [`Network::cut`].
@@ -133,7 +134,7 @@ impl Network {
             keeper.args(["delay", "--by-ms", &by.as_millis().to_string()]);
             keeper.args(["--jitter-ms", &jitter.as_millis().to_string()]);
             self.delays.push(Group::start(keeper, &self.log, Output::Log)?);
-            // A queue that nobody reads drops what is put into it.
+            // A queue without a reader drops its packets.
             let queues = format!("{}/net/netfilter/nfnetlink_queue", self.holder(place)?);
             wait::until("the queue is read", SOON, || async {
                 std::fs::read_to_string(&queues).ok().filter(|text| !text.trim().is_empty())
@@ -146,7 +147,7 @@ impl Network {
         Ok(())
     }
 
-    /// Makes the network whole again.
+    /// Removes all faults from the network.
     ///
     /// # Errors
     /// As [`Network::cut`].

@@ -1,5 +1,5 @@
-//! The realm of a run: node processes at places in the network, made with `init` and `join` as an operator makes them,
-//! harmed and replaced. A place keeps its address and directory when another node takes it.
+//! The node processes of a run, created with `init` and `join` as an operator would. Each runs at a place: a numbered
+//! slot in the network. A place keeps its address and directory when its node is replaced.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::path::{Path, PathBuf};
@@ -19,19 +19,17 @@ const REMOVAL: Duration = Duration::from_secs(60);
 /// A running realm.
 #[derive(Debug)]
 pub struct Nodes {
-    /// Its processes, by place.
     pub cluster: Cluster,
-    /// Its network.
     pub network: Network,
     dir: PathBuf,
     count: u64,
 }
 
 impl Nodes {
-    /// Makes a realm of `count` voters in `dir`, with a network. Gives the client of its API too.
+    /// Creates a realm of `count` voters in `dir` on this network. Also returns a client for its API.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn start(dir: &Path, network: Network, count: u64) -> Result<(Self, Api), RigError> {
         let cluster = Cluster::start(dir, Vec::new()).await?;
         let mut nodes = Self { cluster, network, dir: dir.to_owned(), count };
@@ -48,7 +46,6 @@ impl Nodes {
         Ok((nodes, api))
     }
 
-    /// Every place.
     pub fn places(&self) -> Vec<u64> {
         (1..=self.count).collect()
     }
@@ -64,11 +61,12 @@ impl Nodes {
         String::from_utf8_lossy(text.get(from..).unwrap_or_default()).into_owned()
     }
 
-    /// Removes the node at a place from the realm by a command at another place, throws its disk away, and starts a new
-    /// node there under a new id. The old one must have ended.
+    /// Removes the node at `place` with a command on the node at `by`, deletes its disk, and starts a node with a new
+    /// id there. The old process must have ended.
     ///
     /// # Errors
-    /// [`RigError::Elapsed`] when it is not removed, [`RigError::Failed`] with what another command of the product said.
+    /// [`RigError::Elapsed`] when the node is not removed, [`RigError::Failed`] with the output of any other command
+    /// that fails.
     pub async fn replace(&mut self, place: u64, by: u64) -> Result<(), RigError> {
         let nodes = &*self;
         wait::until("the old node is removed", REMOVAL, || nodes.remove(place, by)).await??;
@@ -78,7 +76,8 @@ impl Nodes {
         self.cluster.launch(place)
     }
 
-    /// Has the node at a place removed, unless it is; none when that was put off, or may yet be done.
+    /// Removes the node at `place` if it is still a member. Returns `None` if the realm refused for now, or the outcome
+    /// is unknown.
     async fn remove(&self, place: u64, by: u64) -> Option<Result<(), RigError>> {
         let removed = async {
             let status = command_line::parse(&self.command(by, &["status", "--json"], None).await?)?;
@@ -108,7 +107,7 @@ impl Nodes {
     /// Runs a command of the product in the network of a place, for the node there.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what it said.
+    /// [`RigError::Failed`] with the command's output.
     pub async fn command<T: AsRef<str>>(
         &self,
         place: u64,

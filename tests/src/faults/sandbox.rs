@@ -1,6 +1,7 @@
-//! The sandbox of a run: this program again, as the first process of new network, mount and process namespaces. When it
-//! ends, or the program outside ends, the kernel kills every process in it, and with the last one go the networks and
-//! mounts. So there is nothing to undo. Only files stay, under a directory that bears the id of the process outside.
+//! The sandbox of a run: this program starts itself as the first process of new network, mount and process namespaces.
+//! When that process or the outer one ends, the kernel kills every process inside. The networks and mounts disappear
+//! with the last one, so there is nothing to undo. Only files remain, in a directory named after the outer process's
+//! id.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
@@ -32,12 +33,11 @@ impl Files {
         Ok(Self(dir))
     }
 
-    /// Where they are.
     pub fn path(&self) -> &Path {
         &self.0
     }
 
-    /// Copies the history and the logs where they stay, and says where that is.
+    /// Copies the history and the logs to a directory that outlives the run, and returns its path.
     ///
     /// # Errors
     /// [`RigError::Io`] when they cannot be copied.
@@ -56,7 +56,7 @@ impl Files {
 
 impl Drop for Files {
     fn drop(&mut self) {
-        // What cannot be removed now, the next run removes.
+        // If this fails, the next run removes the directory.
         let _ = std::fs::remove_dir_all(&self.0);
     }
 }
@@ -73,12 +73,12 @@ fn remove_dead(dir: &Path, is_alive: impl Fn(i32) -> bool) {
     }
 }
 
-/// Runs this program with `arguments` in a sandbox to its end, or until this process is told to stop, or its time is
-/// over: then all that is in it is killed.
+/// Runs this program with `arguments` in a sandbox until it ends. If this process gets a stop signal or `limit` passes
+/// first, everything in the sandbox is killed.
 ///
 /// # Errors
-/// [`RigError::Io`] when the sandbox cannot be made: it takes root, and `setpriv` and `unshare` of util-linux.
-/// [`RigError::Elapsed`] when it did not end within the limit, which names what was run.
+/// [`RigError::Io`] when the sandbox cannot be created: that needs root, and `setpriv` and `unshare` of util-linux.
+/// [`RigError::Elapsed`], with the arguments, when the program does not end within the limit.
 pub async fn run(arguments: &[String], limit: Duration) -> Result<Option<ExitStatus>, RigError> {
     let own = std::env::current_exe().map_err(RigError::io("the path of this program"))?;
     let mut command = Command::new("setpriv");

@@ -1,6 +1,7 @@
-//! One trial: a realm under load, one fault, and the judgement. The same for every fault, so that their figures compare:
-//! a fifth of the time is spent before the harm, three fifths on it, and a fifth after it. Then the load ends, every
-//! node must come to be ready and equal, every label is read from each node, and the checker has the last word.
+//! One trial: a realm under load, one fault, and the checks. All faults follow the same schedule, so that their figures
+//! are comparable: a fifth of the time before the fault, three fifths during it, and a fifth after it. Then the load
+//! stops, and all nodes must become ready and equal. Finally the trial reads every label from each node and runs the
+//! checker.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -26,12 +27,11 @@ const SOON: Duration = Duration::from_secs(20);
 /// The size of a small disk.
 const SMALL_DISK: &str = "size=48m";
 
-/// What to try.
+/// The parameters of a trial.
 #[derive(Debug, Clone, Copy)]
 pub struct Plan {
-    /// The fault.
     pub kind: &'static Kind,
-    /// The nodes of the realm.
+    /// The number of nodes.
     pub nodes: u64,
     /// How long the load lasts, the time for recovery not counted.
     pub length: Duration,
@@ -39,12 +39,12 @@ pub struct Plan {
     pub seed: u64,
 }
 
-/// What came of a trial.
+/// The result of a trial.
 #[derive(Debug, Serialize)]
 pub struct Report {
     /// The fault.
     pub fault: &'static str,
-    /// The nodes of the realm.
+    /// The number of nodes.
     pub nodes: u64,
     /// How long the load lasted.
     pub seconds: u64,
@@ -52,31 +52,31 @@ pub struct Report {
     pub operations: usize,
     /// Writes whose outcome no client learned.
     pub unknown: usize,
-    /// Operations that the realm refused, saying that it did nothing.
+    /// Operations that the realm refused, with the assurance that they had no effect.
     pub refused: usize,
     /// The longest time without an acknowledged write.
     pub max_gap_ms: u128,
-    /// From the end of the harm until every node was ready.
+    /// From the end of the fault until every node was ready.
     pub recovered_ms: u128,
-    /// What the checker says.
+    /// The checker's verdict.
     pub checker: String,
     /// What else is wrong: nodes or state digests that differ, acknowledged writes or edits that the audit lacks.
     pub problems: Vec<String>,
-    /// What is worth telling.
+    /// Observations that do not fail the trial.
     pub notes: Vec<String>,
 }
 
 impl Report {
-    /// Whether all is as it must be.
+    /// Whether the trial passed.
     pub fn is_good(&self) -> bool {
         self.checker == verdict::LINEARIZABLE && self.problems.is_empty()
     }
 }
 
-/// Makes a realm in `dir`, does it harm and judges it. Leaves the history and the logs in `dir`.
+/// Creates a realm in `dir`, injects the fault and checks the result. Leaves the history and the logs in `dir`.
 ///
 /// # Errors
-/// A [`RigError`] when the realm cannot be made, harmed or judged; what it does wrong is in the report.
+/// A [`RigError`] when the trial itself cannot be carried out. Wrong behaviour of the realm goes into the report.
 pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
     let network = Network::lay(plan.nodes, dir).await?;
     if plan.kind.small_disks {
@@ -104,7 +104,7 @@ pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
 
     match ready {
         Ok(()) => problems.extend(judge_realm(&world, &course, &mut history, &edits).await),
-        // What follows needs all nodes.
+        // The remaining checks need all nodes.
         Err(error) => problems.push(error.to_string()),
     }
     let file = dir.join("history.jsonl");
@@ -129,7 +129,8 @@ pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
     })
 }
 
-/// What is wrong with the realm once all its nodes are ready again and nobody writes. Adds the last reads to the history.
+/// Returns the realm's problems, once all nodes are ready again and the load has stopped. Adds the final reads to the
+/// history.
 async fn judge_realm(
     world: &World,
     course: &Course,
@@ -154,7 +155,7 @@ fn note_failure(problems: &mut Vec<String>, result: Result<(), RigError>) {
     problems.extend(result.err().map(|error| error.to_string()));
 }
 
-/// Waits until the audit is the same on every node, and looks for what it lacks.
+/// Waits until the audit is the same on every node, and checks it for missing records.
 async fn audit_problems(
     world: &World,
     history: &[Operation],
@@ -174,7 +175,7 @@ async fn audit_problems(
     Ok(audit::problems(&records, history, edits))
 }
 
-/// A small disk for each node, in memory. It goes with the sandbox.
+/// Mounts a small tmpfs for each node. The mounts disappear with the sandbox.
 async fn mount_small_disks(nodes: u64, dir: &Path) -> Result<(), RigError> {
     for place in 1..=nodes {
         let data = nodes::data(dir, place);

@@ -1,4 +1,5 @@
-//! The checker: the simulation's binary, which judges a history file. It shares no code with what is judged here.
+//! Runs the checker, the simulation's binary, on a history file. The checker shares no code with the system that it
+//! checks.
 
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -8,13 +9,13 @@ use tokio::process::Command;
 use crate::rig::RigError;
 use crate::wait;
 
-/// The word of a report for a history that is right.
+/// The verdict for a correct history.
 pub const LINEARIZABLE: &str = "linearizable";
 
-/// How long the checker may take. A history with many writes of unknown outcome can take it for ever.
+/// How long the checker may take. It may never finish a history with many writes of unknown outcome.
 const LIMIT: Duration = Duration::from_secs(120);
 
-/// The checker, beside the folder of the running program.
+/// Finds the checker in the folder of the running program, or one level above.
 ///
 /// # Errors
 /// [`RigError::Missing`] when it has not been built.
@@ -27,7 +28,7 @@ pub fn checker() -> Result<PathBuf, RigError> {
     })
 }
 
-/// What the checker says of a history: [`LINEARIZABLE`], or what is wrong with it.
+/// The checker's verdict on a history: [`LINEARIZABLE`], or a description of the violation.
 ///
 /// # Errors
 /// [`RigError::Missing`] or [`RigError::Io`] when it cannot be started, [`RigError::Elapsed`] when it does not decide.

@@ -1,6 +1,6 @@
-//! The load of a trial: clients that write, read and remove a few labels through all nodes, so that they contend. A
-//! client that does not learn the outcome of a request repeats it under the same `Idempotency-Key` at the next node,
-//! until its patience ends. Every operation is in the history.
+//! The load of a trial: clients that contend for a few labels, which they write, read and remove through all nodes. If
+//! the outcome of a request is unknown, the client repeats it at the next node with the same `Idempotency-Key`, until a
+//! timeout. The history records every operation.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -24,17 +24,16 @@ const LABELS: u32 = 5;
 const PACE: Duration = Duration::from_millis(20);
 /// How long a client tries to learn an outcome.
 const PATIENCE: Duration = Duration::from_secs(8);
-/// How long a node may take to answer a last read. It may say first that it has no quorum just now.
+/// How long a node may take to answer a final read. It may first report that it has no quorum.
 const LAST_READ: Duration = Duration::from_secs(30);
 
 /// What the clients of a trial share.
 #[derive(Debug, Clone)]
 pub struct Course {
-    /// How to ask.
     pub api: Api,
     /// The nodes.
     pub places: Vec<u64>,
-    /// Begins every label of the trial.
+    /// The prefix of every label of the trial.
     pub prefix: String,
     /// When the trial began.
     pub begin: Instant,
@@ -51,7 +50,7 @@ impl Course {
         u64::try_from(self.begin.elapsed().as_micros()).unwrap_or(u64::MAX)
     }
 
-    /// The `number`th node from the one with this index on, in turn.
+    /// The place `number` steps after the index `from`, wrapping around.
     fn place(&self, from: usize, number: usize) -> u64 {
         self.places.get((from + number) % self.places.len().max(1)).copied().unwrap_or(1)
     }
@@ -65,7 +64,6 @@ pub struct Workload {
 }
 
 impl Workload {
-    /// Starts the clients.
     pub fn start(course: &Course, seed: u64) -> Self {
         let stop = Arc::new(AtomicBool::new(false));
         let mut clients = JoinSet::new();
@@ -78,7 +76,7 @@ impl Workload {
         Self { stop, clients }
     }
 
-    /// Lets every client finish its operation, and gives the history.
+    /// Lets every client finish its operation, and returns the history.
     ///
     /// # Errors
     /// [`RigError::Contract`] when a client died, [`RigError::Elapsed`] when one does not end.
@@ -180,7 +178,7 @@ impl Client {
     }
 }
 
-/// Reads every label once from each node, linearizably: the last word of a history.
+/// Reads every label once from each node, linearizably. These reads end a history.
 ///
 /// # Errors
 /// [`RigError::Elapsed`] when a node does not answer.

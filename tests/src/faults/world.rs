@@ -1,4 +1,4 @@
-//! What a fault may do: a realm under load, who leads it, for how long to do harm, and a place for notes.
+//! What a fault works with: a realm under load, its leader, the fault's duration and notes for the report.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::time::{Duration, Instant};
@@ -19,11 +19,11 @@ pub struct World {
     pub nodes: Nodes,
     /// A client of its API.
     pub api: Api,
-    /// How long to do harm, all in all.
+    /// The total duration of the fault.
     pub length: Duration,
-    /// What is worth telling.
+    /// Observations that do not fail the trial.
     pub notes: Vec<String>,
-    /// What is wrong.
+    /// Findings that fail the trial.
     pub problems: Vec<String>,
 }
 
@@ -46,7 +46,7 @@ impl World {
         Ok(wait::until("a leader has a quorum", LONG, || async { self.leader_now().await }).await?)
     }
 
-    /// Waits until another node leads than the one at this place, and gives its place.
+    /// Waits until a node other than the one at `than` leads, and returns its place.
     ///
     /// # Errors
     /// As [`World::leader`].
@@ -75,7 +75,8 @@ impl World {
         self.nodes.places().into_iter().filter(|other| *other != place).collect()
     }
 
-    /// The place of the leader, and another one: of two looks the second may find that the other one leads by now.
+    /// The places of the leader and of a follower, from one lookup. With two lookups, the follower could have become
+    /// the leader in between.
     ///
     /// # Errors
     /// As [`World::leader`].
@@ -86,7 +87,7 @@ impl World {
         Ok((leader, first.ok_or_else(alone)?))
     }
 
-    /// As many places as can be lost, the leader not among them.
+    /// The places of the largest minority without the leader.
     ///
     /// # Errors
     /// As [`World::leader`].
@@ -96,12 +97,12 @@ impl World {
         Ok(self.others(leader).into_iter().take(most).collect())
     }
 
-    /// Lets the harm last.
+    /// Waits for the duration of the fault.
     pub async fn last(&self) {
         wait::last(self.length).await;
     }
 
-    /// Waits until a node that was started is ready or has ended. Says whether it is ready.
+    /// Waits until a started node is ready or has ended. Returns whether it is ready.
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when it is neither within a minute.
@@ -165,7 +166,7 @@ impl World {
         term
     }
 
-    /// Waits until every node votes, knows the same leader and has applied the same.
+    /// Waits until all nodes are voters, know the same leader and have applied the same entries.
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when they do not within a minute.
@@ -180,7 +181,8 @@ impl World {
         Ok(wait::until("all nodes vote and have applied the same", LONG, equal).await?)
     }
 
-    /// Waits until every node has compared all that it has applied with the majority, by digest, and found it equal.
+    /// Waits until every node has compared the digest of its whole applied state with the majority's, and found them
+    /// equal.
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when they have not within a minute.

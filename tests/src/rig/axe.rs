@@ -1,4 +1,4 @@
-//! axe-core in the page that is open: what automated checks find against WCAG 2.2, levels A and AA.
+//! Runs axe-core on the open page: automated checks against WCAG 2.2, levels A and AA.
 
 use serde_json::{Value, json};
 
@@ -6,7 +6,7 @@ use super::RigError;
 use super::browser::Browser;
 use super::webdriver::field;
 
-/// As its makers publish it; see the licence beside it.
+/// The unmodified release; see the licence beside it.
 const AXE: &str = include_str!("../../vendor/axe-core/axe.min.js");
 
 const RUN: &str = "
@@ -26,7 +26,7 @@ axe.run(document, { runOnly: only[which], resultTypes: ['violations'], preload: 
   (error) => done({ passes: 0, violations: [{ rule: 'axe', impact: 'failed', help: String(error), where: '' }] }));
 ";
 
-/// What is looked for. A page whose words and order were looked at has only so much more to find in another mode or window.
+/// Which rules to check. After one full check of a page, another colour scheme or window size needs only a few rules.
 #[derive(Debug, Clone, Copy)]
 pub enum Rules {
     /// Everything.
@@ -37,7 +37,7 @@ pub enum Rules {
     Layout,
 }
 
-/// Looks at the page, and tells each rule that it breaks, with its weight and the places.
+/// Checks the page. Returns each violated rule with its impact and the affected elements.
 ///
 /// # Errors
 /// [`RigError::Browser`] when the script does not run, [`RigError::Contract`] when no rule was applied at all.

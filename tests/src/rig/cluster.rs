@@ -25,7 +25,7 @@ const END: Duration = Duration::from_secs(20);
 pub struct Demo {
     /// The three nodes.
     pub nodes: Vec<NodeInfo>,
-    /// The people of the embedded directory.
+    /// The users of the embedded directory.
     pub accounts: Vec<Account>,
     /// A bearer token for the operators' API.
     pub api_token: String,
@@ -52,7 +52,7 @@ pub struct NodeInfo {
     pub restart: Vec<String>,
 }
 
-/// A person of the embedded directory.
+/// A user of the embedded directory.
 #[derive(Clone, Deserialize)]
 pub struct Account {
     /// The name to sign in with.
@@ -79,7 +79,7 @@ impl fmt::Debug for Demo {
     }
 }
 
-/// The built binary, beside the folder of the running test executable.
+/// Finds the built binary in the folder of the running test, or one level above.
 ///
 /// # Errors
 /// [`RigError::Missing`] when it has not been built.
@@ -93,7 +93,7 @@ pub fn binary() -> Result<PathBuf, RigError> {
     })
 }
 
-/// The program of the release before this one, as `ops/previous-release.sh` builds it.
+/// The binary of the previous release, as `ops/previous-release.sh` builds it.
 ///
 /// # Errors
 /// [`RigError::Missing`] when it has not been built.
@@ -126,13 +126,13 @@ impl Cluster {
     /// Starts `passquorum demo` in `dir` and waits for its line.
     ///
     /// # Errors
-    /// [`RigError::Missing`] when the binary is not built, [`RigError::Contract`] when the line is not the
-    /// agreed one, [`RigError::Elapsed`] when none came; the log is `demo.log` in `dir`.
+    /// [`RigError::Missing`] when the binary is not built, [`RigError::Contract`] when the line has the wrong format,
+    /// [`RigError::Elapsed`] when no line arrives. The log is `demo.log` in `dir`.
     pub async fn demo(dir: &Path, base_port: u16) -> Result<Self, RigError> {
         Self::demo_of(&binary()?, dir, base_port).await
     }
 
-    /// The same with a program of another release.
+    /// As [`Cluster::demo`], with the binary of another release.
     ///
     /// # Errors
     /// As [`Cluster::demo`].
@@ -196,7 +196,7 @@ impl Cluster {
             .ok_or_else(|| RigError::Contract { who: "the test", answer: format!("no node {id}") })
     }
 
-    /// Has a node be started by another program from now on.
+    /// Uses another binary for all later starts of a node.
     ///
     /// # Errors
     /// [`RigError::Contract`] when the cluster has no such node.
@@ -223,7 +223,7 @@ impl Cluster {
         self.gone(id, pid).await
     }
 
-    /// Ends a node in good order (SIGTERM) and waits until it is gone.
+    /// Stops a node gracefully (SIGTERM) and waits until it is gone.
     ///
     /// # Errors
     /// [`RigError::Elapsed`] when it does not end.
@@ -278,7 +278,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Stops every process in good order and proves that none is left.
+    /// Stops every process gracefully and checks that none is left.
     ///
     /// # Errors
     /// [`RigError::Elapsed`] for a process that had to be killed, [`RigError::Leftovers`] for one that is left.
@@ -299,7 +299,7 @@ impl Cluster {
     /// Waits until a node has ended by itself.
     ///
     /// # Errors
-    /// [`RigError::Contract`] when it was not started, [`RigError::Elapsed`] when it goes on.
+    /// [`RigError::Contract`] when it was not started, [`RigError::Elapsed`] when it keeps running.
     pub async fn ended(&mut self, id: u64) -> Result<(), RigError> {
         let pid = self.pid(id)?;
         self.gone(id, pid).await
@@ -354,7 +354,7 @@ impl Cluster {
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        // `demo` first, so that it cannot answer the death of a node.
+        // Kill `demo` first, so that it cannot react to the death of a node.
         self.demo = None;
         self.started.clear();
         for pid in self.pids.values().filter(|pid| process::naming(&self.dir).contains(pid)) {

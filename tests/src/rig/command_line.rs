@@ -1,5 +1,5 @@
-//! A program that answers and ends: run, given its input, and heard to the end, within a deadline. Knows nothing of
-//! what it does.
+//! Runs a short-lived program with a deadline, passes it its input and collects its output. Knows nothing of what the
+//! program does.
 #![allow(clippy::indexing_slicing, reason = "indexing a JSON value by a name gives null, it does not panic")]
 
 use std::process::Stdio;
@@ -12,27 +12,27 @@ use tokio::process::Command;
 use super::RigError;
 use crate::wait;
 
-/// What the product says when nothing was done and the same may be asked again: while there is no leader, and when a node is to be removed
-/// while another one is silent, be it for a second.
+/// Error codes that mean that nothing was done and the caller may retry. The first occurs while there is no leader. The
+/// second refuses to remove a node while another one is silent, even for a second.
 const NOT_NOW: [&str; 2] = ["PQ-NO-QUORUM", "PQ-QUORUM-AT-RISK"];
 
-/// Whether passquorum has put off what it was told to do.
+/// Whether this output of passquorum reports a temporary refusal.
 pub fn is_put_off(said: &str) -> bool {
     NOT_NOW.iter().any(|code| said.contains(code))
 }
 
-/// No command that is run without a limit of its own has more to do.
+/// The time limit for commands that have none of their own.
 const LIMIT: Duration = Duration::from_secs(60);
 
-/// Runs a command and gives what it printed. `what` names it in errors, without secrets.
+/// Runs a command and returns its output. `what` names the command in errors, and must contain no secret.
 ///
 /// # Errors
-/// [`RigError::Failed`] with what it said, [`RigError::Elapsed`] when it did not end; it is then killed.
+/// [`RigError::Failed`] with the command's output, [`RigError::Elapsed`] when it did not end; it is then killed.
 pub async fn run(command: Command, what: &str, input: Option<&str>) -> Result<String, RigError> {
     run_within(LIMIT, command, what, input).await
 }
 
-/// The same for one that has much to do.
+/// As [`run`], with its own time limit for a long command.
 ///
 /// # Errors
 /// As [`run`].
@@ -70,7 +70,7 @@ pub fn parse(text: &str) -> Result<Value, RigError> {
         .map_err(|error| RigError::Contract { who: "passquorum", answer: format!("{error}: {text}") })
 }
 
-/// A text in the object that passquorum printed.
+/// A string field of the JSON object that passquorum printed.
 ///
 /// # Errors
 /// [`RigError::Contract`] when there is none; the error does not show the answer, which may hold a secret.

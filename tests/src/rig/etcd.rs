@@ -1,4 +1,4 @@
-//! Three etcd nodes on loopback (`ops/rig/etcd.sh`): the peer that the benchmark measures beside us.
+//! Three etcd nodes on loopback (`ops/rig/etcd.sh`), which the benchmark compares with passquorum.
 
 use std::path::Path;
 use std::time::Duration;
@@ -19,7 +19,7 @@ impl Etcd {
     /// Starts it with its data in `dir` and waits until all three nodes are healthy.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn start(dir: &Path, heartbeat: Duration, election: Duration) -> Result<Self, RigError> {
         let settings = vec![
             ("RIG_ETCD_HEARTBEAT_MS", heartbeat.as_millis().to_string()),
@@ -33,7 +33,7 @@ impl Etcd {
     /// Stops it and proves that none of its processes is left.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when one is.
+    /// [`RigError::Failed`] when a process is left.
     pub async fn stop(self) -> Result<(), RigError> {
         self.script.run("down").await
     }
@@ -41,7 +41,8 @@ impl Etcd {
 
 impl Drop for Etcd {
     fn drop(&mut self) {
-        // A second stop finds nothing to do; a failure was reported by `stop`, or ends a test that failed.
+        // Stopping twice is harmless. An error is ignored: either `stop` has reported it, or the test has already
+        // failed.
         let _ = self.script.run_blocking("down");
     }
 }

@@ -1,4 +1,4 @@
-//! HAProxy in front of the nodes (`ops/rig/haproxy.sh`), with the settings that operators are given.
+//! HAProxy in front of the nodes (`ops/rig/haproxy.sh`), with the shipped configuration.
 
 use std::path::Path;
 
@@ -8,7 +8,8 @@ use tokio::net::UnixStream;
 use super::RigError;
 use super::script::Script;
 
-/// The place of the count of active servers in a line of `show stat`, behind the names (HAProxy's management guide, 9.1).
+/// The column of `show stat` with the number of active servers, counted after the names (HAProxy's management guide,
+/// 9.1).
 const ACTIVE: usize = 17;
 
 /// A running HAProxy; it stops when dropped.
@@ -19,13 +20,12 @@ pub struct HaProxy {
 }
 
 impl HaProxy {
-    /// Starts it on 127.0.0.1:`port`, and on the next port without TLS, in front of three nodes (`127.0.0.1:PORT` of the sites
-    /// of each), with its files in `dir`. It checks the nodes' certificates against `node_authority` (a PEM file), and knows
-    /// nodes as operators are given it.
-    /// Returns once a node is ready behind it.
+    /// Starts HAProxy on 127.0.0.1:`port`, and without TLS on the next port, with its files in `dir`. `nodes` are the
+    /// site addresses (`127.0.0.1:PORT`) of three nodes. HAProxy verifies their certificates against `node_authority`
+    /// (a PEM file), and expects the names of the shipped configuration. Returns once a node is ready behind it.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn as_shipped(
         dir: &Path,
         port: u16,
@@ -35,10 +35,10 @@ impl HaProxy {
         Self::with_names(dir, port, nodes, None, node_authority).await
     }
 
-    /// The same, where it knows each node by the id that its certificate must name, as releases before had it.
+    /// As [`Self::as_shipped`], but each node's certificate must name its id, as in earlier releases.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn start(
         dir: &Path,
         port: u16,
@@ -83,18 +83,18 @@ impl HaProxy {
         std::fs::read(&file).map_err(RigError::io(file.display().to_string()))
     }
 
-    /// Whether it sees a node that is ready, by its own word.
+    /// Whether HAProxy reports at least one ready node.
     ///
     /// # Errors
-    /// [`RigError::Io`] when it cannot be asked, [`RigError::Contract`] when it tells nothing of that.
+    /// [`RigError::Io`] when HAProxy cannot be queried, [`RigError::Contract`] when its answer lacks the count.
     pub async fn sees_a_ready_node(&self) -> Result<bool, RigError> {
         Ok(self.ready_nodes().await? > 0)
     }
 
-    /// How many nodes it sees that are ready, by its own word.
+    /// How many ready nodes HAProxy reports.
     ///
     /// # Errors
-    /// As of [`Self::sees_a_ready_node`].
+    /// As [`Self::sees_a_ready_node`].
     pub async fn ready_nodes(&self) -> Result<usize, RigError> {
         let file = self.script.dir().join("stats.sock");
         let failed = RigError::io(file.display().to_string());
@@ -113,7 +113,7 @@ impl HaProxy {
     /// Stops it and proves that none of its processes is left.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when one is.
+    /// [`RigError::Failed`] when a process is left.
     pub async fn stop(self) -> Result<(), RigError> {
         self.script.run("down").await
     }
@@ -121,7 +121,8 @@ impl HaProxy {
 
 impl Drop for HaProxy {
     fn drop(&mut self) {
-        // A second stop finds nothing to do; a failure was reported by `stop`, or ends a test that failed.
+        // Stopping twice is harmless. An error is ignored: either `stop` has reported it, or the test has already
+        // failed.
         let _ = self.script.run_blocking("down");
     }
 }

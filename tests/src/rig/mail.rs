@@ -1,20 +1,20 @@
-//! An SMTP server that keeps what it takes (`ops/rig/mail.sh`).
+//! An SMTP server that stores the mails it accepts (`ops/rig/mail.sh`).
 
 use std::path::{Path, PathBuf};
 
 use super::RigError;
 use super::script::Script;
 
-/// What it does with the next mails.
+/// How the server treats the next mails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
-    /// It takes them.
+    /// Accepts them.
     Take,
-    /// It refuses each for now, as one that lists greys does.
+    /// Refuses them temporarily, as a greylisting server does.
     Later,
-    /// It refuses each for good.
+    /// Refuses them permanently.
     Never,
-    /// It takes them, and breaks off without saying so.
+    /// Stores them, but disconnects without a confirmation.
     Lose,
 }
 
@@ -29,7 +29,7 @@ impl MailServer {
     /// Starts it on 127.0.0.1:`port` with its files in `dir`.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn start(dir: &Path, port: u16) -> Result<Self, RigError> {
         let settings = vec![("RIG_LISTEN", format!("127.0.0.1:{port}"))];
         let server = Self { script: Script::new("mail.sh", dir, settings), port };
@@ -40,7 +40,7 @@ impl MailServer {
     /// Starts it again after [`MailServer::stop`].
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn resume(&self) -> Result<(), RigError> {
         self.script.run("up").await
     }
@@ -66,7 +66,7 @@ impl MailServer {
     /// Sets what it does with the next mails.
     ///
     /// # Errors
-    /// The file system's.
+    /// The file cannot be written.
     pub fn answer(&self, answer: Answer) -> Result<(), RigError> {
         let word = match answer {
             Answer::Take => "250",
@@ -78,17 +78,17 @@ impl MailServer {
         std::fs::write(&path, word).map_err(RigError::io(path.display().to_string()))
     }
 
-    /// How many recipients it has refused, for now or for good.
+    /// How many recipients the server has refused, temporarily or permanently.
     #[must_use]
     pub fn refused(&self) -> usize {
         let notes = std::fs::read_to_string(self.script.dir().join("refused"));
         notes.map_or(0, |notes| notes.lines().count())
     }
 
-    /// The mails that it has taken, oldest first, each as it came.
+    /// The accepted mails, unmodified and oldest first.
     ///
     /// # Errors
-    /// The file system's.
+    /// The stored mails cannot be read.
     pub fn mails(&self) -> Result<Vec<String>, RigError> {
         let folder = self.script.dir().join("mails");
         let failed = || RigError::io(folder.display().to_string());
@@ -105,10 +105,10 @@ pub fn header<'a>(mail: &'a str, name: &str) -> Option<&'a str> {
     head.split("\r\n").find_map(|line| line.strip_prefix(name)?.strip_prefix(": "))
 }
 
-/// What a mail says, as its reader sees it who takes plain text.
+/// The decoded plain-text body of a mail.
 ///
 /// # Errors
-/// [`RigError::Contract`] when no mail program could read it.
+/// [`RigError::Contract`] when the mail cannot be parsed.
 pub fn text(mail: &str) -> Result<String, RigError> {
     let plain = |mail: mailparse::ParsedMail<'_>| mail.subparts.first().unwrap_or(&mail).get_body();
     let read = mailparse::parse_mail(mail.as_bytes()).and_then(plain);
@@ -117,7 +117,7 @@ pub fn text(mail: &str) -> Result<String, RigError> {
 
 impl Drop for MailServer {
     fn drop(&mut self) {
-        // Nothing is left to tell it to.
+        // A drop has no caller to report an error to.
         let _ = self.script.run_blocking("down");
     }
 }

@@ -23,8 +23,8 @@ pub struct Group {
 }
 
 impl Group {
-    /// Starts `command` with no standard input and its errors, and its output unless that is already set,
-    /// appended to `log`.
+    /// Starts `command` without standard input. Its standard error is appended to `log`, and `output` decides where its
+    /// standard output goes.
     ///
     /// # Errors
     /// [`RigError::Io`] when the log cannot be written or the program not started.
@@ -105,10 +105,11 @@ pub fn is_alive(pid: i32) -> bool {
     std::fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| is_of_the_living(&stat))
 }
 
-/// The state in `/proc/PID/stat` is that of the first thread. While another one waits for the disk, which no signal ends, a process
-/// that was killed keeps its ports and its locks.
+/// `/proc/PID/stat` shows only the state of the first thread. Another thread may be in an uninterruptible wait for the
+/// disk. Until that ends, a killed process keeps its ports and locks.
 fn is_of_the_living(stat: &str) -> bool {
-    // The state follows the name, which is in brackets and may hold anything; the number of threads is 17 fields further on.
+    // The state follows the name, which is in brackets and may hold anything; the number of threads is 17 fields
+    // further on.
     let Some((_, rest)) = stat.rsplit_once(')') else { return false };
     let mut fields = rest.split_whitespace();
     let has_ended = matches!(fields.next(), None | Some("Z" | "X"));
@@ -116,7 +117,7 @@ fn is_of_the_living(stat: &str) -> bool {
     !has_ended || threads > 1
 }
 
-/// What a process was started with, as told by the first of its threads that has not ended: one that has tells nothing.
+/// The command line of a process, read from its first live thread. A thread that has ended shows an empty one.
 fn arguments(pid: i32) -> String {
     let threads = std::fs::read_dir(format!("/proc/{pid}/task")).into_iter().flatten().filter_map(Result::ok);
     let mut told = threads.filter_map(|thread| std::fs::read(thread.path().join("cmdline")).ok());
@@ -124,7 +125,7 @@ fn arguments(pid: i32) -> String {
     String::from_utf8_lossy(&told).into_owned()
 }
 
-/// The living processes, this one not counted, that have `path` or something under it in an argument.
+/// The other live processes that have `path`, or a path below it, in an argument.
 pub fn naming(path: &Path) -> Vec<i32> {
     let Ok(entries) = std::fs::read_dir("/proc") else { return Vec::new() };
     let path = path.to_string_lossy();

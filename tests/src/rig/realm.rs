@@ -19,7 +19,7 @@ use crate::{ports, wait};
 
 const VOTES: Duration = Duration::from_secs(60);
 const ALIAS: &str = "CORP";
-/// The place of a node in the perimeter.
+/// The place (the slot for ports and a directory) of the perimeter node.
 const PERIMETER: u64 = 4;
 
 /// The questions of the realm's policy: all are mandatory.
@@ -41,10 +41,10 @@ pub struct Realm {
 }
 
 impl Realm {
-    /// Makes a realm of three nodes in `dir` that serves the people of `domain`, which starts meanwhile.
+    /// Creates a realm of three nodes in `dir` for the users of `domain`. The domain starts concurrently.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said, and the domain's.
+    /// [`RigError::Failed`] with the output of the failed command, or the error of `domain`.
     pub async fn start(
         dir: &Path,
         domain: impl Future<Output = Result<Samba, RigError>>,
@@ -72,8 +72,8 @@ impl Realm {
         Ok(Self { cluster, api_token: String::new(), dir: dir.to_owned(), first_port, last_token })
     }
 
-    /// Whether each node says that all vote, which one that was added does only once it has kept up for a while; and whether all have the
-    /// same configuration, since a node makes its pages of the one that it has.
+    /// Whether every node reports three voters and the same configuration revision. A new node votes only after it has
+    /// kept up for a while. The revision matters because a node renders its pages from its local configuration.
     async fn all_agree(&self) -> Option<()> {
         let mut revisions = BTreeSet::new();
         for id in 1..=3 {
@@ -103,38 +103,38 @@ impl Realm {
         format!("127.0.0.1:{}", site_port(place, self.first_port) + 1)
     }
 
-    /// Throws the disk of the stopped node at a place away, and lets a new node join there. Gives its id.
+    /// Deletes the disk of the stopped node at a place, and lets a new node join there. Returns the new id.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn rejoin_wiped(&mut self, place: u64) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "voter").await?;
         self.rejoin_wiped_with(place, token).await
     }
 
-    /// The same, with a token that is there already.
+    /// As [`Realm::rejoin_wiped`], with an existing token.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn rejoin_wiped_with(&mut self, place: u64, token: String) -> Result<u64, RigError> {
         self.destroy(place)?;
         self.rejoin_with(place, token).await
     }
 
-    /// Throws the disk of the stopped node at a place away.
+    /// Deletes the disk of the stopped node at a place.
     ///
     /// # Errors
-    /// The file system's.
+    /// The directory cannot be removed.
     pub fn destroy(&self, place: u64) -> Result<(), RigError> {
         let data = node_dir(&self.dir, place);
         std::fs::remove_dir_all(&data).map_err(RigError::io(data.display().to_string()))
     }
 
-    /// Makes the first node of a new cluster from a backup, at a place whose disk is gone, and a new API token there, since
-    /// those of the backup are revoked.
+    /// Restores a backup as the first node of a new cluster, at a place whose disk is gone. Also creates a new API
+    /// token, since the tokens in the backup are revoked.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn restore(&mut self, place: u64, file: &str, passphrase_file: &str) -> Result<(), RigError> {
         let mut arguments = vec!["restore", file, "--passphrase-file", passphrase_file];
         let own = own(place, self.first_port);
@@ -146,10 +146,10 @@ impl Realm {
         Ok(())
     }
 
-    /// Lets a new node join at a place whose disk is gone. Gives its id.
+    /// Lets a new node join at a place whose disk is gone. Returns its id.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn rejoin(&mut self, place: u64) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "voter").await?;
         self.rejoin_with(place, token).await
@@ -164,10 +164,10 @@ impl Realm {
         id.ok_or_else(|| RigError::Contract { who: "passquorum status", answer: status.to_string() })
     }
 
-    /// Lets a node into the perimeter, and waits until it is ready. Gives its id.
+    /// Adds a perimeter node and waits until it is ready. Returns its id.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what a command of the product said.
+    /// [`RigError::Failed`] with the output of the failed command.
     pub async fn join_perimeter(&mut self) -> Result<u64, RigError> {
         let token = join_token(&self.dir, "dmz-learner").await?;
         join(&self.dir, PERIMETER, self.first_port, &token).await?;
@@ -183,18 +183,18 @@ impl Realm {
         join(&self.dir, 9, self.first_port, &self.last_token).await
     }
 
-    /// Runs a command of the product against one node of this host, and gives what it printed.
+    /// Runs a command of the product against one node of this host, and returns its output.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what it said.
+    /// [`RigError::Failed`] with the command's output.
     pub async fn passquorum(&self, id: u64, arguments: &[&str]) -> Result<String, RigError> {
         passquorum(&self.dir, id, arguments, None).await
     }
 
-    /// The same for one that has much to do.
+    /// As [`Realm::passquorum`], with its own time limit for a long command.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what it said, [`RigError::Elapsed`] when it did not end; it is then killed.
+    /// [`RigError::Failed`] with the command's output, [`RigError::Elapsed`] when it did not end; it is then killed.
     pub async fn passquorum_within(
         &self,
         limit: Duration,
@@ -205,10 +205,10 @@ impl Realm {
         command_line::run_within(limit, command, &what, None).await
     }
 
-    /// The same as [`Realm::passquorum`], with something on its standard input.
+    /// As [`Realm::passquorum`], with `input` on standard input.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what it said.
+    /// [`RigError::Failed`] with the command's output.
     pub async fn passquorum_told(
         &self,
         id: u64,
@@ -221,7 +221,7 @@ impl Realm {
     /// The realm as one node sees it: `status --json`.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what it said.
+    /// [`RigError::Failed`] with the command's output.
     pub async fn status(&self, id: u64) -> Result<Value, RigError> {
         command_line::parse(&self.passquorum(id, &["status", "--json"]).await?)
     }
@@ -235,7 +235,7 @@ impl Realm {
 /// Writes a file that only its owner may read.
 ///
 /// # Errors
-/// The file system's.
+/// The file cannot be written.
 pub fn write_secret(path: &Path, text: &str) -> Result<(), RigError> {
     let failed = RigError::io(path.display().to_string());
     let made = std::fs::File::options().write(true).create_new(true).mode(0o600).open(path);
@@ -316,8 +316,8 @@ async fn init(dir: &Path, first_port: u16) -> Result<(), RigError> {
     settle(dir, 1)
 }
 
-/// The load balancer of the tests runs on loopback, and its `X-Forwarded-For` is to be believed. The log tells as much
-/// as it can, since the tests look for secrets in it.
+/// Makes a node trust `X-Forwarded-For` from loopback, where the tests' load balancer runs. Also sets the most verbose
+/// log level, since the tests search the log for secrets.
 fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
     let file = node_dir(dir, id).join("node.toml");
     let what = file.display().to_string();
@@ -333,7 +333,7 @@ fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
     std::fs::write(&file, telling).map_err(RigError::io(&what))
 }
 
-/// Enters the domain, then a policy for everyone in `OU=People`, then the groups that may administer and help.
+/// Configures the domain connection, a policy for everyone in `OU=People`, and the administrator and helpdesk groups.
 async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
     let (url, authority) = (domain.url(), domain.authority().display().to_string());
     let bind_name = format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN);
@@ -434,7 +434,7 @@ async fn passquorum(
     .await?
 }
 
-/// A command against one node, and what it is called.
+/// Builds a command for one node, with its description for errors.
 fn command(dir: &Path, id: u64, arguments: &[&str]) -> Result<(Command, String), RigError> {
     let mut command = Command::new(cluster::binary()?);
     command.args(arguments).env("PASSQUORUM_DIR", node_dir(dir, id));

@@ -1,5 +1,5 @@
-//! A real Active Directory domain (`ops/rig/samba.sh`), and questions to it that go past the product: does a
-//! password bind, what does an attribute hold. They use OpenLDAP's command-line tools over verified LDAPS.
+//! A real Active Directory domain (`ops/rig/samba.sh`), and queries that bypass the product, such as a bind or the read
+//! of an attribute. They use OpenLDAP's command-line tools over verified LDAPS.
 
 use std::fmt;
 use std::net::Ipv4Addr;
@@ -26,7 +26,7 @@ const ADMINISTRATOR_PASSWORD: &str = "Adm1n-Passw0rd-rig1";
 /// The result code `invalidCredentials` (RFC 4511, 4.1.9), with which the LDAP tools exit.
 const INVALID_CREDENTIALS: i32 = 49;
 
-/// The password that the seed gives to a person.
+/// The initial password of a seeded user.
 pub fn seeded_password(user: &str) -> String {
     format!("Start-Passw0rd-{user}1")
 }
@@ -61,7 +61,7 @@ impl Samba {
     /// Domains on different addresses run side by side. The first call on a machine also makes the domain.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said: not root, a package missing, the address taken.
+    /// [`RigError::Failed`] with the script's output: not root, a package missing, the address taken.
     pub async fn start(dir: &Path, address: Ipv4Addr) -> Result<Self, RigError> {
         let addresses = [("RIG_DC_IP", address), ("RIG_MADE_AT", Self::ADDRESS)];
         let addresses = addresses.map(|(name, address)| (name, address.to_string()));
@@ -93,7 +93,7 @@ impl Samba {
     /// Brings the domain controller back.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn resume(&self) -> Result<(), RigError> {
         self.script.run("up").await
     }
@@ -101,7 +101,7 @@ impl Samba {
     /// Tries a simple bind as `user` (a sAMAccountName).
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked.
+    /// [`RigError::Failed`] when the domain cannot be queried.
     pub async fn bind(&self, user: &str, password: &str) -> Result<Bind, RigError> {
         let probe = ["-LLL", "-s", "base", "-b", BASE, "dn"];
         match self.ldap("ldapsearch", user, password, &probe, None).await? {
@@ -114,7 +114,7 @@ impl Samba {
     /// Whether `password` signs `user` in.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked.
+    /// [`RigError::Failed`] when the domain cannot be queried.
     pub async fn bind_works(&self, user: &str, password: &str) -> Result<bool, RigError> {
         Ok(self.bind(user, password).await? == Bind::Accepted)
     }
@@ -123,7 +123,7 @@ impl Samba {
     /// thinks that they are not text.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked.
+    /// [`RigError::Failed`] when the domain cannot be queried.
     pub async fn attribute(&self, user: &str, name: &str) -> Result<Vec<String>, RigError> {
         self.search(BASE, "sub", &format!("(sAMAccountName={user})"), name).await
     }
@@ -131,15 +131,15 @@ impl Samba {
     /// The values of an attribute of the object with that DN, in the same way.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked or has no such object.
+    /// [`RigError::Failed`] when the domain cannot be queried or has no such object.
     pub async fn object_attribute(&self, dn: &str, name: &str) -> Result<Vec<String>, RigError> {
         self.search(dn, "base", "(objectClass=*)", name).await
     }
 
-    /// Every object below `base` that matches, as a person of the seed may read it.
+    /// Every matching object below `base`, read with the rights of a seeded user.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked.
+    /// [`RigError::Failed`] when the domain cannot be queried.
     pub async fn objects_as(&self, user: &str, base: &str, filter: &str) -> Result<Vec<Object>, RigError> {
         let question = ["-LLL", "-o", "ldif-wrap=no", "-b", base, filter];
         let answer = self.ldap("ldapsearch", user, &seeded_password(user), &question, None).await?;
@@ -167,16 +167,16 @@ impl Samba {
     /// Adds the users `crowd1` to `crowdCOUNT` below `OU=Crowd` (`ops/rig/crowd.py`).
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the script said.
+    /// [`RigError::Failed`] with the script's output.
     pub async fn crowd(&self, count: usize) -> Result<(), RigError> {
         let script = Script::new("crowd.py", self.script.dir(), Vec::new());
         script.run(&count.to_string()).await
     }
 
-    /// The names of the users below `base` to whom a filter applies.
+    /// The names of the users below `base` that match a filter.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when the domain could not be asked.
+    /// [`RigError::Failed`] when the domain cannot be queried.
     pub async fn accounts(&self, base: &str, filter: &str) -> Result<Vec<String>, RigError> {
         let name = "sAMAccountName";
         let question =
@@ -191,7 +191,7 @@ impl Samba {
     /// Applies LDIF change records as the domain's administrator.
     ///
     /// # Errors
-    /// [`RigError::Failed`] with what the domain said.
+    /// [`RigError::Failed`] with the domain controller's error.
     pub async fn modify(&self, ldif: &str) -> Result<(), RigError> {
         let file = tempfile::NamedTempFile::new().map_err(RigError::io("a temporary file"))?;
         std::fs::write(file.path(), ldif).map_err(RigError::io("a temporary file"))?;
@@ -203,7 +203,7 @@ impl Samba {
     /// Stops it and proves that none of its processes is left.
     ///
     /// # Errors
-    /// [`RigError::Failed`] when one is.
+    /// [`RigError::Failed`] when a process is left.
     pub async fn stop(self) -> Result<(), RigError> {
         self.script.run("down").await
     }
@@ -240,12 +240,13 @@ impl Samba {
 
 impl Drop for Samba {
     fn drop(&mut self) {
-        // A second stop finds nothing to do; a failure was reported by `stop`, or ends a test that failed.
+        // Stopping twice is harmless. An error is ignored: either `stop` has reported it, or the test has already
+        // failed.
         let _ = self.script.run_blocking("down");
     }
 }
 
-/// An object as it was read in one search: all of it at one moment.
+/// An object from a single search, so that all its attributes are from the same moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Object(String);
 
@@ -262,7 +263,7 @@ impl Object {
         values
     }
 
-    /// The only value of an attribute; nothing when there is none or more.
+    /// The value of an attribute; `None` unless it has exactly one.
     pub fn value(&self, name: &str) -> Option<String> {
         let mut values = self.values(name);
         let last = values.pop();

@@ -30,7 +30,7 @@ impl Script {
         check(output, what)
     }
 
-    /// The same for a drop, which cannot await.
+    /// The blocking form of `run`, for `Drop`, which cannot await.
     pub(super) fn run_blocking(&self, verb: &str) -> Result<(), RigError> {
         check(self.command(verb).output(), self.what(verb))
     }

@@ -52,7 +52,7 @@ impl Session {
         self.send(Method::DELETE, "", None).await.map(drop)
     }
 
-    /// Asks for something of the session, such as `url`, `title` or `source`.
+    /// Reads a property of the session, such as `url`, `title` or `source`.
     ///
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
@@ -60,7 +60,7 @@ impl Session {
         self.send(Method::GET, path, None).await
     }
 
-    /// Gives a command, such as `url` with the page to open.
+    /// Sends a command, such as `url` with the page to open.
     ///
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
@@ -95,7 +95,7 @@ impl Session {
         found.iter().map(|element| field(element, ELEMENT).map(Element)).collect()
     }
 
-    /// Asks for something of an element, such as `text` or `attribute/href`.
+    /// Reads a property of an element, such as `text` or `attribute/href`.
     ///
     /// # Errors
     /// [`RigError::Browser`] when the element is stale.
@@ -103,7 +103,7 @@ impl Session {
         self.get(&format!("element/{}/{path}", element.0)).await
     }
 
-    /// Gives a command to an element: `click`, `clear` or `value`.
+    /// Sends a command to an element: `click`, `clear` or `value`.
     ///
     /// # Errors
     /// [`RigError::Browser`] when the element is stale or cannot do it.

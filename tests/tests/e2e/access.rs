@@ -1,5 +1,5 @@
-//! Every page that links lead to, and those of the tasks, looked at by axe-core: on a desktop and on a phone, light and
-//! dark. A page that is wider than the phone is a fault too (WCAG 2.2, 1.4.10).
+//! Runs axe-core on every linked page and on the pages of the tasks: on a desktop and a phone, light and dark. A page
+//! that is wider than the phone fails too (WCAG 2.2, 1.4.10).
 
 use crate::TURNS;
 use crate::journey::{screenshots, start_task};
@@ -13,14 +13,15 @@ use std::time::Duration;
 const LINKS: &str = "return [...document.querySelectorAll('a[href]')]
     .filter((link) => link.origin === location.origin && !link.hasAttribute('download') && !link.hreflang)
     .map((link) => link.pathname + link.search)";
-/// What makes a page wider than the window: nothing, or the elements that reach beyond it, outside boxes that scroll.
+/// A script that lists the elements that make the page wider than the window, if any. It ignores those in scrolling
+/// boxes.
 const OVERHANG: &str = "const { scrollWidth, clientWidth } = document.documentElement;
     if (scrollWidth <= clientWidth) return '';
     return `${scrollWidth - clientWidth} pixels: ` + [...document.body.querySelectorAll('*')]
         .filter((one) => Math.max(one.getBoundingClientRect().right, one.scrollWidth) > clientWidth && !one.closest('.scroll'))
         .map((one) => one.outerHTML.slice(0, 80)).join(' | ')";
 
-/// How pages are looked at.
+/// The combinations in which each page is checked.
 const LOOKS: [(Viewport, Colours, Rules); 3] = [
     (Viewport::Desktop, Colours::Light, Rules::All),
     (Viewport::Desktop, Colours::Dark, Rules::Colours),
@@ -30,13 +31,13 @@ const LOOKS: [(Viewport, Colours, Rules); 3] = [
 struct Inspector {
     browser: Browser,
     site: String,
-    /// What is wrong, and the first page where it is.
+    /// Each violation, with the first page that has it.
     found: BTreeMap<String, String>,
     pages: usize,
 }
 
 impl Inspector {
-    /// Looks at the page that is open.
+    /// Checks the open page.
     async fn look(&mut self, name: &str) {
         self.pages += 1;
         for (viewport, colours, rules) in LOOKS {
@@ -61,14 +62,14 @@ impl Inspector {
         self.browser.submit().await.unwrap();
         let arrived = "return !window.isLeft && document.readyState === 'complete'";
         wait::until("the next page is there", Duration::from_secs(60), || async {
-            // Between two pages nothing answers.
+            // The script fails while the browser is between two pages.
             (self.browser.execute(arrived).await.ok()? == true).then_some(())
         })
         .await
         .unwrap();
     }
 
-    /// Looks at every page that links lead to from this one, each kind once.
+    /// Checks the pages that links reach from `start`, one of each kind.
     async fn walk(&mut self, start: &str) {
         let (mut seen, mut pending) = (BTreeSet::new(), vec![start.to_owned()]);
         while let Some(path) = pending.pop() {
@@ -99,7 +100,7 @@ impl Inspector {
         self.submit().await;
     }
 
-    /// The Helpdesk site: nobody of that name, and a person.
+    /// Checks the Helpdesk site with an unknown name and with an existing user.
     async fn help(&mut self, person: &str) {
         self.look("helpdesk, find").await;
         for (name, page) in [("no-such-person", "helpdesk, nobody"), (person, "helpdesk, a person")] {
@@ -111,7 +112,7 @@ impl Inspector {
         self.browser.wait_for_text("Security questions").await.unwrap();
     }
 
-    /// The pages of a forgotten password, with a wrong answer on the way.
+    /// Checks the pages of *Forgot My Password*, including that after a wrong answer.
     async fn forget(&mut self, alice: &Account) {
         start_task(&self.browser, &self.site, "forgot-password", &alice.user).await;
         let answers = alice.answers.as_object().unwrap().clone();
@@ -143,13 +144,13 @@ impl Inspector {
         self.submit().await;
         self.browser.wait_for_text("Choose your security questions").await.unwrap();
         self.look("register, questions").await;
-        // The browser itself refuses to send that.
+        // The browser itself refuses to submit the empty form.
         self.browser.submit().await.unwrap();
         self.look("register, nothing given").await;
     }
 }
 
-/// A path without what is one thing's own, so that of a hundred records one is looked at.
+/// A path without its ids and query values, so that only one of many similar pages is checked.
 fn kind(path: &str) -> String {
     let (path, query) = path.split_once('?').unwrap_or((path, ""));
     let own = |part: &&str| part.len() >= 32 || part.parse::<u64>().is_ok();

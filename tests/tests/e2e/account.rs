@@ -1,4 +1,4 @@
-//! The access account changes while people are served.
+//! The access account changes while the realm serves users.
 
 use crate::World;
 use crate::visitor::Visitor;

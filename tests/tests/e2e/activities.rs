@@ -1,7 +1,7 @@
-//! Every activity, one after the other, in English, in German and in Arabic from right to left: through HAProxy, on a real domain,
-//! in an organisation's own looks, with codes from real mail and passcodes from the helpdesk, while nodes die between drawn steps.
-//! Axe-core looks at each page, and no line of an English page may stand on the others. The private address that is registered on
-//! the way then lets somebody in who has forgotten their password.
+//! Runs every activity in turn, in English, German and right-to-left Arabic. The test uses HAProxy, a real domain,
+//! custom branding, codes from real mail and passcodes from the helpdesk. Nodes die between randomly chosen steps.
+//! Axe-core checks each page, and no English line may appear in another language. Finally a user resets a forgotten
+//! password through the private address that they registered on the way.
 
 use crate::World;
 use crate::helpdesk::next_death;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 const SOON: Duration = Duration::from_secs(60);
-/// A person is sent one code in half a minute at most, counted from when it was made.
+/// A user gets at most one code in 30 seconds, counted from the code's creation.
 const BETWEEN_CODES: Duration = Duration::from_secs(31);
 const WORKFLOW: &str = "6d1c2f0a-3a55-4c5e-9d42-0d8a2b7f4e11";
 const ANSWER: &str = "Planted-Sycamore";
@@ -25,15 +25,15 @@ const LOGO: &str = "iVBORw0KGgoAAAANSUhEUgAAADAAAAAwAQMAAABtzGvEAAAABlBMVEX///+M
     yAZhpGyQjMYojPCXFIhLA4pEgeLG0mfZOh2nagvB6wZV5ijU9EJDJzy4CgMh9lqWNsUFPhEwbNluNfQH2EB3gH/YDOUAF5gOcIVxO5B35vobG1nRZhZhpgg\
     Lk0p63veHnOkLb08gD7nnKvUAAAAASUVORK5CYII=";
 const DONE: &str = "return document.querySelector('section.card[role=status] .outcome') !== null";
-/// The step that the page is about; nothing on a page without one.
+/// A script that returns the page's step, or an empty string if it has none.
 const STEP: &str = "return document.querySelector('main [name=step]')?.value ?? ''";
 const FIELDS: &str = "return [...document.querySelectorAll('main form [name]')]
     .filter((field) => field.type !== 'hidden').map((field) => field.name)";
-/// Whether going on has a code sent: to whom it reaches, or to an address that somebody types who has none yet.
+/// Whether submitting the page sends a code: to a known address, or to a first private address that the user types.
 const SENDS_CODE: &str = "return document.querySelector('main [name=send], main [name=address]') !== null && \
     document.querySelector('main [name=code], main [name=remove]') === null";
 const CHECKED: &str = "return document.querySelector('[name=work]').value !== ''";
-/// What there is to read below the name of the site, which is the same in each language.
+/// The page's lines of text. They exclude the site's name, which is the same in every language.
 const LINES: &str = "return [...document.querySelectorAll('main, footer')]
     .flatMap((part) => part.innerText.split('\\n').map((line) => line.trim()))";
 const REFUSED: &str = "return document.querySelector('main [role=alert]') !== null";
@@ -50,7 +50,7 @@ struct Language {
     tag: &'static str,
     name: &'static str,
     direction: &'static str,
-    /// Who reads it. Nobody is sent as many codes within an hour as all of them take.
+    /// The user for this language. One user for all languages would exceed the hourly limit of codes.
     person: &'static str,
 }
 
@@ -65,7 +65,7 @@ fn private(person: &str) -> String {
     format!("{person}@home.example")
 }
 
-/// What an administrator wrote, in the three languages.
+/// A custom workflow with the administrator's texts in all three languages.
 fn workflow() -> Value {
     let in_two = |german: &str, arabic: &str| json!({ "de": german, "ar": arabic });
     let agreement = json!({ "text": "You may go on if you keep the rules of the house.",
@@ -90,7 +90,7 @@ fn workflow() -> Value {
             { "EnableAccount": {} },
             { "ChangePassword": {} },
             { "ResetPassword": { "unlock": true, "must_change": false } },
-            // Last, since it has a second code sent, for which one waits.
+            // This comes last, since it sends a second code and the test has to wait for that.
             { "RegisterPrivateAddress": {} },
         ],
     })
@@ -168,7 +168,7 @@ struct Walk<'w> {
     /// The lines of the English pages that have words.
     english: BTreeSet<String>,
     dead: Option<u64>,
-    /// When the latest code was surely made: its page was there.
+    /// When the page for the latest code appeared. The code was created no later than this.
     sent: Option<Instant>,
 }
 
@@ -202,7 +202,7 @@ impl Walk<'_> {
         }
     }
 
-    /// A passcode that the operator gives.
+    /// Has the operator assign a passcode, and returns it.
     async fn passcode(&self) -> String {
         self.operator.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
         self.operator.fill("User name", self.person).await.unwrap();
@@ -213,7 +213,7 @@ impl Walk<'_> {
         self.operator.texts("code.passcode").await.unwrap().remove(0)
     }
 
-    /// The code of the latest mail that has one and went to the person's address, in their language.
+    /// The latest code that was mailed to the user's address in their language.
     async fn code(&self) -> String {
         let digits = |mail: &String| {
             let body = text(mail).unwrap();
@@ -278,7 +278,7 @@ impl Walk<'_> {
             self.wait_for_the_next_code().await;
         }
         if fields.contains(&"remove") {
-            // Whoever has a private address keeps it.
+            // A user who already has a private address keeps it.
             self.browser.click("[name=keep]").await.unwrap();
         } else {
             self.browser.submit().await.unwrap();
@@ -310,8 +310,8 @@ impl Walk<'_> {
         self.look().await;
     }
 
-    /// Somebody who has walked before, in another language, has forgotten their password: a code lets them in that goes to their
-    /// private address alone.
+    /// Runs *Forgot My Password* for a user from an earlier run in another language. The code goes only to their
+    /// private address.
     async fn forget(&mut self, person: &'static str) {
         (self.person, self.address, self.sent) = (person, private(person), None);
         self.browser.open(&format!("{}/self-service/", self.site)).await.unwrap();

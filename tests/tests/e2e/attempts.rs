@@ -14,7 +14,7 @@ async fn registered(world: &World, name: &str) {
     Visitor::new().register(&world.base(1), name, &seeded_password(name), RIGHT).await;
 }
 
-/// Gives a wrong set of answers to a node, and tells whether the user is locked now.
+/// Submits wrong answers to a node, and returns whether the user is now locked.
 async fn guess(world: &World, node: u64, name: &str, answers: [&str; 2]) -> bool {
     let mut visitor = Visitor::new();
     let base = world.base(node);

@@ -1,4 +1,4 @@
-//! Everything is lost but a backup, and the realm comes back from it, behind the load balancer that it had.
+//! Everything is lost except a backup. The realm is restored from it behind the same load balancer.
 
 use crate::World;
 use crate::recovery::{balance_as_shipped, serve_behind};
@@ -43,8 +43,8 @@ impl Api {
         answer.text().await.unwrap()
     }
 
-    /// The configuration without the sealed password of its connection: the removal of the lost nodes brings a new data key,
-    /// and the password is sealed anew under it.
+    /// The configuration without the sealed password of its connection. Removing the lost nodes rotates the data key,
+    /// and the password is sealed again under the new key.
     async fn config(&self) -> Value {
         let mut config: Value = serde_json::from_str(&self.get("config").await).unwrap();
         let sealed = config["connections"][0]["endpoint"]["Ldaps"]["bind_password"].take();
@@ -71,7 +71,7 @@ impl Load {
         let task = tokio::spawn(async move {
             for number in 1.. {
                 let (key, value) = (format!("load-{number}"), number.to_string());
-                // Without a leader nothing is done, and it is for whoever writes to try again.
+                // Without a leader the write has no effect, and the client has to retry.
                 let written = || async { api.put(&key, &value).await.then_some(()) };
                 wait::until("a label is written", LONG, written).await.unwrap();
                 count.store(number, Ordering::SeqCst);
@@ -155,7 +155,7 @@ async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
     world.stop().await;
 }
 
-/// What was audited when the backup began is there unchanged, and what follows it says what happened.
+/// Checks that the audit is unchanged up to the start of the backup, and that later records show the restore.
 fn the_audit_goes_on(before: &[Value], after: &[Value]) {
     let begun = before.iter().position(|record| record["event"] == "BackupBegun").unwrap();
     assert_eq!(before[..=begun], after[..=begun]);

@@ -1,5 +1,4 @@
-//! Passwords that are known from breaches: of three nodes one has a list made of SHA-1 hashes, one a list made of NTLM hashes,
-//! and the third has none.
+//! Breached passwords. Of three nodes, one has a list of SHA-1 hashes, one a list of NTLM hashes, and one no list.
 
 use crate::TURNS;
 use crate::visitor::Visitor;
@@ -12,11 +11,11 @@ use serde_json::{Value, json};
 use std::path::Path;
 use tokio::process::Command;
 
-/// Within every other rule.
+/// This password meets every other rule.
 const BREACHED: &str = "Breached-Passphrase-1";
 const NEW: &str = "Demo-Passphrase-77";
 
-/// Lists in which it is, as they are published: hashes in their order, and how often each was seen.
+/// Two lists that contain `BREACHED`, in the published format: sorted hashes, each with a count.
 const PUBLISHED: [&str; 2] = [
     "5BAA61E4C9B93F3F0682250B6CF8331B7EE68FD8:9659365\r\n\
      7C4A8D09CA3762AF61E59520943DC26494F8941B:37359195\r\n\
@@ -26,7 +25,7 @@ const PUBLISHED: [&str; 2] = [
      8846F7EAEE8FB117AD06BDD830B7586C:9659365\r\n",
 ];
 
-/// Makes the file `to` of a published list, and gives the line for `node.toml` that the command prints.
+/// Builds the file `to` from a published list. Returns the line for `node.toml` that the command prints.
 async fn build(published: &str, to: &Path) -> String {
     let list = to.with_extension("txt");
     std::fs::write(&list, published).unwrap();
@@ -37,7 +36,7 @@ async fn build(published: &str, to: &Path) -> String {
     told.lines().last().unwrap().to_owned()
 }
 
-/// Starts a node again with one more line among the settings of its sites.
+/// Restarts a node with one more line in its `[site]` settings.
 async fn settle(cluster: &mut Cluster, id: u64, line: &str) {
     let settings = Path::new(cluster.node(id).unwrap().restart.last().unwrap()).join("node.toml");
     let text = std::fs::read_to_string(&settings).unwrap();
@@ -46,7 +45,7 @@ async fn settle(cluster: &mut Cluster, id: u64, line: &str) {
     cluster.restart(id).await.unwrap();
 }
 
-/// Has the policy of everyone refuse breached passwords, by way of the first node.
+/// Adds the rule against breached passwords to the policy for everyone, through node 1.
 async fn refuse_breached(cluster: &Cluster) {
     let (api, token) = (&cluster.node(1).unwrap().api, &cluster.demo_line().unwrap().api_token);
     let client = https::client(Trust::Anyone).unwrap();
@@ -60,7 +59,7 @@ async fn refuse_breached(cluster: &Cluster) {
     assert_eq!(answer.status(), StatusCode::OK, "{}", answer.text().await.unwrap());
 }
 
-/// Whether a node said that it takes no new password now, and what to do.
+/// Whether the response says that new passwords cannot be checked now, and asks the user to try again.
 fn takes_none(status: StatusCode, page: &str) -> bool {
     let words = ["New passwords cannot be checked at the moment", "Try again in a few minutes"];
     status == StatusCode::SERVICE_UNAVAILABLE && words.iter().all(|words| page.contains(words))
@@ -92,7 +91,7 @@ async fn a_breached_password_is_refused_and_a_node_that_cannot_tell_takes_none()
     }
     let status = visitor.step(&site(3), &change(NEW)).await;
     assert!(takes_none(status, visitor.page()), "{status}: {}", visitor.page());
-    // Where its link to try again leads; the balancer may send that to another node.
+    // Follows the page's retry link. The load balancer may send this request to another node.
     visitor.open(&site(2), "/self-service/step").await;
     visitor.step(&site(2), &change(NEW)).await;
     assert!(visitor.page().contains("Your password is changed"), "{}", visitor.page());

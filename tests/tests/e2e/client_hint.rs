@@ -1,4 +1,4 @@
-//! What a legacy client tells its user of the profile, as the domain shows it to that user.
+//! What a legacy client shows about a user's profile, based on what that user can read in the domain.
 
 use crate::World;
 use crate::legacy_client::Machine;

@@ -30,7 +30,8 @@ impl<'a> Api<'a> {
         request.send().await.ok()?.error_for_status().ok()?.json().await.ok()
     }
 
-    /// One configuration change on top of what a node says is current; the revision when it was acknowledged.
+    /// Changes the organisation's name, based on the node's current revision. Returns the new revision if the change
+    /// was acknowledged.
     async fn rename(&self, node: u64, name: &str) -> Option<u64> {
         let config = self.config(node).await?;
         let mut general = config["general"].clone();

@@ -38,7 +38,7 @@ impl Demo {
         self.dir.path().join(name)
     }
 
-    /// Runs `passquorum config` against one node, as an operator on its host would: again when there is no leader.
+    /// Runs `passquorum config` on one node, as an operator on its host would. Retries while there is no leader.
     async fn config(&self, node: u64, arguments: &[&str]) -> Ran {
         let data = self.cluster.node(node).unwrap().restart.last().unwrap();
         wait::until("there is a leader", Duration::from_secs(60), || async {
@@ -53,7 +53,7 @@ impl Demo {
         .unwrap()
     }
 
-    /// Runs a verb on a tree.
+    /// Runs a subcommand on a tree.
     async fn on(&self, node: u64, verb: &str, tree: &Path, more: &[&str]) -> Ran {
         let tree = tree.display().to_string();
         self.config(node, &[&[verb, tree.as_str()], more].concat()).await
@@ -80,7 +80,7 @@ fn edit(tree: &Path, file: &str, from: &str, to: &str) {
     std::fs::write(&path, text.replacen(from, to, 1)).unwrap();
 }
 
-/// The one folder below a folder.
+/// The only subfolder of a folder.
 fn only(folder: &Path) -> PathBuf {
     let mut entries = std::fs::read_dir(folder).unwrap();
     entries.next().unwrap().unwrap().path()

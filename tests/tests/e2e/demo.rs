@@ -8,7 +8,7 @@ use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::{ports, wait};
 use std::time::Duration;
 
-/// Nobody's names, and within the rules.
+/// These passwords meet the rules and contain no user's name.
 const NEW: &str = "Demo-Passphrase-77";
 const NEWER: &str = "Demo-Passphrase-78";
 
@@ -23,7 +23,7 @@ pub(crate) async fn leader(cluster: &Cluster, ask: u64) -> Option<u64> {
 async fn a_newcomer_resets_a_password_in_the_demo_while_its_leader_is_killed() {
     let _turn = TURNS.acquire().await.unwrap();
     let dir = tempfile::Builder::new().prefix("passquorum-demo-").tempdir().unwrap();
-    // Sites at the base, peers a hundred higher.
+    // The site ports start at the base port, and the peer ports 100 above it.
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let alice =
         cluster.demo_line().unwrap().accounts.iter().find(|account| account.user == "alice").unwrap().clone();

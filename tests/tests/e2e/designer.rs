@@ -1,5 +1,6 @@
-//! An administrator composes a workflow in Chromium: by drag and drop, by keyboard; sees it, tries it, saves it after a look,
-//! takes that back and brings it again; has another workflow share its own step, and finds out why that stops somebody.
+//! An administrator composes a workflow in Chromium, by drag and drop and by keyboard. They preview, try, review and
+//! save it, then undo and restore the change. They also share its custom activity with another workflow, and find out
+//! why that activity fails for a user.
 
 use crate::TURNS;
 use crate::journey::{screenshots, start_task};
@@ -8,7 +9,7 @@ use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
 use passquorum_tests::rig::cluster::{Account, Cluster};
 
-/// What a browser does when something is dragged from one place and dropped in another: at its upper edge, or below all.
+/// A script that fires the events of a drag and drop. It drops at the top or the bottom edge of the target.
 const DRAG: &str = "
     const drag = (from, to, below) => {
         const dataTransfer = new DataTransfer();
@@ -40,7 +41,7 @@ impl Designer {
         self.browser.wait_for_text("Signed in as").await.unwrap();
     }
 
-    /// Opens the list of the only policy's workflows, and answers its path.
+    /// Opens the workflow list of the only policy, and returns its path.
     async fn list(&self) -> String {
         self.browser.open(&format!("{}/admin/policies", self.site)).await.unwrap();
         let link = "return document.querySelector('th a[href^=\"/admin/policies/\"]').getAttribute('href')";
@@ -66,7 +67,7 @@ impl Designer {
         self.browser.texts("[data-item] .grip strong").await.unwrap()
     }
 
-    /// Keeps pictures of the page, and has axe look at it.
+    /// Takes screenshots of the page, and checks it with axe-core.
     async fn look(&self, name: &str) {
         let mut wrong = Vec::new();
         for (viewport, colours, rules, which) in [
@@ -87,7 +88,8 @@ impl Designer {
         assert!(wrong.is_empty(), "{name}: {wrong:#?}");
     }
 
-    /// Gives *Unlock My Account* a copy of the step of one's own that *Careful reset* has, and edits both at once: with a slip.
+    /// Copies the custom activity of *Careful reset* into *Unlock My Account*. Then edits both at once, with a
+    /// deliberate mistake.
     async fn share(&self, list: &str) {
         let browser = &self.browser;
         browser.open(&format!("{}{list}", self.site)).await.unwrap();
@@ -108,7 +110,7 @@ impl Designer {
         browser.wait_for_text("Saved as revision").await.unwrap();
     }
 
-    /// Has somebody come to the slip. Their page names a request, and *Scripts* tells by that what happened.
+    /// Lets a user run into the mistake. Their error page shows a request id, under which *Scripts* shows the cause.
     async fn find_the_slip(&self, person: &Account) {
         let browser = &self.browser;
         start_task(browser, &self.site, "unlock-account", &person.user).await;
@@ -200,7 +202,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     designer.look("4-dry-run").await;
     browser.press("Back to the designer").await.unwrap();
 
-    // A step of one's own, whose script runs in a process of its own.
+    // A custom activity, whose script runs in a separate process.
     browser.wait_for_text("The workflow, in order").await.unwrap();
     designer.enter("Add Custom activity", "in place 4 of 4.").await;
     for (label, value) in [
@@ -252,7 +254,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     browser.wait_for_text("settings contain").await.unwrap();
     designer.look("8-search").await;
     designer.share(&list).await;
-    // Chromium would like a user's name beside the password of the preview, where nothing is sent.
+    // Chromium advises a user name field beside the preview's password field, but the preview submits nothing.
     let advice = |line: &String| line.contains("Password forms should have");
     let told: Vec<_> = browser.console().await.unwrap().into_iter().filter(|line| !advice(line)).collect();
     assert!(told.is_empty(), "the console tells of {told:?}");

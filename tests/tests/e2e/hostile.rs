@@ -1,4 +1,4 @@
-//! What strangers try: on the peers' port, and on every form.
+//! Hostile input on the peer port and on every form.
 
 use crate::World;
 use crate::visitor::Visitor;
@@ -13,7 +13,8 @@ use tokio_rustls::TlsConnector;
 
 type Identity = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
 
-/// Speaks TLS 1.3 to a node's peer port as `identity`, sends bytes, and tells whether the node closed without an answer.
+/// Connects to a node's peer port with TLS 1.3 as `identity`, and sends bytes. Returns whether the node closed the
+/// connection without an answer.
 async fn is_refused(world: &World, node: u64, identity: Option<Identity>, bytes: &[u8]) -> bool {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(world.realm.authority()).unwrap()).unwrap();

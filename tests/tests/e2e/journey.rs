@@ -1,4 +1,4 @@
-//! A person's way through the sites, in Chromium, through HAProxy, to a real domain; the leader dies on the way.
+//! A user goes through the sites in Chromium, with HAProxy and a real domain. The leader dies on the way.
 
 use crate::World;
 use passquorum_tests::ports;
@@ -54,7 +54,7 @@ pub(crate) async fn picture(browser: &Browser, name: &str) {
     browser.resize(Viewport::Desktop).await.unwrap();
 }
 
-/// Looks at the page as axe-core does, and keeps a picture.
+/// Checks the page with axe-core, and takes a screenshot.
 pub(crate) async fn look(browser: &Browser, name: &str) {
     let wrong = axe::violations(browser, Rules::All).await.unwrap();
     assert!(wrong.is_empty(), "{name}: {wrong:?}");
@@ -196,7 +196,7 @@ async fn an_auditor_finds_nothing_to_change(world: &World) {
     auditor.open(&base, "/admin/sign-in").await;
     let fields = [("name", "hugo"), ("password", &*seeded_password("hugo"))];
     auditor.send(&base, "/admin/sign-in", &fields).await;
-    // The way out, and in the audit the search for a person.
+    // The only forms are the sign-out and, on the audit page, the user search.
     for (path, expected) in [("/admin/", 1), ("/admin/history", 1), ("/admin/audit", 2)] {
         assert_eq!(auditor.open(&base, path).await, StatusCode::OK, "{path}");
         let forms = auditor.page().matches("<form").count();
@@ -205,8 +205,8 @@ async fn an_auditor_finds_nothing_to_change(world: &World) {
     assert_eq!(auditor.open(&base, "/admin/policies").await, StatusCode::FORBIDDEN);
 }
 
-/// Looks through every file of the nodes, logs and stores included, for what was typed, and for the nodes' own keys
-/// outside the files that hold them.
+/// Searches every file of the nodes, logs and stores included, for the secrets that were typed. Also searches for the
+/// nodes' keys outside their key files.
 pub(crate) fn nothing_planted_is_on_disk(world: &World) {
     let token = world.realm.api_token.rsplit('.').next().unwrap().to_owned();
     let service = passquorum_tests::rig::samba::SERVICE_PASSWORD.to_owned();

@@ -15,7 +15,7 @@ const ANSWERS: [&str; 2] = ["Sycamore Street", "Bartholomew"];
 /// How often everything is replaced under load.
 const TIMES: u64 = 3;
 
-/// Steady work until the word to stop. Whatever fails ends the test.
+/// A steady load until `enough` is set. Any failure ends the test.
 struct Load<'a> {
     world: &'a World,
     enough: &'a AtomicBool,
@@ -79,7 +79,7 @@ impl Load<'_> {
         done
     }
 
-    /// An administrator who signed in before all that, and looks at one node after another.
+    /// An administrator who signed in before the rotations, and opens a page on each node in turn.
     async fn administrator(&self, visitor: &mut Visitor) -> u64 {
         let mut done = 0;
         while self.goes_on() {
@@ -96,7 +96,7 @@ async fn keys(world: &World, ask: u64) -> Option<Value> {
     serde_json::from_str(&shown).ok()
 }
 
-/// Waits until the realm seals under a key, and everything that can be sealed anew is.
+/// Waits until the realm seals with this key generation and nothing is left to reseal.
 async fn rotated_to(world: &World, ask: u64, generation: u64) -> Value {
     wait::until(&format!("everything is sealed under key {generation}"), LONG, || async {
         let keys = keys(world, ask).await?;
@@ -156,7 +156,7 @@ async fn a_rotation_outlives_its_leader_and_the_removal_of_a_node_calls_for_one(
     world.realm.passquorum(leader, &["keys", "rotate"]).await.unwrap();
     world.realm.cluster.kill9(leader).await.unwrap();
     let other = world.other_than(&[leader]);
-    // The one that is dead confirms its key when it is back, and is not waited for longer than two minutes.
+    // The killed node confirms its key when it is back. The rotation waits for it for at most two minutes.
     world.realm.cluster.restart(leader).await.unwrap();
     rotated_to(&world, other, 2).await;
 

@@ -1,5 +1,6 @@
-//! Somebody leaves a task at each of four doors, after proving who they are. The next person at that browser finds nothing to go on
-//! with, nor does anybody with a copy of its cookies at another node, though the node dies that ended the tasks.
+//! A user authenticates and then leaves a task, at each of four entry points. The next person at that browser cannot
+//! continue the task. A copy of the cookies does not work at another node either, even after the node that ended the
+//! tasks has died.
 
 use crate::World;
 use crate::journey::{ANSWERS, FORGOTTEN, give_answers, screenshots};
@@ -11,11 +12,11 @@ use passquorum_tests::wait;
 use reqwest::{Client, StatusCode, header};
 use std::time::Duration;
 
-/// How long the realm may take to be itself again. Nothing is measured by it.
+/// How long the realm may take to recover. This is only a timeout, not a performance target.
 const PATIENCE: Duration = Duration::from_secs(60);
 const NEW_PASSWORD: &str = "Choose a new password";
 
-/// What somebody has who looked at a page and its cookies: enough to send its form.
+/// A copy of a page's form and cookies: enough to submit the form.
 struct Copy {
     step: String,
     cookies: String,
@@ -41,7 +42,7 @@ impl Copy {
         }
     }
 
-    /// What a node answers to the form; nothing while it cannot tell.
+    /// Submits the form to a node and returns the status. Returns `None` after a server error or without a response.
     async fn send(&self, client: &Client, base: &str) -> Option<StatusCode> {
         let request = client.post(format!("{base}{}", self.step)).header(header::COOKIE, &self.cookies);
         let status = request.form(&self.form).send().await.ok()?.status();

@@ -1,5 +1,5 @@
-//! The way of a legacy client from the domain's service connection points through a load balancer to the page, with each
-//! fault of the guide's troubleshooting chapter planted, and found by `spe diagnose`.
+//! Follows a legacy client from the domain's service connection points through a load balancer to the page. The test
+//! sets up each fault of the guide's troubleshooting chapter, and `spe diagnose` must find it.
 
 use crate::World;
 use passquorum_tests::rig::cluster;
@@ -16,7 +16,7 @@ const LONG: Duration = Duration::from_secs(60);
 const REALM: &str = "6f0c7a52-0d6c-4b52-9a43-0a57b7f8d001";
 const ELSEWHERE: &str = "https://no-such-host.invalid/PMUser/";
 
-/// What a walk found.
+/// The exit code and the report of `spe diagnose`.
 #[derive(Debug)]
 pub(crate) struct Found {
     code: i32,
@@ -59,7 +59,8 @@ impl Machine {
         Found { code: output.status.code().unwrap(), report }
     }
 
-    /// What is found on the way to the page while every node is ready behind the balancer: none is until there is a leader.
+    /// Repeats the diagnosis until all nodes were ready behind the balancer both before and after it. No node is ready
+    /// without a leader.
     async fn reach(&self, balancer: &HaProxy, more: &[&str]) -> Found {
         let are_ready = || async { (balancer.ready_nodes().await.unwrap() == 3).then_some(()) };
         wait::until("every node is ready, before and after", LONG, || async {
@@ -76,7 +77,7 @@ fn container() -> String {
     format!("CN=One Identity,CN=System,{BASE}")
 }
 
-/// An instant so many minutes ago, as `CONFIGURATION.TIME_STAMP` has it.
+/// The time `minutes` ago, in the format of `CONFIGURATION.TIME_STAMP`.
 async fn minutes_ago(minutes: u32) -> String {
     let ago = format!("{minutes} minutes ago");
     let output = Command::new("date").args(["-u", "-d", &ago, "+%Y-%m-%dT%H:%M:%SZ"]).output().await.unwrap();
@@ -84,7 +85,7 @@ async fn minutes_ago(minutes: u32) -> String {
 }
 
 impl World {
-    /// Publishes a point; of another product when no node is named.
+    /// Publishes a service connection point. Without `node`, it belongs to another product.
     async fn publish(&self, name: &str, url: &str, minutes: u32, node: Option<u64>) {
         let mut ldif = format!(
             "dn: CN={name},{}\nchangetype: add\nobjectClass: serviceConnectionPoint\n\
@@ -142,13 +143,13 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     trusted.extend(balancer.authority().unwrap());
     std::fs::write(&machine.authorities, trusted).unwrap();
 
-    // No point, with and without a URL of group policy.
+    // No point exists. Try without and with a URL from group policy.
     machine.diagnose(&[]).await.expect(1, &["no-point", "no-url"], &[]);
     let found = machine.reach(&balancer, &["--url", &url]).await;
     found.expect(1, &["no-point"], &[]);
     assert!(found.report["url"].as_str().unwrap().ends_with("/logon-old/"), "{:#}", found.report);
 
-    // A stale one alone, then beside those of three nodes, which any account may read and which are in order.
+    // First only a stale point. Then also valid points of three nodes, which any account may read.
     world.publish("gone", ELSEWHERE, 60 * 24 * 30, Some(9)).await;
     machine.diagnose(&[]).await.expect(1, &["all-points-unfit", "no-url"], &["point-stale"]);
     for id in 1..=3_u64 {
@@ -159,7 +160,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     world.withdraw("gone").await;
     machine.reach(&balancer, &[]).await.expect(0, &[], &[]);
 
-    // A wrong URL in the newest, which the client tries first and passes over.
+    // The newest point has a wrong URL. The client tries it first and then skips it.
     world.publish("wrong", ELSEWHERE, 1, Some(1)).await;
     let found = machine.reach(&balancer, &[]).await;
     found.expect(1, &["name-unresolved"], &[]);
@@ -168,7 +169,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     machine.reach(&balancer, &["--override-url", &url]).await.expect(0, &[], &[]);
     world.withdraw("wrong").await;
 
-    // Another product's, newer than ours.
+    // Another product's point is newer than ours.
     world.publish("theirs", ELSEWHERE, 1, None).await;
     machine.reach(&balancer, &[]).await.expect(1, &["foreign-point-newer", "name-unresolved"], &[]);
     machine.reach(&balancer, &["--affinity", REALM]).await.expect(0, &[], &[]);
@@ -204,7 +205,7 @@ async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
     found.expect(1, &["proxy-authentication"], &[]);
     drop(guarded);
 
-    // A node that is not there behind the balancer, though its point is.
+    // A node is missing behind the balancer, though its point exists.
     world.realm.cluster.kill9(3).await.unwrap();
     wait::until("the missing node is noticed", LONG, || async {
         let found = machine.diagnose(&[]).await;

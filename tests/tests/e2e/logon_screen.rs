@@ -1,12 +1,12 @@
-//! A person at the logon screen: the small window of a legacy client, in Chromium, from registering at one node to a
-//! reset through a node in the perimeter. On no page is there a way out of the window.
+//! A user at the logon screen, in the small window of a legacy client, in Chromium. They register at one node and reset
+//! their password through a perimeter node. No page offers a way out of the window.
 
 use crate::World;
 use crate::journey::{FORGOTTEN, choose_password, give_answers, screenshots};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::samba::seeded_password;
 
-/// What is wrong with the page in a small window, as a list. The rules of axe that a page of forms can break, and ours.
+/// A script that lists the page's problems in a small window. It checks the axe rules that apply to forms, and our own.
 const LOOK: &str = r"
     const wrong = [];
     const page = document.documentElement;
@@ -42,7 +42,7 @@ async fn look(browser: &Browser, name: &str) {
     browser.screenshot(&format!("logon-{name}")).await.unwrap();
 }
 
-/// Whether the button that goes on is in the window without scrolling.
+/// Whether the submit button is visible without scrolling.
 async fn shows_its_button(browser: &Browser) -> bool {
     let bottom = "return document.querySelector('main button').getBoundingClientRect().bottom <= innerHeight";
     browser.execute(bottom).await.unwrap() == true
@@ -72,7 +72,7 @@ async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_
     browser.wait_for_text("Your security questions are saved").await.unwrap();
     look(&browser, "4-registered").await;
 
-    // An old client, which opens what its service connection point says.
+    // An old client opens the URL from its service connection point.
     browser.open(&format!("{}/PMUser/", world.base(perimeter))).await.unwrap();
     assert!(browser.url().await.unwrap().ends_with("/logon-old/"));
     assert_eq!(browser.texts("a.task strong").await.unwrap(), ["Forgot My Password"]);

@@ -1,4 +1,4 @@
-//! Mail: three nodes, a real SMTP server that fails in all the ways, and a person who is told in their own language.
+//! Mail with three nodes and a real SMTP server that fails in every way. A user gets mail in their own language.
 
 use crate::TURNS;
 use passquorum_tests::https::{self, Trust};
@@ -18,7 +18,7 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 
 const SOON: Duration = Duration::from_secs(60);
-/// Longer than the pauses between some attempts.
+/// Long enough for several delivery attempts and the pauses between them.
 const LATE: Duration = Duration::from_secs(180);
 /// `SIGABRT`.
 const ABORTED: i32 = 6;
@@ -45,13 +45,13 @@ impl World {
         world
     }
 
-    /// The first server is not there, so that the second one gets everything.
+    /// The first server is unreachable, so the second one gets every mail.
     async fn set_servers(&self) {
         let nobody = json!({ "host": "127.0.0.1", "port": ports::block(1).unwrap() });
         self.set(json!([nobody, self.good()])).await;
     }
 
-    /// The server that keeps what it takes, as a part of the settings.
+    /// The settings for the working server.
     fn good(&self) -> Value {
         let authorities = std::fs::read_to_string(self.server.authority()).unwrap();
         let port: u16 = self.server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -117,7 +117,7 @@ impl World {
         }
     }
 
-    /// Who was invited to register, each with the ids of the mails.
+    /// The recipients of invitations to register, each with the ids of their mails.
     fn invited(&self) -> BTreeMap<String, BTreeSet<String>> {
         let mut invited: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for mail in self.server.mails().unwrap() {
@@ -139,7 +139,7 @@ impl World {
     }
 }
 
-/// A server without TLS that greets, and answers the first command like this; then it hangs up.
+/// A server without TLS. It greets, gives a fixed answer to the first command and disconnects.
 struct Odd {
     port: u16,
     asked: Arc<AtomicUsize>,
@@ -194,7 +194,7 @@ async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
     }
     assert!(odd.iter().all(|odd| odd.asked.load(Ordering::Relaxed) >= 3), "each was asked first");
 
-    // With nobody else there it waits, and every node says why. Whoever asks for it has it tried at once.
+    // Without a working server the mail waits, and every node reports why. A retry request sends it at once.
     world.set(json!(alone)).await;
     let mail = world.queue(1, "alice@corp.example").await;
     for node in 1..=3 {
@@ -211,8 +211,8 @@ async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
     world.cluster.stop().await.unwrap();
 }
 
-/// What a library makes of the answers of others is contained; a panic elsewhere ends the process, as the release does. The host
-/// refuses threads with such stacks, and the runtime panics at that.
+/// A panic in a library that parses another system's answers is contained. Any other panic ends the process, as in a
+/// release build. To cause one, the test requests thread stacks so large that the host refuses them.
 #[test]
 fn a_panic_that_is_not_contained_ends_the_program() {
     let mut program = Command::new(binary().unwrap());
@@ -220,7 +220,7 @@ fn a_panic_that_is_not_contained_ends_the_program() {
         program.args(["status", "--dir", "/nowhere"]).env("RUST_MIN_STACK", (1_u64 << 50).to_string());
     let ended = ended.output().unwrap();
     assert_eq!(ended.status.signal(), Some(ABORTED), "{}", String::from_utf8_lossy(&ended.stderr));
-    // Else that would be so by the profile, and what is contained would end it too.
+    // If the profile aborted on panic, a panic that should be contained would end the process too.
     let manifest = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.toml")).unwrap();
     assert!(!manifest.contains("panic = \"abort\""), "the release has to unwind, as what is tested does");
 }
@@ -234,7 +234,7 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     let _turn = TURNS.acquire().await.unwrap();
     let mut world = World::start().await;
 
-    // Grey: the first try is refused for now, a later one is taken.
+    // Greylisting: the server refuses the first attempt temporarily, and accepts a later one.
     world.server.answer(Answer::Later).unwrap();
     let grey = world.queue(1, "grey@corp.example").await;
     let refused = || async { (world.server.refused() > 0).then_some(()) };
@@ -243,13 +243,13 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     let sent = world.becomes(1, &grey, json!("sent")).await;
     assert!(sent["attempts"].as_u64().unwrap() >= 2, "{sent}");
 
-    // Refused for good: it is not tried again.
+    // After a permanent refusal the mail is not tried again.
     world.server.answer(Answer::Never).unwrap();
     let refused = world.queue(2, "nobody@corp.example").await;
     let refused = world.becomes(2, &refused, json!({ "refused": { "code": 550 } })).await;
     assert_eq!(refused["attempts"], 1);
 
-    // The server is away while mails come, and the leader that had tried them dies.
+    // The server is down while mails are queued, and the leader that tried to send them dies.
     world.server.answer(Answer::Take).unwrap();
     world.server.stop().await.unwrap();
     let leader = world.leader(1).await;
@@ -267,7 +267,7 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
         world.becomes(other, id, json!("sent")).await;
     }
 
-    // The server takes a mail and its word that it did is lost: the mail comes again, under the same id.
+    // The server accepts a mail, but its confirmation is lost. The mail is sent again with the same id.
     world.server.answer(Answer::Lose).unwrap();
     let twice = world.queue(other, "twice@corp.example").await;
     let came = || async { world.came().contains_key(&message_id(&twice)).then_some(()) };
@@ -281,7 +281,7 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     assert_eq!(world.came(), expected);
     world.cluster.restart(leader).await.unwrap();
 
-    // Whoever has not registered is invited once, though the leader that is to do it dies.
+    // Each unregistered user is invited once, even though the leader that runs the task dies.
     let leader = world.leader(other).await;
     let witness = (1..=3).find(|id| *id != leader).unwrap();
     world.invite(witness).await;
@@ -313,7 +313,7 @@ async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_passw
     let page = get(start.clone()).await.unwrap().text().await.unwrap();
     let form = [("name", "alice".to_owned()), ("csrf", hidden(&page, "csrf"))];
     browser.post(&start).header("accept-language", german).form(&form).send().await.unwrap();
-    // What a page shows is not what the mail goes by: who began in German is told in German.
+    // The mail uses the language in which the user began, German, even if later pages use another.
     let read = |path: String| browser.get(path).send();
     let step = format!("{base}/self-service/step");
     let page = read(step.clone()).await.unwrap().text().await.unwrap();

@@ -1,5 +1,5 @@
-//! A forgotten password, in Chromium, through HAProxy, on a real domain: a check, a choice of ways, a code that comes by real
-//! mail, and a node that dies between any two steps.
+//! *Forgot My Password* in Chromium, through HAProxy, on a real domain: a captcha, a choice of methods and a code by
+//! real mail. A node dies between every two steps.
 
 use crate::World;
 use crate::helpdesk::next_death;
@@ -17,7 +17,7 @@ use std::time::Duration;
 const SOON: Duration = Duration::from_secs(60);
 const CHOICE: &str = "How do you want to prove who you are?";
 
-/// *Forgot My Password* with a check, and a choice between questions and a code by mail.
+/// Configures *Forgot My Password* with a captcha, and a choice between questions and a mail code.
 async fn configure(world: &World, server: &MailServer) {
     let authorities = std::fs::read_to_string(server.authority()).unwrap();
     let port: u16 = server.address().rsplit(':').next().unwrap().parse().unwrap();
@@ -43,7 +43,7 @@ async fn configure(world: &World, server: &MailServer) {
         .await;
 }
 
-/// The code of the mail that came after so many others.
+/// Waits for the mail after the first `before` mails, and returns its code.
 async fn code(server: &MailServer, before: usize) -> String {
     let came = || async { server.mails().unwrap().into_iter().nth(before) };
     let mail = wait::until("the mail came", SOON, came).await.unwrap();
@@ -109,7 +109,7 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap());
     browser.stop().await.unwrap();
 
-    // Without scripts the question is there at once, and its answer leads on.
+    // Without scripts the captcha shows its question at once, and the right answer leads to the next step.
     let browser = Browser::start(&screenshots(), Viewport::Phone, Scripts::Blocked).await.unwrap();
     start_task(&browser, &site, "forgot-password", "nobody-of-this-name").await;
     browser.wait_for_text("A short check").await.unwrap();

@@ -1,4 +1,4 @@
-//! The realm in the directory's storage container, while its leaders are killed, frozen and woken up.
+//! The realm's mirror in the directory's storage container, while leaders are killed, frozen and woken up.
 
 use crate::World;
 use passquorum_tests::rig::samba::{BASE, Samba};
@@ -31,7 +31,7 @@ pub(crate) async fn shown(domain: &Samba) -> Option<(Fence, Value)> {
 }
 
 impl World {
-    /// Waits until the container was written under a fence above `last` and shows what is asked for.
+    /// Waits until the container has a fence above `last` and its document satisfies `is`.
     pub(crate) async fn shows(&self, what: &str, last: Fence, is: impl Fn(&Value) -> bool) -> Fence {
         wait::until(what, LONG, || async {
             let (fence, document) = shown(&self.domain).await?;
@@ -41,7 +41,8 @@ impl World {
         .unwrap()
     }
 
-    /// Waits until a leader other than `gone` was the last to write, under a fence above `last`. Who that is may change meanwhile.
+    /// Waits until the latest write is from a leader other than `gone`, with a fence above `last`. The leader may
+    /// change during the wait.
     async fn next_leader_writes(&self, gone: Option<u64>, last: Fence) -> (u64, Fence) {
         wait::until("the next leader has written", LONG, || async {
             let (fence, document) = shown(&self.domain).await?;
@@ -52,7 +53,7 @@ impl World {
         .unwrap()
     }
 
-    /// How the leader is that node 1 knows, by its own word.
+    /// Asks node 1 for the leader, and returns that leader's own status.
     async fn status_of_leader(&self) -> Option<Value> {
         self.realm.status(self.realm.leader(1).await?).await.ok()
     }
@@ -69,7 +70,7 @@ async fn the_container_follows_the_leaders_and_never_goes_back() {
     assert_eq!(shown(&world.domain).await, None, "nothing is mirrored unless it is asked for");
     let revision = world.reconfigure(1, mirror).await;
     world.shows("the realm is mirrored", (0, 0), |document| document["revision"] == revision).await;
-    // It says so once the service connection points, which come after the container, are there too.
+    // The leader reports this once it has also written the service connection points, which come after the container.
     wait::until("the leader says that it is", LONG, || async {
         let status = world.status_of_leader().await?;
         (status["mirror"]["state"] == "current" && status["points"]["state"] == "current").then_some(())
@@ -77,13 +78,13 @@ async fn the_container_follows_the_leaders_and_never_goes_back() {
     .await
     .unwrap();
 
-    // Killed.
+    // The leader is killed.
     let (killed, last) = world.next_leader_writes(None, (0, 0)).await;
     world.realm.cluster.kill9(killed).await.unwrap();
     let (mut leader, mut last) = world.next_leader_writes(Some(killed), last).await;
     world.realm.cluster.restart(killed).await.unwrap();
 
-    // Frozen while it has something to write, and woken up after its successor has written.
+    // The leader is frozen with a pending write, and woken up after its successor has written.
     for round in 0..FROZEN {
         let organisation = format!("Round {round}");
         world.reconfigure(leader, |config| config["general"]["organisation"] = json!(organisation)).await;

@@ -1,5 +1,5 @@
-//! A legacy reader that polls the container and the service connection points while leaders are killed and frozen in the
-//! middle of their writes: it never sees a state that is torn, older than what it saw before, or written twice.
+//! A legacy reader polls the container and the service connection points while leaders are killed and frozen during
+//! their writes. It must never see a state that is torn, older than an earlier one, or written twice.
 
 use crate::World;
 use crate::mirror::{Fence, LONG, container, fence, mirror};
@@ -9,10 +9,10 @@ use passquorum_tests::wait;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// How many leaders are killed; `PASSQUORUM_LEADER_KILLS` says another number.
+/// How many leaders are killed, unless `PASSQUORUM_LEADER_KILLS` is set.
 const KILLS: u32 = 5;
-/// Every which leader is frozen in the middle of its writes and woken up after its successor has written, before the
-/// successor is killed.
+/// Once in this many rounds, the leader is frozen during its writes. It wakes up after its successor has written, and
+/// before the successor is killed.
 const FROZEN: u32 = 2;
 /// The node whose URL changes each round.
 const MOVING: u64 = 3;
@@ -25,13 +25,13 @@ fn url(round: u32) -> String {
     format!("https://round-{round}.example")
 }
 
-/// The round of a URL; the first URL is of none.
+/// The round that a URL names; 0 for the initial URL.
 fn round_of(url: &str) -> u32 {
     let round = url.strip_prefix("https://round-").and_then(|rest| rest.split('.').next());
     round.and_then(|round| round.parse().ok()).unwrap_or(0)
 }
 
-/// What was read of one object: under which fence, of which round, from when, and all of it.
+/// One read of an object: its fence, round, time stamp and full content.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Seen {
     fence: Fence,
@@ -86,7 +86,7 @@ struct Reader {
 impl Reader {
     /// Reads until it is dropped.
     async fn read_on(&mut self, domain: &Samba) {
-        // No administrator: whoever is in the domain can find the sites.
+        // Reads as an ordinary user, since every domain user can find the sites.
         let filter = "(|(cn=_QPMStorageContainer)(&(objectClass=serviceConnectionPoint)(cn=passquorum-*)))";
         loop {
             let objects = domain.objects_as("ivan", BASE, filter).await.unwrap();
@@ -94,7 +94,7 @@ impl Reader {
         }
     }
 
-    /// Takes note of one read of everything.
+    /// Records and checks one read of all objects.
     fn take(&mut self, objects: &[Object]) {
         self.reads += 1;
         let mut missing: Vec<String> = self.seen.keys().cloned().collect();
@@ -142,7 +142,8 @@ async fn leader_but(realm: &Realm, gone: Option<u64>) -> u64 {
     .unwrap()
 }
 
-/// Waits until everything shows a round, under the fences of one term after `last`: the leader that dies may have written all of it.
+/// Waits until the directory shows `round`, and all fences have the same term above `last`. The round alone is not
+/// enough, since the old leader may have written all of it.
 async fn all_show(domain: &Samba, round: u32, last: u64) -> u64 {
     wait::until("everything shows the round", LONG, || async {
         let filter = "(|(cn=_QPMStorageContainer)(cn=passquorum-*))";
@@ -194,7 +195,7 @@ async fn a_legacy_reader_sees_no_torn_older_or_doubly_written_state_while_leader
     let Reader { seen, reads, writes } = &reader;
     let told = format!("{} leaders killed: {reads} reads saw {writes} writes", kills());
     assert_eq!(seen.len(), 4, "{told}");
-    // Each round shows at least the write after the kill in each of the four.
+    // In each round, each of the four objects shows at least the write after the kill.
     assert!(*writes >= u64::from(kills()) * 4, "{told}");
     world.stop().await;
 }

@@ -1,4 +1,4 @@
-//! The OpenAPI document against a running realm of three nodes, whose leader is killed while it is asked.
+//! Checks the OpenAPI document against a running realm of three nodes. The leader is killed during the requests.
 
 use crate::TURNS;
 use crate::demo::leader;
@@ -10,14 +10,14 @@ use std::time::Duration;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, BufReader};
 use tokio::process::Command;
 
-/// The operation after whose line the leader is killed; its neighbours read and change the realm.
+/// The leader is killed after the tool reports this operation. The operations around it read and change the realm.
 const KILLED_AFTER: &str = "importConfig";
 
 #[tokio::test]
 async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed() {
     let _turn = TURNS.acquire().await.unwrap();
     let dir = tempfile::Builder::new().prefix("passquorum-openapi-").tempdir().unwrap();
-    // Sites at the base, peers a hundred higher.
+    // The site ports start at the base port, and the peer ports 100 above it.
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
 
     let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");

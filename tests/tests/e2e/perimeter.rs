@@ -1,5 +1,5 @@
-//! A reset from outside: Chromium, HAProxy, a node in the perimeter, a voter, a real domain. The voter that leads dies on
-//! the way, in the end all of them, and then the node itself.
+//! A reset from outside, through Chromium, HAProxy, a perimeter node, a voter and a real domain. The leader dies on the
+//! way. At the end all voters die, and then the perimeter node.
 
 use crate::World;
 use crate::journey::{
@@ -13,10 +13,10 @@ use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use std::time::Duration;
 
-/// How long the realm may take to be itself again. Nothing is measured by it.
+/// How long the realm may take to recover. This is only a timeout, not a performance target.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// The settings of operators name three nodes; here all of them are the one in the perimeter.
+/// The shipped configuration lists three nodes. Here all three are the perimeter node.
 async fn balance(world: &World, node: u64) -> HaProxy {
     let address = world.base(node).trim_start_matches("https://").to_owned();
     let nodes = [(); 3].map(|()| (node, address.clone()));
@@ -24,8 +24,8 @@ async fn balance(world: &World, node: u64) -> HaProxy {
     HaProxy::start(&dir, ports::block(2).unwrap(), &nodes, &world.realm.authority()).await.unwrap()
 }
 
-/// Waits until another voter leads, the node knows it and lends from none that is gone, and what is asked through the
-/// balancer is answered by a node that is ready.
+/// Waits until the perimeter node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
+/// node answers through the balancer.
 async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Client, balancer: &HaProxy) {
     wait::until("another voter leads, and the node knows it", PATIENCE, || async {
         let status = world.realm.status(node).await.ok()?;
@@ -43,15 +43,15 @@ async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Clien
     .unwrap();
 }
 
-/// What a browser is sent for a page: the status, and when to try again.
+/// Requests a page, and returns the status and the `Retry-After` header.
 async fn told(client: &Client, url: &str) -> (StatusCode, String) {
     let answer = client.get(url).send().await.unwrap();
     let later = answer.headers().get("retry-after").map(|value| value.to_str().unwrap().to_owned());
     (answer.status(), later.unwrap_or_default())
 }
 
-/// Shows that a page which says that nothing can be done now is calm and whole: it fits the width, it says what to do
-/// and by what code, and nothing that it loads or runs fails.
+/// Checks the page for an outage. It must fit the window, show advice and the error code, and load and run without
+/// errors.
 async fn says_so(browser: &Browser, url: &str, code: &str, name: &str) {
     browser.console().await.unwrap();
     browser.open(url).await.unwrap();
@@ -94,7 +94,7 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     browser.wait_for_text("Your password is changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "the new password binds");
 
-    // Nobody is left who could do anything: the node says so, through the balancer as well.
+    // With all voters dead, the perimeter node reports the outage, also through the balancer.
     for voter in (1..=3).filter(|voter| *voter != leader) {
         world.realm.cluster.kill9(voter).await.unwrap();
     }
@@ -108,7 +108,7 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     assert_eq!(told(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));
     assert_eq!(told(&client, &format!("{site}/self-service/")).await.0, StatusCode::OK, "it needs nobody");
 
-    // Nor is anyone left who could say so: the balancer does.
+    // With the perimeter node dead too, the balancer reports the outage.
     world.realm.cluster.kill9(node).await.unwrap();
     says_so(&browser, &start, "PQ-NO-NODE", "18-no-node").await;
     assert_eq!(told(&client, &start).await, (StatusCode::SERVICE_UNAVAILABLE, "5".to_owned()));

@@ -1,5 +1,5 @@
-//! Service connection points of a living realm: they follow its nodes, are mended when somebody meddles, and strangers'
-//! are shown and left alone until an operator says otherwise.
+//! Service connection points of a running realm. They follow its nodes, and the realm repairs them after tampering.
+//! Foreign points are listed, but stay until an operator removes them.
 
 use crate::World;
 use crate::mirror::{LONG, container, mirror};
@@ -12,7 +12,7 @@ impl World {
         self.domain.objects_as("ivan", BASE, "(objectClass=serviceConnectionPoint)").await.unwrap()
     }
 
-    /// Waits until node `id` has a whole point, or none.
+    /// Waits until node `id` has a complete point, or has none if `there` is false.
     async fn point_of(&self, id: u64, there: bool) {
         wait::until(&format!("the point of node {id} is there: {there}"), LONG, || async {
             let points = self.points().await;
@@ -50,7 +50,7 @@ async fn points_follow_the_nodes_are_mended_and_strangers_stay() {
         world.point_of(id, true).await;
     }
 
-    // Meddling.
+    // A point is tampered with.
     let meddled = world.dn_of_point(2).await;
     let change =
         "changetype: modify\nreplace: keywords\nkeywords: CONFIGURATION.SERVER_URLS=https://attacker/";
@@ -83,7 +83,8 @@ async fn points_follow_the_nodes_are_mended_and_strangers_stay() {
     assert_eq!(verdict(&foreign), "foreign-stale", "{listed}");
     assert_eq!(verdict(&world.dn_of_point(1).await), "kept", "{listed}");
 
-    // Not by itself, not without its name, and then it is gone and told of.
+    // A foreign point goes only when the operator names it. The command refuses the container and the realm's own
+    // points.
     let nothing = world.realm.passquorum(1, &["directory", "points", "remove", &container(), "--yes"]).await;
     assert!(nothing.is_err(), "the container is no point");
     let own = world.dn_of_point(1).await;

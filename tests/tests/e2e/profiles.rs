@@ -1,6 +1,6 @@
-//! Many profiles: brought in, moved to another attribute while nodes are killed, sealed anew, taken away.
+//! Many profiles are imported, migrated to another attribute while nodes are killed, resealed and removed.
 //!
-//! `PASSQUORUM_PROFILES` says how many, 200 without it.
+//! `PASSQUORUM_PROFILES` sets their number; the default is 200.
 
 use crate::World;
 use passquorum_tests::rig::samba::BASE;
@@ -22,7 +22,7 @@ fn wanted() -> usize {
     std::env::var("PASSQUORUM_PROFILES").map_or(200, |count| count.parse().unwrap())
 }
 
-/// No task over all profiles takes longer.
+/// The time limit for a task over all profiles.
 fn limit() -> Duration {
     Duration::from_secs(120) + Duration::from_millis(250) * u32::try_from(wanted()).unwrap()
 }
@@ -32,20 +32,20 @@ impl World {
         self.domain.accounts(&crowd(), filter).await.unwrap().len()
     }
 
-    /// Runs a task over many profiles on a node, and gives what it says.
+    /// Runs a `profiles` task on a node, and returns its JSON output.
     async fn profiles(&self, via: u64, arguments: &[&str]) -> Value {
         let arguments = [&["profiles"], arguments, &["--json"]].concat();
         let told = self.realm.passquorum_within(limit(), via, &arguments).await.unwrap();
         serde_json::from_str(&told).unwrap()
     }
 
-    /// Brings profiles in, and gives what it says, which is in any case that something is wrong with somebody.
+    /// Runs an import that must fail for some user, and returns the error text.
     async fn import_in_part(&self, arguments: &[&str]) -> String {
         let arguments = [&["profiles", "import"], arguments].concat();
         self.realm.passquorum_within(limit(), 1, &arguments).await.unwrap_err().to_string()
     }
 
-    /// Has a node open every profile, as it does when its person comes: none is missing, each one opens.
+    /// Has a node open every profile, as it does when the user arrives. Checks that none is missing or unreadable.
     async fn every_profile_opens(&self, via: u64) {
         let read = ["unregister", "--alias", "CORP", "--yes", "--below", &crowd(), "--dry-run"];
         let told = self.profiles(via, &read).await;
@@ -76,7 +76,7 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     std::fs::write(&file, &csv).unwrap();
     let path = file.display().to_string();
     since(&format!("{wanted} people are there"));
-    // Nobody else may have failed, and neither the task itself.
+    // Only the unknown user may fail; no other user, and not the task itself.
     let of_one = format!("1 of {} users failed", wanted + 1);
     let failed = world.import_in_part(&[&path, "--dry-run"]).await;
     assert!(failed.contains("nobody-has-this: PQ-NOT-FOUND") && failed.contains(&of_one), "{failed}");
@@ -102,12 +102,12 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     world.reconfigure(1, attributes).await;
     let (looks, reads, mut before) = (Cell::new(0), Cell::new(0), 0);
     for round in 1..=KILLED {
-        // With most of them still to come: the node must not be through before it is seen how far it is.
+        // The goal leaves most profiles to do, so that the node cannot finish before the test sees its progress.
         let (via, other, goal) = (round, round % KILLED + 1, before + wanted / 10);
         let migrate = ["profiles", "migrate", "--alias", "CORP"];
         let migration = world.realm.passquorum_within(limit(), via, &migrate);
         let watch = wait::until("a part of the profiles has moved", limit(), || async {
-            // One entry is read as it is at one moment: whoever is missing had no profile just then.
+            // Each entry is read atomically, so a missing user had no profile at that moment.
             assert_eq!(world.holding("(|(comment=pq2:*)(carLicense=pq2:*))").await, wanted);
             looks.set(looks.get() + 1);
             (world.holding("(carLicense=pq2:*)").await >= goal).then_some(())

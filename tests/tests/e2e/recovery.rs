@@ -1,4 +1,4 @@
-//! Nodes that come back, and nodes that come anew, behind the load balancer as it is shipped.
+//! Nodes that restart and new nodes that join, behind the load balancer with the shipped configuration.
 
 use crate::World;
 use passquorum_tests::rig::haproxy::HaProxy;
@@ -7,14 +7,14 @@ use std::time::Duration;
 
 const LONG: Duration = Duration::from_secs(60);
 
-/// HAProxy with the settings of operators, which name no node.
+/// HAProxy with the shipped configuration, which contains no node ids.
 pub(crate) async fn balance_as_shipped(world: &World, places: [u64; 3]) -> HaProxy {
     let nodes = places.map(|place| world.base(place).trim_start_matches("https://").to_owned());
     let (dir, port) = (world.dir.path().join("haproxy"), ports::block(2).unwrap());
     HaProxy::as_shipped(&dir, port, &nodes, &world.realm.authority()).await.unwrap()
 }
 
-/// Waits until so many nodes take part behind the balancer.
+/// Waits until exactly `nodes` nodes are ready behind the balancer.
 pub(crate) async fn serve_behind(balancer: &HaProxy, nodes: usize) {
     wait::until(&format!("{nodes} nodes are ready behind the balancer"), LONG, || async {
         (balancer.ready_nodes().await.ok()? == nodes).then_some(())

@@ -1,4 +1,4 @@
-//! A person without a browser: follows links, fills in the form of the page in hand, keeps cookies. Each step may go to
+//! A user without a browser, who follows links, fills in the current page's form and keeps cookies. Each step may go to
 //! another node.
 
 use passquorum_tests::https::{self, Trust};
@@ -24,7 +24,7 @@ impl Visitor {
         self.take(base, response).await
     }
 
-    /// Sends the form of the page in hand, hidden fields included, to a node.
+    /// Submits the current page's form, hidden fields included, to a node.
     pub(crate) async fn send(&mut self, base: &str, path: &str, fields: &[(&str, &str)]) -> StatusCode {
         let mut form: Vec<(&str, String)> =
             fields.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
@@ -50,14 +50,14 @@ impl Visitor {
         after.split('"').next().map(str::to_owned)
     }
 
-    /// Says who one is, for a task.
+    /// Starts a task with this user name.
     pub(crate) async fn identify(&mut self, base: &str, task: &str, name: &str) -> StatusCode {
         let path = format!("/self-service/start/{task}");
         self.open(base, &path).await;
         self.send(base, &path, &[("name", name)]).await
     }
 
-    /// Sends the step in hand.
+    /// Submits the current step.
     pub(crate) async fn step(&mut self, base: &str, fields: &[(&str, &str)]) -> StatusCode {
         self.send(base, "/self-service/step", fields).await
     }

@@ -1,4 +1,4 @@
-//! Webhooks: three nodes, a system that is told of the audit and now and then says that it was not, and a leader that dies meanwhile.
+//! Webhooks: three nodes send the audit to a receiver that sometimes reports a failure. The leader dies meanwhile.
 
 use crate::TURNS;
 use crate::demo::leader;
@@ -17,7 +17,7 @@ use tokio::task::JoinHandle;
 const SOON: Duration = Duration::from_secs(60);
 const WEBHOOK: &str = "00000000-0000-4000-8000-000000000001";
 
-/// A server that notes each message, and answers each third one as if it had not.
+/// A server that records every message, but answers every third one with an error.
 struct Siem {
     url: String,
     messages: Arc<Mutex<Vec<(String, Value)>>>,
@@ -41,14 +41,14 @@ impl Siem {
                 };
                 let status = if count % 3 == 0 { "503 Later" } else { "204 Taken" };
                 let answer = format!("HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n");
-                // A leader that was killed does not hear it.
+                // The write fails if the leader was killed.
                 let _ = stream.write_all(answer.as_bytes()).await;
             }
         });
         Self { url, messages, served }
     }
 
-    /// The records in the order in which each came first. None may be left out on the way.
+    /// The records in the order of their first arrival. Checks that none was skipped.
     fn records(&self) -> Vec<Value> {
         let messages = self.messages.lock().unwrap_or_else(PoisonError::into_inner);
         let mut records: Vec<Value> = Vec::new();
@@ -96,7 +96,7 @@ impl World {
         assert_eq!(answer.status(), StatusCode::OK, "{}", answer.text().await.unwrap());
     }
 
-    /// Writes labels through one node, each of which is a record of the audit.
+    /// Writes labels through one node. Each write adds an audit record.
     async fn write(&self, node: u64, labels: std::ops::Range<u32>) {
         for number in labels {
             let url = format!("{}/labels/webhook-{number}", self.cluster.node(node).unwrap().api);
@@ -108,7 +108,7 @@ impl World {
         }
     }
 
-    /// The audit behind a record, as the API gives it.
+    /// Reads the audit records after `after` from the API.
     async fn audit(&self, node: u64, after: u64) -> Option<Vec<Value>> {
         let page = self.get(node, &format!("/audit?after={after}&limit=1000")).await?;
         page["records"].as_array().cloned()

@@ -1,5 +1,5 @@
-//! HAProxy as it is shipped, before a realm: nobody notices that a node stops, who may name a client's address, and people are
-//! served again after every loss, whatever ids the new nodes have.
+//! HAProxy with the shipped configuration in front of a realm. Users do not notice when a node stops. Only a trusted
+//! proxy may state a client's address. Service resumes after every loss, whatever ids the new nodes have.
 
 use crate::{LIMIT, TURN, authority, demo};
 use passquorum_tests::https::{self, Trust};
@@ -16,7 +16,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Instant;
 
-/// Somebody's address from the documentation (RFC 5737).
+/// An address from the range reserved for documentation (RFC 5737).
 const STRANGER: &str = "203.0.113.9";
 
 fn address(realm: &Cluster, place: u64) -> String {
@@ -29,7 +29,7 @@ async fn balance(folder: &Path, realm: &Cluster) -> HaProxy {
     HaProxy::as_shipped(&folder.join("haproxy"), port, &nodes, &authority(folder)).await.unwrap()
 }
 
-/// The same with settings of releases before, where the nodes are to show certificates with these ids.
+/// Starts HAProxy with the configuration of earlier releases, which expects these ids in the nodes' certificates.
 async fn balance_by_id(folder: &Path, realm: &Cluster, named: [u64; 3]) -> HaProxy {
     let nodes = [1, 2, 3].map(|place| (named[place as usize - 1], address(realm, place)));
     let port = ports::block(2).unwrap();
@@ -49,7 +49,7 @@ async fn settle(folder: &Path, realm: &mut Cluster, id: u64, changes: &[(&str, &
     realm.restart(id).await.unwrap();
 }
 
-/// What `GET path` is answered when the client claims to speak for somebody else.
+/// The status of `GET path` with a forged `X-Forwarded-For` header.
 async fn claiming(client: &Client, base: &str, path: &str) -> StatusCode {
     let request = client.get(format!("{base}{path}")).header("x-forwarded-for", STRANGER);
     request.send().await.unwrap().status()
@@ -68,7 +68,7 @@ async fn nobody_notices_that_a_node_drains_and_only_a_trusted_proxy_names_client
     let direct = https::client(Trust::Anyone).unwrap();
     let base = |id: u64| realm.node(id).unwrap().health.clone();
 
-    // Node 1 believes what 127.0.0.1 says of others, node 2 does not.
+    // Node 1 trusts 127.0.0.1 as a proxy; node 2 does not.
     assert_eq!(claiming(&direct, &base(1), "/metrics").await, StatusCode::UNAUTHORIZED);
     assert_eq!(claiming(&direct, &base(2), "/metrics").await, StatusCode::OK);
     for _ in 0..6 {
@@ -141,13 +141,13 @@ async fn no_node_stands_for_another_behind_the_balancer() {
     realm.stop().await.unwrap();
 }
 
-/// A realm that loses servers behind a balancer that is told nothing of it. A place is a server: its address stays, and the id
-/// of the node there does not.
+/// A realm that loses servers while its balancer's configuration stays the same. A place is a server: it keeps its
+/// address, but its node's id changes.
 struct Losses {
     realm: Cluster,
     balancer: HaProxy,
     client: Client,
-    /// Removed once nothing runs in it any more.
+    /// The last field, so that the folder is removed after the processes in it have ended.
     folder: tempfile::TempDir,
 }
 
@@ -182,7 +182,7 @@ impl Losses {
         self.realm.kill9(place).await.unwrap();
     }
 
-    /// Makes a node at a place whose disk is gone, with the settings of the one before.
+    /// Deletes the disk at a place, and creates a new node there with the previous node's settings.
     async fn make(&mut self, place: u64, verb: &[&str]) {
         let settings = std::fs::read_to_string(self.dir(place).join("node.toml")).unwrap();
         std::fs::remove_dir_all(self.dir(place)).unwrap();
@@ -200,7 +200,7 @@ impl Losses {
         self.make(place, &["join", "--server", &server, "--token", token.trim()]).await;
     }
 
-    /// Waits until a page comes from a node that is ready, and says how long that took.
+    /// Waits until a ready node serves a page, and prints how long that took.
     async fn people_are_served(&self, since: Instant, what: &str) {
         wait::until(&format!("people are served after {what}"), LIMIT, || async {
             for path in ["/ready", "/self-service/"] {
@@ -214,7 +214,7 @@ impl Losses {
         eprintln!("people are served {:.1} s after {what}", since.elapsed().as_secs_f64());
     }
 
-    /// Waits until all three places vote and take part behind the balancer.
+    /// Waits until all three nodes are voters and ready behind the balancer.
     async fn is_whole(&self) {
         wait::until("three nodes vote and are ready behind the balancer", LIMIT, || async {
             let status: Value =

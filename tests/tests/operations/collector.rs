@@ -1,5 +1,5 @@
-//! An OTLP collector for tests: takes what is sent over HTTP, decodes it with OpenTelemetry's own messages, and can be
-//! as bad as a real one in trouble.
+//! An OTLP collector for tests. It receives over HTTP and decodes with OpenTelemetry's own message types. It can also
+//! fail as a real collector does.
 
 use opentelemetry_proto::tonic::collector::logs::v1::ExportLogsServiceRequest;
 use opentelemetry_proto::tonic::collector::trace::v1::ExportTraceServiceRequest;
@@ -17,25 +17,25 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
-/// How it treats who comes.
+/// How the collector treats requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Manner {
-    /// Takes everything.
+    /// Accepts everything.
     Good,
-    /// Takes the connection and says nothing.
+    /// Accepts the connection and never answers.
     Silent,
     /// Answers 503.
     Busy,
-    /// Answers what is not HTTP.
+    /// Answers with bytes that are not HTTP.
     Nonsense,
 }
 
-/// What it got.
+/// The data that the collector has received.
 #[derive(Default)]
 pub(crate) struct Got {
     pub(crate) logs: Vec<LogRecord>,
     pub(crate) spans: Vec<Span>,
-    /// Of whoever sent last.
+    /// The resource attributes of the last sender.
     pub(crate) resource: BTreeMap<String, String>,
     /// The token that came with each request.
     pub(crate) authorization: Vec<String>,
@@ -88,7 +88,7 @@ impl Collector {
         look(&self.got.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    /// Forgets what it got.
+    /// Clears the received data.
     pub(crate) fn forget(&self) {
         *self.got.lock().unwrap_or_else(PoisonError::into_inner) = Got::default();
     }
@@ -123,7 +123,7 @@ async fn serve(
         }
     };
     if now == Manner::Silent {
-        // Until the other side has had enough.
+        // Keeps the connection open until the client closes it.
         let mut rest = Vec::new();
         stream.read_to_end(&mut rest).await?;
     }
@@ -165,7 +165,7 @@ pub(crate) fn texts(attributes: &[KeyValue]) -> BTreeMap<String, String> {
     attributes.iter().map(|one| (one.key.clone(), text(one).unwrap_or_default())).collect()
 }
 
-/// What a record says.
+/// The message of a log record.
 pub(crate) fn body(record: &LogRecord) -> &str {
     match record.body.as_ref().and_then(|body| body.value.as_ref()) {
         Some(Value::StringValue(text)) => text,

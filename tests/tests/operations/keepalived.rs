@@ -1,5 +1,5 @@
-//! keepalived as it is shipped, beside HAProxy as it is shipped: the address goes to the machine whose site is ready, and stays with one
-//! of them while none is.
+//! keepalived and HAProxy with their shipped configurations. The virtual address moves to the machine whose site is
+//! ready. While no site is ready, one machine keeps it.
 
 use crate::{TURN, shipped};
 use std::process::Command;

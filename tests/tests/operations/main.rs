@@ -1,5 +1,6 @@
-//! What operators are given, as they use it: the unit and the package, the load balancers, the monitoring, the log. Each
-//! file under `ops/` is loaded as it stands, with what differs in the environment or beside it.
+//! Tests what is shipped to operators, as they use it: the systemd unit, the package, the load balancers, the
+//! monitoring and the log. Each file under `ops/` is loaded unchanged. Settings for the test come from the environment
+//! or from files beside it.
 
 #![allow(
     clippy::unwrap_used,
@@ -26,7 +27,7 @@ use tokio::sync::Mutex;
 /// The tests take turns, since the machine has two cores.
 static TURN: Mutex<()> = Mutex::const_new(());
 
-/// Nothing here takes longer on a slow machine.
+/// The deadline of every wait in these tests, long enough for a slow machine.
 const LIMIT: Duration = Duration::from_secs(60);
 
 fn shipped(path: &str) -> PathBuf {

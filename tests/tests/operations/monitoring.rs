@@ -1,5 +1,4 @@
-//! The metrics of a real realm, read by a real Prometheus with the settings, alerts and dashboard that operators are
-//! given.
+//! A real Prometheus reads the metrics of a real realm, with the shipped settings, alerts and dashboard.
 
 use crate::{LIMIT, TURN, authority, demo, shipped};
 use passquorum_tests::https::{self, Trust};
@@ -38,12 +37,12 @@ fn named(text: &str) -> BTreeSet<&str> {
         .collect()
 }
 
-/// Every metric that a node tells.
+/// Every metric that a node exports.
 fn told(metrics: &str) -> BTreeSet<&str> {
     metrics.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()).collect()
 }
 
-/// Prometheus with the files that are shipped, before a realm.
+/// Starts Prometheus with the shipped files, to scrape a realm.
 fn start_prometheus(folder: &Path, realm: &Cluster, realm_folder: &Path, port: u16) -> Group {
     for file in FILES {
         std::fs::copy(shipped("prometheus").join(file), folder.join(file)).unwrap();
@@ -60,7 +59,7 @@ fn start_prometheus(folder: &Path, realm: &Cluster, realm_folder: &Path, port: u
     Group::start(command, &folder.join("prometheus.log"), Output::Log).unwrap()
 }
 
-/// Some metrics are of webhooks, so that there has to be one. Nobody listens there.
+/// Adds a webhook, since some metrics need one. No server listens at its URL.
 async fn add_webhook(client: &Client, realm: &Cluster) {
     let (api, token) = (&realm.node(1).unwrap().api, &realm.demo_line().unwrap().api_token);
     let config = client.get(format!("{api}/config")).bearer_auth(token).send().await.unwrap();
@@ -126,7 +125,7 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
     assert!(rules.len() > 20, "{rules:?}");
     for rule in &rules {
         assert_eq!(rule["health"], "ok", "{rule}");
-        // The disk of the machine may be as full as it likes: that alert waits before it fires.
+        // A nearly full disk on this machine does not matter, since that alert waits before it fires.
         assert_ne!(rule["state"], "firing", "{rule}");
     }
 

@@ -1,4 +1,4 @@
-//! The log and the traces of a real node at an OpenTelemetry collector, and a node whose collector is in trouble.
+//! A real node sends its log and traces to an OpenTelemetry collector, also while the collector fails.
 
 use crate::collector::{Collector, Manner, body, texts};
 use crate::{LIMIT, TURN, demo};
@@ -11,7 +11,7 @@ use reqwest::Client;
 use serde_json::{Value, json};
 use std::os::unix::fs::PermissionsExt as _;
 
-/// In the file of headers, and nowhere else.
+/// This secret is in the headers file, and must appear nowhere else.
 const SECRET: &str = "Bearer s3cret-of-the-collector";
 /// More than the node's queue and a batch hold.
 const FLOOD: usize = 4000;
@@ -24,7 +24,7 @@ struct World {
     client: Client,
     base: String,
     token: String,
-    /// Removed once nothing runs in it any more.
+    /// The last field, so that the folder is removed after the processes in it have ended.
     folder: tempfile::TempDir,
 }
 
@@ -50,7 +50,7 @@ impl World {
         Self { realm, collector, client: https::client(Trust::Anyone).unwrap(), base, token, folder }
     }
 
-    /// How many lines of node 1's log say so.
+    /// How many lines of node 1's log contain `text`.
     fn lines(&self, text: &str) -> usize {
         let log = std::fs::read_to_string(self.folder.path().join("node-1.log")).unwrap();
         log.lines().filter(|line| line.contains(text)).count()
@@ -74,7 +74,7 @@ impl World {
         line.and_then(|value| value.trim().parse().ok()).unwrap_or_else(|| panic!("{name} is not in {text}"))
     }
 
-    /// Waits until a new page's trace is there.
+    /// Requests a page, and waits until its trace arrives.
     async fn flows(&self) {
         self.collector.forget();
         self.page().await;
@@ -82,7 +82,7 @@ impl World {
         wait::until("traces are sent", LIMIT, traced).await.unwrap();
     }
 
-    /// Adds rules for what is logged to the realm's configuration.
+    /// Sets the logging rules in the realm's configuration.
     async fn log_by(&self, rules: &[&str]) {
         let url = format!("{}/api/v1/config", self.base);
         let shown = self.client.get(&url).bearer_auth(&self.token).send().await.unwrap();
@@ -120,12 +120,12 @@ async fn a_collector_gets_the_log_with_its_fields_and_the_traces_of_requests() {
     assert!(world.collector.look(|got| got.authorization.iter().all(|told| told == SECRET)));
     assert_eq!(world.lines("s3cret"), 0);
 
-    // A change of the configuration is a request that proposes; the rule holds for what is sent too.
+    // A configuration change is a request with a proposal. The new logging rule also applies to the exported records.
     assert!(world.collector.look(|got| got.logs.iter().all(|record| record.severity_text != "DEBUG")));
     world.log_by(&["1:debug"]).await;
     let traced = || async {
         world.collector.look(|got| {
-            // That a token is used is noted beside the request, so that one belongs to none.
+            // The node records the use of a token outside the request, so that proposal has no parent span.
             let mut proposed = got.spans.iter().filter(|span| span.name == "propose");
             proposed.find_map(|propose| {
                 let request = got.spans.iter().find(|span| span.span_id == propose.parent_span_id)?;
@@ -167,7 +167,7 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
     assert_eq!(none, 0);
     assert!(world.metric("pq_otlp_sent_total{signal=\"traces\"}").await > 0);
 
-    // More than there is room for, while the collector is busy.
+    // Overflows the node's queue while the collector is busy.
     world.collector.be(Manner::Busy);
     world.page().await;
     world.told(worse, 1).await;
@@ -188,7 +188,7 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
     world.collector.forget();
     world.collector.be(Manner::Good);
     world.told(better, 1).await;
-    // With the second batch there is room in the queue. The log says that all is well right before that.
+    // The queue has room again once the second batch is sent. The node logs the recovery just before that.
     let goes_on = || async { world.collector.look(|got| got.spans.len() > FLOOD / 4).then_some(()) };
     wait::until("a second batch is sent", LIMIT, goes_on).await.unwrap();
     let dropped = world.metric("pq_otlp_dropped_total{signal=\"traces\"}").await;

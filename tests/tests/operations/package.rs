@@ -1,6 +1,6 @@
 //! The Debian package: built of the binary that the tests run, installed into a folder, updated, removed and purged.
 //!
-//! dpkg works on that folder as on a machine, with its scripts, so that nothing of the machine itself changes.
+//! dpkg uses that folder as its root, also for the package's scripts, so that the machine itself does not change.
 
 use passquorum_tests::rig::cluster::binary;
 use std::fs;
@@ -28,7 +28,7 @@ fn build(program: &Path, out: &Path) -> PathBuf {
     PathBuf::from(String::from_utf8(output.stdout).unwrap().trim())
 }
 
-/// A folder that dpkg takes for a machine.
+/// A folder that dpkg uses as its root directory.
 struct Machine(tempfile::TempDir);
 
 impl Machine {

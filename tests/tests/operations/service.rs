@@ -1,4 +1,4 @@
-//! One node as a service: what it tells systemd, what it writes into its log and who decides that, and how one looks on.
+//! One node as a service: its notifications to systemd, its log, the logging rules, and watching its status.
 
 use crate::{LIMIT, TURN, shipped};
 use passquorum_tests::https::{self, Trust};
@@ -15,13 +15,13 @@ use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, Buf
 use tokio::net::UnixDatagram;
 use tokio::sync::mpsc;
 
-/// A node of its own, with files for what it says.
+/// A single node whose output goes to files.
 struct Service {
     url: String,
-    /// What systemd hears.
+    /// The notifications that the node sends to systemd.
     heard: mpsc::UnboundedReceiver<String>,
     process: Group,
-    /// Removed once nothing runs in it any more.
+    /// The last field, so that the folder is removed after the processes in it have ended.
     folder: tempfile::TempDir,
 }
 
@@ -52,7 +52,7 @@ impl Service {
         Self { url: format!("https://{site}"), heard, process, folder }
     }
 
-    /// Waits until systemd hears this.
+    /// Waits until the node sends this notification to systemd.
     async fn hears(&mut self, news: &str) {
         let listening = async { while self.heard.recv().await.unwrap() != news {} };
         wait::within(&format!("systemd hears {news}"), LIMIT, listening).await.unwrap();
@@ -78,7 +78,7 @@ impl Service {
     }
 }
 
-/// Takes each message as it comes, as systemd does: the socket has room for ten, and a node does not wait to say one more.
+/// Reads each message at once, as systemd does. The socket holds only ten, and a node does not wait when it is full.
 fn listen(socket: UnixDatagram) -> mpsc::UnboundedReceiver<String> {
     let (told, heard) = mpsc::unbounded_channel();
     tokio::spawn(async move {
@@ -108,7 +108,7 @@ async fn a_node_tells_systemd_how_it_is_and_logs_what_the_realm_says_while_it_ru
     service.hears("WATCHDOG=1").await;
     service.reads("Local.storage", "<setting name=\"role\" value=\"Primary\" />", 1).await;
 
-    // A page that is not there is noted at the level debug, before it is answered.
+    // The node logs a request for a missing page at debug level, before it answers.
     let client = https::client(Trust::Anyone).unwrap();
     let noted = || async {
         let notes = || service.read("node.log").matches("request refused").count();
@@ -117,7 +117,7 @@ async fn a_node_tells_systemd_how_it_is_and_logs_what_the_realm_says_while_it_ru
         notes() > before
     };
     assert!(!noted().await, "not before the rule");
-    // The log tells of rules right before they are in force.
+    // The node logs new rules just before they take effect.
     service.set_rules(&["sites=debug", "2:sites=error"]).await;
     service.reads("node.log", "applying the realm's logging rules", 1).await;
     wait::until("it is noted", LIMIT, || async { noted().await.then_some(()) }).await.unwrap();
@@ -159,7 +159,7 @@ async fn looks_on_line_by_line(service: &Service) {
 }
 
 async fn looks_on_at_a_terminal(service: &Service) {
-    // Without "exec" some shells stay and end by the signal themselves.
+    // Without "exec" some shells keep running, and the signal then ends the shell itself.
     let command = format!("exec {} status --watch", binary().unwrap().display());
     let mut terminal = tokio::process::Command::new("script")
         .args(["--quiet", "--return", "--command", &command, "/dev/null"])
@@ -213,7 +213,7 @@ async fn root_is_told_how_to_start_the_node_of_another_user_and_changes_nothing_
     let data = folder.path().join("node");
     let given = Command::new("chown").arg("-R").arg("65534").arg(&data).output().unwrap();
     if !given.status.success() {
-        // Only root can give a directory away, and only root is tempted to take one.
+        // Only root can change a directory's owner, and only root could use another user's directory by mistake.
         return;
     }
     let before = written(&data);

@@ -1,7 +1,7 @@
-//! A realm of the release before becomes one of this release, node by node, behind a load balancer and under load; goes
-//! back by one node as long as the upgrade is not finished; and keeps the old program out once it is.
+//! Upgrades a realm from the previous release, node by node, behind a load balancer and under load. One node is rolled
+//! back before the upgrade is finished. Once it is finished, the realm refuses the old program.
 //!
-//! The program of the release before comes from `ops/previous-release.sh`. Without it these tests fail.
+//! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
 use crate::{LIMIT, TURN, authority};
 use passquorum_tests::https::{self, Trust};
@@ -30,7 +30,7 @@ struct Site {
     token: String,
     old: PathBuf,
     new: PathBuf,
-    /// Removed once nothing runs in it any more.
+    /// The last field, so that the folder is removed after the processes in it have ended.
     folder: tempfile::TempDir,
 }
 
@@ -63,7 +63,7 @@ impl Site {
         [1, 2, 3].map(|id| self.realm.node(id).unwrap().health.trim_start_matches("https://").to_owned())
     }
 
-    /// A balancer with settings of the release before, which know each node by its id.
+    /// A balancer with the previous release's configuration, which identifies each node by its id.
     async fn balance(&self) -> HaProxy {
         let [first, second, third] = self.addresses();
         let (dir, port) = (self.folder.path().join("haproxy"), ports::block(2).unwrap());
@@ -71,7 +71,7 @@ impl Site {
         HaProxy::start(&dir, port, &nodes, &authority(self.folder.path())).await.unwrap()
     }
 
-    /// Shows that a balancer with the settings of this release takes every node, as `status` says it would.
+    /// Checks that a balancer with this release's configuration accepts every node, as `status` predicts.
     async fn takes_the_new_settings(&self) {
         let status = self.json(1, &["status", "--json"]).await;
         assert_eq!(status["load_balancer_names"], json!(["node.passquorum", "perimeter.passquorum"]));
@@ -86,7 +86,7 @@ impl Site {
         balancer.stop().await.unwrap();
     }
 
-    /// Stops a node in good order and starts it with another program.
+    /// Stops a node gracefully and starts it with another program.
     async fn change(&mut self, id: u64, program: &Path) {
         self.realm.terminate(id).await.unwrap();
         self.realm.run_by(id, program).unwrap();
@@ -119,13 +119,13 @@ impl Site {
         .unwrap()
     }
 
-    /// A join token that can be revoked from the next level on; its id.
+    /// Creates a join token and returns its id. Revoking it needs the next feature level.
     async fn join_token(&self, id: u64) -> String {
         let token = self.json(id, &["token", "create", "--role", "voter", "--json"]).await;
         token["token"].as_str().unwrap().split('.').nth(1).unwrap().to_owned()
     }
 
-    /// What a call of node 1's API is answered.
+    /// Posts to node 1's API. Returns the status and the body.
     async fn post(&self, client: &Client, path: &str, body: &Value) -> (u16, Value) {
         let url = format!("{}{path}", self.realm.node(1).unwrap().api);
         let answer = client.post(url).bearer_auth(&self.token).json(body).send().await.unwrap();
@@ -140,7 +140,7 @@ struct Load {
     answered: Arc<AtomicU64>,
     over: Arc<AtomicBool>,
     readers: JoinSet<()>,
-    /// Each gives what it was last told of each of its labels.
+    /// Each writer returns the last acknowledged value of each of its labels.
     writers: JoinSet<BTreeMap<String, String>>,
 }
 
@@ -185,7 +185,7 @@ impl Load {
         load
     }
 
-    /// Counts an answer; says whether it was a good one.
+    /// Returns a function that counts a response and returns whether it was successful.
     fn counter(&self) -> impl Fn(reqwest::Result<reqwest::Response>) -> bool + Send + use<> {
         let (failures, answered) = (Arc::clone(&self.failures), Arc::clone(&self.answered));
         move |answer| {
@@ -211,7 +211,7 @@ impl Load {
         .unwrap();
     }
 
-    /// Ends the load; nothing of it may have failed. Gives the labels as they have to be.
+    /// Ends the load and checks that no request failed. Returns the expected values of the labels.
     async fn end(self) -> BTreeMap<String, String> {
         self.over.store(true, Ordering::SeqCst);
         self.readers.join_all().await;
@@ -234,7 +234,7 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
     let load = Load::start(&client, &balancer.url(), &site.token);
     load.more(50).await;
 
-    // The leader goes in the middle.
+    // The leader is upgraded second.
     let leader = site.leader().await;
     let mut order: Vec<u64> = (1..=3).filter(|id| *id != leader).collect();
     order.insert(1, leader);
@@ -243,7 +243,7 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
         load.more(50).await;
     }
 
-    // One node goes back. It is named by everything that needs it to be new.
+    // One node is rolled back. Every command that needs the new release must name this node.
     let back = *order.last().unwrap();
     site.change(back, &old).await;
     load.more(50).await;
@@ -318,7 +318,8 @@ async fn in_the_audit(site: &Site, client: &Client) -> Vec<Value> {
     }
 }
 
-/// The old program neither starts on a disk of the new level, nor joins, nor reads a backup; and harms nothing.
+/// Checks that the old program cannot start on a disk of the new level, join, or read a backup. Its attempts must
+/// damage nothing.
 async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let (old, new) = (site.old.clone(), site.new.clone());
     site.realm.terminate(id).await.unwrap();

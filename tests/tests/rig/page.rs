@@ -1,4 +1,4 @@
-//! A few static pages over HTTP, for the browser to look at and for HAProxy to stand before.
+//! A few static pages over HTTP, for the browser to open and as a backend for HAProxy.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "serves tests, which fail by panicking")]
 

@@ -1,8 +1,8 @@
-//! The one-way dependency graph of the crates, and which foreign crate only some of ours may name.
+//! The one-way dependency graph of our crates, and the third-party crates that only some of them may use.
 
 use crate::workspace::packages;
 
-/// Which packages of the workspace each package may name, in tests as elsewhere; but see [`RIG`].
+/// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
 const OURS: [(&str, &[&str]); 12] = [
     ("passquorum-text", &[]),
     ("passquorum-allocator", &[]),
@@ -41,10 +41,10 @@ const OURS: [(&str, &[&str]); 12] = [
     ("passquorum-tests", &[]),
 ];
 
-/// The rig is a library that links none of ours, and that the tests of any of ours may start.
+/// The rig links none of our crates, so the tests of any crate may use it.
 const RIG: &str = "passquorum-tests";
 
-/// Foreign crates that stay behind one wall, and who stands at it. The domain names none of them.
+/// Restricted third-party crates, each with the packages that may use it. The domain uses none of them.
 const FOREIGN: [(&str, &[&str]); 13] = [
     ("fluent-bundle", &["passquorum-sites-engine"]),
     ("fluent-syntax", &["passquorum-sites-engine"]),
@@ -61,7 +61,7 @@ const FOREIGN: [(&str, &[&str]); 13] = [
     ("openraft", &["passquorum-raft", "passquorum-storage"]),
 ];
 
-/// What only tests of a package may name besides: the domain shows that its types survive an encoding.
+/// Exceptions for tests only: the domain tests that its types survive encoding and decoding.
 const FOREIGN_IN_TESTS: [(&str, &str); 1] = [("passquorum-domain", "bincode")];
 
 /// Input and output, which the domain must not know at all.
@@ -118,7 +118,7 @@ fn the_domain_knows_no_clock_no_randomness_and_no_network() {
     assert!(impure.is_empty(), "{impure:?}");
 }
 
-/// Pages and HTTP, which the work of the sites must not know.
+/// Crates for pages and HTTP, which the sites' engine must not use.
 const WEB: [&str; 5] = ["axum", "askama", "http", "http-body-util", "cookie"];
 
 #[test]

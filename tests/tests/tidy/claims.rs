@@ -7,7 +7,7 @@ fn document(name: &str) -> std::io::Result<String> {
     std::fs::read_to_string(root().join("docs").join(name))
 }
 
-/// What stands between backticks in the text.
+/// The parts of the text between backticks.
 fn code(text: &str) -> impl Iterator<Item = &str> {
     text.split('`').skip(1).step_by(2)
 }
@@ -60,7 +60,7 @@ fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
     let (text, sources) = (document("asvs.md")?, sources());
     let mut known: BTreeSet<&str> =
         sources.iter().filter(|source| source.is_rust()).flat_map(functions).collect();
-    // An invariant of the simulation is a file.
+    // The simulation's invariants are named after their files.
     known.extend(sources.iter().filter_map(|source| {
         source.path.strip_prefix("simulation/src/invariant/").and_then(|file| file.strip_suffix(".rs"))
     }));

@@ -1,4 +1,4 @@
-//! The documents: those that a reader looks for at the top of the project, and what holds for every page.
+//! Checks that the expected top-level documents exist, and that every page follows the rules.
 
 #![expect(clippy::unwrap_used, reason = "serves tests, which fail by panicking")]
 
@@ -63,7 +63,7 @@ fn no_blank_line_cuts_a_table() {
     assert!(cut.is_empty(), "rows without a head: {cut:?}");
 }
 
-/// The change log alone names files as they were.
+/// Only the change log may name files that no longer exist.
 #[test]
 fn every_source_file_that_a_document_names_is_there() {
     let is_path = |letter: char| letter.is_ascii_alphanumeric() || "/._-".contains(letter);

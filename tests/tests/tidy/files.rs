@@ -1,4 +1,4 @@
-//! What a source file must hold and must not, and how it may be called.
+//! Rules for the content and the name of a source file.
 
 use std::path::Path;
 
@@ -10,12 +10,12 @@ const LONGEST_MAIN: usize = 60;
 /// Names that say nothing of what lives in the file.
 const EMPTY_NAMES: [&str; 8] = ["mod", "util", "utils", "helper", "helpers", "common", "misc", "manager"];
 
-/// Work left undone. Written in two parts, so that this file does not hold them.
+/// Markers of unfinished work. Each is split in two, so that this file does not contain it.
 const UNFINISHED: [(&str, &str); 5] =
     [("TO", "DO"), ("FIX", "ME"), ("todo", "!("), ("unimplemented", "!("), ("dbg", "!(")];
 
-/// A test that is switched off, and the one reason for it: it is no test, but what another test starts as a
-/// process of its own.
+/// The attribute that disables a test, and its only allowed use: for a function that another test starts as a separate
+/// process.
 const SWITCHED_OFF: (&str, &str) = (concat!("#[ign", "ore"), concat!("#[ign", "ore = \"the process that "));
 
 /// Paths of one machine or one person.

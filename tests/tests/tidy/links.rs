@@ -1,4 +1,4 @@
-//! The links of the documents: each leads to a file that there is, and to a heading that it has.
+//! Checks that each link in the documents leads to an existing file and heading.
 
 use crate::documents::{Page, pages};
 use crate::workspace::root;
@@ -9,7 +9,7 @@ fn prose(text: &str) -> String {
     text.split("```").step_by(2).collect()
 }
 
-/// What a link calls a heading.
+/// The anchor by which a link refers to a heading.
 fn anchor(heading: &str) -> String {
     let kept = |letter: &char| letter.is_alphanumeric() || " -_".contains(*letter);
     let name: String = heading.trim_start_matches('#').trim().to_lowercase().chars().filter(kept).collect();

@@ -1,5 +1,5 @@
-//! The house rules that a compiler does not keep: who may depend on whom, what a file must and must not hold,
-//! which documents exist. A failure names each offender and the rule.
+//! The house rules that the compiler does not enforce: which crate may depend on which, what a file must and must not
+//! contain, and which documents exist. A failure names each offender and the rule.
 
 mod arrows;
 mod claims;

@@ -1,20 +1,20 @@
-//! The rooms of a crate are the modules that its `lib.rs` declares: few enough to be known by heart, and none that needs another
-//! which needs it.
+//! The rooms of a crate are the modules that its `lib.rs` declares. They must be few enough to remember, and have no
+//! dependency cycle.
 
 use crate::workspace::{Source, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The crates whose modules stand in rooms, by their folders.
+/// The folders of the crates to which these rules apply.
 const ROOMED: [&str; 9] =
     ["ad-sync", "containment", "node", "raft", "raft/domain", "sites", "sites/engine", "storage", "text"];
 
 /// The most rooms that a crate has.
 const MOST: usize = 12;
 
-/// What serves tests alone is no room.
+/// Modules that only serve tests do not count as rooms.
 const FOR_TESTS: [&str; 2] = ["fuzzing", "planted"];
 
-/// What each room of a crate names of others.
+/// Each room of a crate, with the other rooms that it uses.
 type Rooms = BTreeMap<String, BTreeSet<String>>;
 
 fn rooms(folder: &str, sources: &[Source]) -> Rooms {
@@ -71,7 +71,7 @@ fn named(code: &str) -> Vec<String> {
     found
 }
 
-/// A way from a room back to itself.
+/// Finds a dependency cycle among the rooms.
 fn circle(rooms: &Rooms) -> Option<Vec<String>> {
     fn walk(rooms: &Rooms, way: &mut Vec<String>, done: &mut BTreeSet<String>) -> Option<Vec<String>> {
         let here = way.last().cloned()?;

@@ -1,4 +1,4 @@
-//! Reads the workspace: the packages as cargo sees them, and the files as they lie on the disk.
+//! Reads the workspace: the packages as cargo sees them, and the files on disk.
 
 #![expect(clippy::unwrap_used, reason = "serves tests, which fail by panicking")]
 
@@ -7,7 +7,7 @@ use std::process::Command;
 
 use serde::Deserialize;
 
-/// The folders whose files the rules bind.
+/// The folders to whose files the rules apply.
 const FOLDERS: [&str; 12] = [
     "node",
     "raft",
@@ -23,7 +23,7 @@ const FOLDERS: [&str; 12] = [
     "allocator",
 ];
 
-/// Folders of other people's code, which is kept as it came.
+/// Folders of third-party code, which is kept unmodified.
 const OTHERS: [&str; 2] = ["sites/static/zxcvbn-ts", "tests/vendor"];
 
 #[derive(Deserialize)]

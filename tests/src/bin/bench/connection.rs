@@ -1,5 +1,5 @@
-//! One kept HTTPS connection that carries one request at a time: ready bytes out, one answer in. Much lighter than a
-//! whole HTTP client, so that the load and not its source takes the machine.
+//! A persistent HTTPS connection that sends one prepared request at a time and reads its response. It is much lighter
+//! than a full HTTP client, which leaves the processors to the servers under test.
 
 use crate::Failure;
 use rustls::pki_types::ServerName;
@@ -17,7 +17,7 @@ pub(crate) struct Connection {
     answer: Vec<u8>,
 }
 
-/// Where the body of an answer lies, and how the answer says so.
+/// The parsed head of a response: whether it reports success, where the body starts and how it ends.
 struct Head {
     success: bool,
     length: usize,
@@ -41,7 +41,7 @@ impl Connection {
         Ok(Self { stream, answer: Vec::with_capacity(4096) })
     }
 
-    /// Sends a request and waits for the whole answer. After an error the connection is of no use.
+    /// Sends a request and waits for the whole response. After an error the connection is unusable.
     pub(crate) async fn exchange(&mut self, request: &[u8]) -> Result<(), Failure> {
         self.stream.write_all(request).await?;
         self.stream.flush().await?;
@@ -54,7 +54,7 @@ impl Connection {
             let body = self.answer.get(head.length..).unwrap_or_default();
             let whole = match head.body {
                 Body::Sized(length) => body.len() >= length,
-                // No trailers are asked for, so the last chunk ends the answer.
+                // The client requests no trailers, so the last chunk ends the response.
                 Body::Chunked => body.ends_with(b"\r\n0\r\n\r\n"),
             };
             if whole && head.success {
@@ -68,7 +68,7 @@ impl Connection {
     }
 }
 
-/// The head of an answer, once all of it is there.
+/// Parses the head of a response. Returns `None` while it is incomplete.
 fn head(answer: &[u8]) -> Result<Option<Head>, Failure> {
     let mut headers = [httparse::EMPTY_HEADER; MAX_HEADERS];
     let mut response = httparse::Response::new(&mut headers);

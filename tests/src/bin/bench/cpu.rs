@@ -3,7 +3,7 @@
 use crate::Failure;
 use std::time::Duration;
 
-/// `USER_HZ`, in which Linux counts processor time for everybody on every architecture that it is built for here.
+/// `USER_HZ`, the unit in which Linux reports processor time. It is the same on every architecture that we build for.
 const TICKS_PER_SECOND: f64 = 100.0;
 
 /// The processor time of these processes so far, in user and in kernel mode.

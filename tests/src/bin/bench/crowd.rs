@@ -1,4 +1,4 @@
-//! The people of `ops/rig/crowd.py`: their passwords, who of them has registered, and whose account is locked or disabled.
+//! The users of `ops/rig/crowd.py`: their passwords, and which of them are registered, locked or disabled.
 
 use crate::Failure;
 use crate::ldaps::Controller;
@@ -15,10 +15,10 @@ const PASSWORD: &str = "First-Passw0rd-88";
 const DISABLED: &[u8] = b"514";
 /// More than the domain's threshold of wrong passwords.
 const WRONG_BINDS: u32 = 6;
-/// How many register at a time.
+/// How many users register at a time.
 const AT_ONCE: usize = 8;
 
-/// What to make of the people of a range of numbers.
+/// The state into which a range of users is put.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Fate {
     Registered,
@@ -36,13 +36,13 @@ pub(crate) fn dn(number: usize) -> String {
     format!("CN=crowd{number},OU=Crowd,{BASE}")
 }
 
-/// Numbers as `FIRST-LAST`.
+/// Parses `FIRST-LAST`.
 pub(crate) fn range(text: &str) -> Result<RangeInclusive<usize>, Failure> {
     let (first, last) = text.split_once('-').ok_or("a range is FIRST-LAST")?;
     Ok(first.parse()?..=last.parse()?)
 }
 
-/// Makes it so, several people at a time.
+/// Puts the users into the state `fate`, several at a time.
 pub(crate) async fn prepare(
     site: Site,
     controller: Controller,

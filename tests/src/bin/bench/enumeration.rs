@@ -1,5 +1,5 @@
-//! What a stranger sees of *Forgot My Password* for names of several kinds: the same requests with wrong answers, in random
-//! order. Each exchange is a line of JSON, for `ops/bench/told_apart.py` to judge.
+//! Records what an anonymous visitor sees of *Forgot My Password* for several kinds of names. Every name gets the same
+//! requests with wrong answers, in random order. Each exchange is printed as a JSON line for `ops/bench/told_apart.py`.
 
 use crate::Failure;
 use crate::visitor::{Exchange, Site, Visitor};
@@ -18,11 +18,11 @@ struct Kind {
 struct Attempt {
     kind: String,
     name: String,
-    /// Which try with this name, from 1.
+    /// The number of the attempt with this name, counted from 1.
     number: usize,
 }
 
-/// Kinds as `LABEL=PREFIX:FIRST-LAST`, with commas between them.
+/// Parses a comma-separated list of `LABEL=PREFIX:FIRST-LAST`.
 fn kinds(text: &str) -> Result<Vec<Kind>, Failure> {
     let kind = |text: &str| {
         let (label, names) = text.split_once('=').ok_or("a kind is LABEL=PREFIX:FIRST-LAST")?;
@@ -33,7 +33,7 @@ fn kinds(text: &str) -> Result<Vec<Kind>, Failure> {
     text.split(',').map(kind).collect()
 }
 
-/// Tries every name so often, several at a time.
+/// Tries every name `tries` times, `at_once` names at a time.
 pub(crate) async fn run(site: Site, list: &str, tries: usize, at_once: usize) -> Result<(), Failure> {
     let kinds = kinds(list)?;
     for number in 1..=tries {
@@ -71,7 +71,7 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
     Ok(())
 }
 
-/// As far as somebody comes who does not know the answers.
+/// Goes as far through the workflow as a visitor can without knowing the answers.
 async fn walk(visitor: &mut Visitor, name: &str) -> Result<(), Failure> {
     visitor.begin("forgot-password", name).await?;
     let wrong: Vec<_> =

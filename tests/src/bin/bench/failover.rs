@@ -1,11 +1,11 @@
-//! From the kill of a process to the next acknowledged write at one of the others.
+//! Measures the time from killing one server until another one acknowledges a write.
 
 use crate::Failure;
 use crate::target::Target;
 use rustix::process::{Pid, Signal, kill_process};
 use std::time::{Duration, Instant};
 
-/// A write that takes longer is given up, and the next endpoint asked.
+/// After this time the client abandons a write and tries the next endpoint.
 const ATTEMPT: Duration = Duration::from_millis(100);
 const LONGEST: Duration = Duration::from_secs(30);
 

@@ -1,5 +1,5 @@
-//! The raw peer of a reset: one kept LDAPS connection, a bind and the same modification that a node sends, in bytes
-//! (RFC 4511), so that nothing but the domain controller takes time.
+//! The baseline for a reset: one persistent LDAPS connection, a bind, and the same modification that a node sends. The
+//! messages are encoded directly (RFC 4511), so that only the domain controller takes time.
 
 use crate::Failure;
 use rustls::pki_types::pem::PemObject as _;
@@ -20,7 +20,7 @@ const MODIFY_REQUEST: u8 = 0x66;
 const SIMPLE: u8 = 0x80;
 const REPLACE: u8 = 2;
 
-/// A domain controller, and who asks it.
+/// A domain controller, and the account that binds to it.
 #[derive(Clone)]
 pub(crate) struct Controller {
     pub(crate) host: String,
@@ -34,7 +34,7 @@ pub(crate) struct Ldaps {
 }
 
 impl Controller {
-    /// A connection that is signed in.
+    /// Opens a connection and binds.
     pub(crate) async fn connect(&self) -> Result<Ldaps, Failure> {
         let mut ldaps = self.open().await?;
         match ldaps.bind(&self.user, &self.password).await? {
@@ -43,7 +43,7 @@ impl Controller {
         }
     }
 
-    /// A connection that nobody has signed in on.
+    /// Opens a connection without a bind.
     pub(crate) async fn open(&self) -> Result<Ldaps, Failure> {
         let mut roots = rustls::RootCertStore::empty();
         roots.add(CertificateDer::from_pem_file(&self.authority)?)?;
@@ -60,7 +60,7 @@ impl Controller {
 }
 
 impl Ldaps {
-    /// Signs in, and gives the result code.
+    /// Sends a simple bind and returns the result code.
     pub(crate) async fn bind(&mut self, user: &str, password: &str) -> Result<u8, Failure> {
         let version = element(INTEGER, &[3]);
         let request = [version, element(OCTETS, user.as_bytes()), element(SIMPLE, password.as_bytes())];
@@ -88,7 +88,7 @@ impl Ldaps {
         }
     }
 
-    /// Sends an operation and gives the result code of its answer.
+    /// Sends an operation and returns its result code.
     async fn exchange(&mut self, operation: &[u8]) -> Result<u8, Failure> {
         let message = element(SEQUENCE, &[element(INTEGER, &[1]), operation.to_vec()].concat());
         self.stream.write_all(&message).await?;
@@ -119,7 +119,7 @@ fn element(tag: u8, content: &[u8]) -> Vec<u8> {
     [header.as_slice(), content].concat()
 }
 
-/// The first element's tag and content, and what follows it, once all of it is there.
+/// Returns the first element's tag, its content and the remaining bytes; `None` while the element is incomplete.
 fn first(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
     let (&[tag, short], rest) = bytes.split_first_chunk()?;
     let (length, rest) = if short < 0x80 {

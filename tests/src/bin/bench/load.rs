@@ -17,7 +17,7 @@ pub(crate) enum Kind {
 #[derive(Clone, Copy)]
 pub(crate) enum Length {
     Time(Duration),
-    /// Over all clients.
+    /// The total over all clients.
     Requests(u64),
 }
 
@@ -77,7 +77,7 @@ pub(crate) async fn run(
     Ok(())
 }
 
-/// One client's loop. Answers its latencies, and how many of its requests failed.
+/// One client's loop. Returns its latencies and the number of failed requests.
 async fn one(
     run: Arc<Run>,
     client: usize,

@@ -1,11 +1,12 @@
 //! Load client for the scripts in `ops/bench`.
 //!
-//! `bench writes|reads …`: the same closed loop of HTTPS requests against passquorum's label API and against etcd's JSON
-//! gateway, one kept connection a client, spread over the endpoints in turn; prints one JSON line with the rate, the
-//! latencies and the processor time of the servers and of itself. `bench failover …` kills a process and prints how long
-//! the next acknowledged write took. They must not know more of either system than the few requests in `target.rs`.
+//! `bench writes|reads …` runs the same closed loop of HTTPS requests against passquorum's label API or etcd's JSON
+//! gateway. Each client keeps one connection, and the clients are spread evenly over the endpoints. It prints one JSON
+//! line with the rate, the latencies, and the processor time of the servers and of itself. `bench failover …` kills a
+//! process and prints the time until the next acknowledged write. These commands must know nothing of either system but
+//! the few requests in `target.rs`.
 //!
-//! `bench register|resets|visits …`: people on the Self-Service site, who walk its workflows as a browser does.
+//! `bench register|resets|visits …` simulates users who go through the Self-Service site's workflows as a browser does.
 #![allow(clippy::print_stdout, reason = "its output is its purpose")]
 
 mod connection;

@@ -1,4 +1,4 @@
-//! The command line, read by name: what the verbs have in common.
+//! Reads the command-line options that the subcommands share, by name.
 
 use crate::ldaps::Controller;
 use crate::target::{System, Target};
@@ -18,7 +18,7 @@ impl Options {
         self.0.first().map_or("", String::as_str)
     }
 
-    /// The last one counts, so that a script can override its defaults.
+    /// The last occurrence of an option counts, so that a script can override its defaults.
     pub(crate) fn get(&self, name: &str) -> Option<String> {
         let position = self.0.iter().rposition(|argument| argument == name)?;
         self.0.get(position + 1).cloned()

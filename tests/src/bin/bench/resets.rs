@@ -1,5 +1,5 @@
-//! Whole resets through *Forgot My Password* by people who know their answers, in turns with raw resets of the same
-//! people by the same service account.
+//! Measures complete resets through *Forgot My Password* with the right answers. They alternate with raw LDAPS resets
+//! of the same users by the same service account.
 
 use crate::crowd::{dn, name};
 use crate::ldaps::{Controller, Ldaps};
@@ -11,17 +11,18 @@ use std::ops::RangeInclusive;
 use std::time::{Duration, Instant};
 use tokio::task::JoinSet;
 
-/// How long the parts of a walk took.
+/// The durations of the resets and of their parts.
 #[derive(Default)]
 struct Times {
-    /// All of it, from the first page to the last.
+    /// From the first page to the last.
     whole: Vec<Duration>,
-    /// The step that resets: the form with the new password, until the answer that it is done.
+    /// From submitting the new password until the site confirms the reset.
     step: Vec<Duration>,
     raw: Vec<Duration>,
 }
 
-/// Each of so many people at a time is reset until the time is over, through the site and raw in turns.
+/// Resets the passwords of `at_once` users in parallel until `length` has passed. With a controller, resets through the
+/// site alternate with raw ones.
 pub(crate) async fn run(
     site: Site,
     controller: Option<Controller>,
@@ -97,7 +98,7 @@ async fn reset_raw(ldaps: &mut Ldaps, dn: &str, times: &mut Times) -> Result<(),
     Ok(())
 }
 
-/// Nobody's name, within the rules, and in no history.
+/// A password that meets the rules, contains no user's name and is in no password history.
 fn fresh_password() -> String {
     format!("Zq-{:016x}-7K", rand::thread_rng().next_u64())
 }
@@ -108,7 +109,7 @@ struct Spread {
 }
 
 impl Spread {
-    /// In milliseconds; NaN, which JSON shows as null, of nothing.
+    /// The percentiles in milliseconds. Without samples they are NaN, which JSON shows as null.
     fn of(mut times: Vec<Duration>) -> Self {
         times.sort_unstable();
         let at = |share: f64| {
@@ -119,7 +120,7 @@ impl Spread {
     }
 }
 
-/// To two places.
+/// Rounds to two decimal places.
 fn round(number: f64) -> f64 {
     (number * 100.0).round() / 100.0
 }

@@ -1,4 +1,4 @@
-//! The two systems: where they are, and what the bytes of a write and of a linearizable read are for each.
+//! The two systems under test: their endpoints, and the bytes of a write and of a linearizable read for each.
 
 use crate::Failure;
 use crate::connection::Connection;
@@ -30,7 +30,7 @@ pub(crate) struct Target {
 }
 
 impl Target {
-    /// `endpoints` stand in a list with commas; `authority` is a PEM file.
+    /// `endpoints` is a comma-separated list; `authority` is a PEM file.
     pub(crate) fn new(
         system: System,
         endpoints: &str,
@@ -68,7 +68,7 @@ impl Target {
         Connection::open(address, ServerName::try_from(host)?, Arc::clone(&self.tls)).await
     }
 
-    /// A client's write of this number.
+    /// The request for a client's `number`th write.
     pub(crate) fn write(&self, client: usize, number: u64) -> Vec<u8> {
         let key = key(client, number % KEYS_PER_CLIENT);
         let mut value = vec![b'.'; VALUE_BYTES];

@@ -1,5 +1,5 @@
-//! A person without a browser on the Self-Service site: one kept connection from an address of its own, cookies, the
-//! questions of the page in hand, and how long each answer took.
+//! A user of the Self-Service site without a browser. It keeps one connection from its own address, its cookies, the
+//! questions of the current page and the time that each response took.
 
 use crate::Failure;
 use rand::Rng as _;
@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 const STEP: &str = "/self-service/step";
 const LONGEST: Duration = Duration::from_secs(60);
 
-/// The site, and whom to trust for it.
+/// The site's address and its certificate authority.
 #[derive(Clone)]
 pub(crate) struct Site {
     address: String,
@@ -22,12 +22,12 @@ pub(crate) struct Site {
 impl Site {
     /// `authority` is a PEM file.
     pub(crate) fn new(address: String, authority: &str) -> Result<Self, Failure> {
-        // Fails only when a provider is installed already, which then is ring as well.
+        // Fails only if a provider is already installed, and that provider is ring too.
         let _ = rustls::crypto::ring::default_provider().install_default();
         Ok(Self { address, authority: Certificate::from_pem(&std::fs::read(authority)?)? })
     }
 
-    /// Somebody new, at an address of loopback that nobody else has, so that the limits of one source stay out of the way.
+    /// A new visitor with a random loopback address, so that the per-source limits do not interfere.
     pub(crate) fn visitor(&self) -> Result<Visitor, Failure> {
         let [a, b, c] = rand::thread_rng().r#gen::<[u8; 3]>();
         let own = Ipv4Addr::new(127, a.max(1), b, c.clamp(1, 254));
@@ -42,7 +42,7 @@ impl Site {
     }
 }
 
-/// One request, and all that a stranger sees of its answer.
+/// One request, and everything that an anonymous visitor can observe of its response.
 pub(crate) struct Exchange {
     pub(crate) step: &'static str,
     pub(crate) status: StatusCode,
@@ -58,19 +58,19 @@ pub(crate) struct Visitor {
 }
 
 impl Visitor {
-    /// What was asked and answered, in order.
+    /// The requests and responses so far, in order.
     pub(crate) fn exchanges(&self) -> &[Exchange] {
         &self.exchanges
     }
 
-    /// Says who one is, for a task, and reads the page that follows.
+    /// Starts a task with this user name, and reads the next page.
     pub(crate) async fn begin(&mut self, task: &str, name: &str) -> Result<(), Failure> {
         let path = format!("/self-service/start/{task}");
         self.open("start", &path).await?;
         self.send(["name", "first step"], &path, vec![("name".to_owned(), name.to_owned())]).await
     }
 
-    /// Fills in the step in hand and reads the page that follows. `steps` are their names.
+    /// Submits the current step and reads the next page. `steps` names these two exchanges.
     pub(crate) async fn step(
         &mut self,
         steps: [&'static str; 2],
@@ -79,14 +79,15 @@ impl Visitor {
         self.send(steps, STEP, fields).await
     }
 
-    /// The right answers to the questions of the page in hand, as [`Visitor::register`] gave them.
+    /// The right answers to the questions on the current page, as [`Visitor::register`] set them.
     pub(crate) fn answers(&self) -> Vec<(String, String)> {
         let labels = self.page().split("<label for=\"answer-").skip(1);
         let parts = labels.filter_map(|rest| rest.split_once("</label>")?.0.split_once("\">"));
         parts.map(|(number, question)| (format!("answer-{number}"), answer(question))).collect()
     }
 
-    /// Registers: the password, then an answer to each question. Of a list one is taken by the name.
+    /// Registers with the password and an answer to each question. Where the page offers a list of questions, a hash of
+    /// the user name picks one.
     pub(crate) async fn register(&mut self, name: &str, password: &str) -> Result<(), Failure> {
         self.begin("register", name).await?;
         let password = vec![("password".to_owned(), password.to_owned())];
@@ -113,7 +114,7 @@ impl Visitor {
         self.expect("Your security questions are saved")
     }
 
-    /// Whether the page in hand says something.
+    /// Fails unless the current page contains `words`.
     pub(crate) fn expect(&self, words: &str) -> Result<(), Failure> {
         if self.page().contains(words) {
             Ok(())
@@ -130,7 +131,7 @@ impl Visitor {
         self.exchange(step, self.client.get(format!("{}{path}", self.site))).await
     }
 
-    /// Sends the form of the page in hand, hidden fields included, and follows where it leads.
+    /// Submits the form of the current page, hidden fields included, and follows the redirect.
     async fn send(
         &mut self,
         [step, next]: [&'static str; 2],

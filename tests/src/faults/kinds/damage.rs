@@ -1,6 +1,6 @@
-//! What every way to damage a store shares: a follower gets a value that is easy to find, is stopped, and its file is
-//! harmed where that value lies, so that it is no byte that nobody needs. A node that notices is replaced by a new one
-//! under a new id. One that starts stays, and is judged with the others by what it serves.
+//! The steps that all faults share which damage a store. A follower receives a marker value and is stopped. Its file is
+//! then damaged at the marker, so that the damage hits live data. If the node detects it, a new node with a new id
+//! replaces it. If the node starts, it stays, and its answers are checked like those of the others.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ const SOON: Duration = Duration::from_secs(20);
 const LABEL: &str = "marked";
 const MARK: &str = "c5c1b8e2-this-value-is-looked-for-in-the-file";
 
-/// Harms `file` of a follower's store by `harm`, which is given its bytes and where the marks in them begin.
+/// Damages `file` in a follower's store. `harm` gets the file's bytes and the offsets of the marks.
 pub(super) async fn strike(
     world: &mut World,
     file: &str,
@@ -47,7 +47,7 @@ pub(super) async fn strike(
     world.nodes.replace(victim, helper).await
 }
 
-/// Flips one bit in every place where the mark is, as different ages of it may be there.
+/// Flips one bit in every copy of the mark, since the file may also hold outdated copies.
 pub(super) fn flip(bytes: &mut [u8], marks: &[usize]) {
     for at in marks {
         if let Some(byte) = bytes.get_mut(*at) {
@@ -73,7 +73,7 @@ async fn mark(world: &World, victim: u64) -> Result<(), RigError> {
     Ok(())
 }
 
-/// An error from the word that names it to its remedy, without the place on this machine.
+/// The name of the error in a log line, without the local path and the remedy.
 fn said(line: &str) -> &str {
     let from = line.find("corrupt").unwrap_or(0);
     let text = line.get(from..).unwrap_or(line);

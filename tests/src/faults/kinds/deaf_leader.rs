@@ -1,4 +1,4 @@
-//! The leader is heard and hears nobody: its heartbeats arrive and no answer comes back.
+//! The leader can send but not receive: its heartbeats arrive, and no answer comes back.
 
 use super::World;
 use crate::rig::RigError;

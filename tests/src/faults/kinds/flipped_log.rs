@@ -1,4 +1,4 @@
-//! One bit of an entry in a stopped node's Raft log is flipped on the disk. The node must name the damage and not serve.
+//! Flips one bit of an entry in a stopped node's Raft log on disk. The node must report the damage and not serve.
 
 use super::{World, damage};
 use crate::rig::RigError;

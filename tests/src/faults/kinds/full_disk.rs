@@ -1,4 +1,5 @@
-//! The leader's disk fills up to the last byte. It may stop; what it acknowledged must be there when there is room again.
+//! The leader's disk fills up completely. The node may stop, but must still have every acknowledged write once there is
+//! space again.
 
 use std::io::Write as _;
 use std::path::Path;
@@ -7,8 +8,8 @@ use std::time::Duration;
 use super::World;
 use crate::rig::RigError;
 
-/// How long the disk stays full beyond the harm's time, until the node has met it. It writes on into blocks that it has
-/// reserved already, and then ends its open requests before it ends itself.
+/// How long the disk may stay full after the fault's duration, until the node notices and exits. The node first uses up
+/// the blocks that it has reserved, and finishes its open requests before it exits.
 const MEETS_IT: Duration = Duration::from_secs(30);
 
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {

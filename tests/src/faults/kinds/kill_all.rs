@@ -1,4 +1,4 @@
-//! Every node dies at once, as when the power of a rack goes but the disks keep what the system took.
+//! All nodes die at once, as in a power failure of the rack, except that every write that reached the kernel survives.
 
 use super::World;
 use crate::rig::RigError;

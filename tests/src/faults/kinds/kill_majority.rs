@@ -1,4 +1,4 @@
-//! So many nodes die by SIGKILL that the rest is no quorum. It must acknowledge nothing until one is back.
+//! SIGKILL ends so many nodes that the rest have no quorum. They must acknowledge nothing until a node is back.
 
 use super::World;
 use crate::rig::RigError;

@@ -1,5 +1,5 @@
-//! The leader and one follower do not hear each other, and both hear all others: the follower keeps standing for
-//! election, and must not depose a leader that works.
+//! The leader and one follower cannot reach each other, but both reach all other nodes. The follower keeps standing for
+//! election, and must not depose the working leader.
 
 use super::World;
 use crate::rig::RigError;

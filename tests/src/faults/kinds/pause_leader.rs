@@ -1,4 +1,5 @@
-//! The leader freezes, as a virtual machine does, past its election, and wakes up believing that it leads.
+//! The leader freezes, like a paused virtual machine, until another node is elected. It wakes up believing that it
+//! still leads.
 
 use super::World;
 use crate::rig::RigError;

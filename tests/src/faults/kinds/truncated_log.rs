@@ -1,4 +1,4 @@
-//! The end of a stopped node's Raft log is cut off on the disk. The node must name the damage and not serve.
+//! Truncates a stopped node's Raft log on disk. The node must report the damage and not serve.
 
 use super::{World, damage};
 use crate::rig::RigError;

@@ -1,5 +1,5 @@
-//! The leader's clock is ten minutes ahead, by the setting that exists for drills. The node learns it from
-//! the others before it may stand for election, so it must not lead, and the realm goes on.
+//! The drill setting puts the leader's clock ten minutes ahead. The node learns this from its peers before it may stand
+//! for election. So it must not lead again, and the realm keeps working.
 
 use super::World;
 use crate::rig::RigError;
@@ -11,7 +11,7 @@ pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
     let settings = world.nodes.data(victim).join("node.toml");
     let right = std::fs::read_to_string(&settings).map_err(RigError::io("node.toml"))?;
     restart(world, victim, &settings, &format!("{right}{SETTING}")).await?;
-    // Until then the others may still name it, as the leader that was killed.
+    // Until a new leader is elected, the other nodes may still report the killed one.
     world.next_leader(victim).await?;
     world.last().await;
     if world.leader().await? == victim {
@@ -20,7 +20,7 @@ pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
     restart(world, victim, &settings, &right).await
 }
 
-/// Starts the node again with other settings. Killed, so that nothing is handed over.
+/// Restarts the node with other settings. Uses SIGKILL, so that the node does not hand over its leadership.
 async fn restart(
     world: &mut World,
     victim: u64,
