@@ -31,7 +31,7 @@ use passquorum_sites_engine::failure::problems::Wrong;
 use passquorum_sites_engine::locale::Key;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::people::permission::{Permission, Rights};
-use passquorum_sites_engine::people::sign_in::{self, Ground};
+use passquorum_sites_engine::people::sign_in::{self, SessionCheck};
 use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::Staff;
@@ -159,15 +159,15 @@ async fn let_in(
             || PageError(Failure::new(ErrorCode::Unauthenticated).again(sign_in_path(*site))).into_response();
         return if reads { go(sign_in_path(*site), None) } else { refused() };
     };
-    let ground = match guard.ground(&visit, &staff, reads).await {
-        Ok(Ground::Gone) => return signed_out(app, &visit, &staff, reads).await,
-        Ok(ground) => ground,
+    let check = match guard.check_session(&visit, &staff, reads).await {
+        Ok(SessionCheck::Ended) => return signed_out(app, &visit, &staff, reads).await,
+        Ok(check) => check,
         Err(failure) => return PageError(failure.again(home(*site))).into_response(),
     };
     // The Helpdesk site checks the roles itself, since they depend on the user who is being helped.
     if *site == Site::Admin {
         let policy = parts.ok().and_then(|parts| policy_in(&parts));
-        match guard.rights(&staff, ground) {
+        match guard.rights(&staff, check) {
             Ok(rights) if rights.is_none() => return signed_out(app, &visit, &staff, reads).await,
             Ok(rights) if !route.is_open_to(&rights, policy) => {
                 let what = format!("{} {}", route.method, route.path);
@@ -191,26 +191,31 @@ impl Visit {
 impl Guard {
     /// Checks whether the directory still supports a session. A change on the Admin site needs a fresh answer. A read
     /// may use one that is a few seconds old. The Helpdesk site asks the directory again for each task.
-    async fn ground(&self, visit: &Visit, staff: &Staff, reads: bool) -> Result<Ground, Failure> {
+    async fn check_session(
+        &self,
+        visit: &Visit,
+        staff: &Staff,
+        reads: bool,
+    ) -> Result<SessionCheck, Failure> {
         let ports = &self.app.ports;
         if reads || self.site != Site::Admin {
             return Ok(match ports.local_config() {
-                Some(config) => self.watch.ground(ports, &config, staff).await,
-                None => Ground::Gone,
+                Some(config) => self.watch.check_session(ports, &config, staff).await,
+                None => SessionCheck::Ended,
             });
         }
         let config = ports.current_config().await?;
         // After that linearizable read, this node knows every session that has ended on any node.
         match visit.staff(&self.app, self.site) {
-            Some(staff) => Ok(sign_in::ground(ports, &config, &staff).await),
-            None => Ok(Ground::Gone),
+            Some(staff) => Ok(sign_in::check_session(ports, &config, &staff).await),
+            None => Ok(SessionCheck::Ended),
         }
     }
 
     /// The session's rights on the Admin site under the present configuration.
-    fn rights(&self, staff: &Staff, ground: Ground) -> Result<Rights, Failure> {
+    fn rights(&self, staff: &Staff, check: SessionCheck) -> Result<Rights, Failure> {
         match self.app.ports.local_config() {
-            Some(config) => sign_in::rights_on(&self.app.ports, &config, staff, ground),
+            Some(config) => sign_in::rights_on(&self.app.ports, &config, staff, check),
             None => Ok(Rights::default()),
         }
     }
@@ -308,7 +313,7 @@ pub(crate) async fn sign_in(app: App, visit: Visit, form: Form, site: Site) -> R
         return sign_in_again(&app, &visit, site, typed, problems);
     };
     let attempt = sign_in::sign_in(&app.ports, site, &name, &password, visit.source.address);
-    match app.on_the_grid(attempt).await {
+    match app.with_fixed_timing(attempt).await {
         Ok(staff) => Ok(go(home(site), Some(cookies::sign_in(&app.ports, visit.browser, &staff)?))),
         Err(failure) if failure.code == ErrorCode::WrongCredentials => {
             problems.add("", failure.message.unwrap_or_else(|| text::WRONG_PASSWORD.into()));

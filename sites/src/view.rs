@@ -29,7 +29,7 @@ pub(crate) struct Page {
     door: Door,
     pub(crate) title: String,
     pub(crate) organisation: String,
-    pub(crate) looks: Branding,
+    pub(crate) branding: Branding,
     pub(crate) node: String,
     /// The id of the node, which shows which node behind a load balancer served the page.
     pub(crate) node_id: NodeId,
@@ -118,7 +118,7 @@ impl Page {
             .flatten()
             .map(|staff| app.ports.personal_data().display_name(&staff.display_name).into_owned());
         let organisation = app.ports.organisation();
-        let looks = Branding::of(app.ports.local_config().as_deref());
+        let branding = Branding::of(app.ports.local_config().as_deref());
         let (node, node_id) = (app.settings.node_name.clone(), app.ports.consensus.node());
         let door = Door::of(&visit.path);
         let languages = offers(app, visit, &texts);
@@ -127,7 +127,7 @@ impl Page {
             door,
             title,
             organisation,
-            looks,
+            branding,
             node,
             node_id,
             csrf,

@@ -9,7 +9,6 @@
 
 pub mod bookmark;
 pub mod caller;
-mod deeds;
 pub mod desk;
 pub mod errand;
 pub mod first;
@@ -18,5 +17,6 @@ mod person_json;
 pub mod person_status;
 pub mod program;
 pub mod reset;
+mod tasks;
 pub mod verify;
 pub mod workflow;

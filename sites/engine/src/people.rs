@@ -27,33 +27,34 @@ use std::sync::Arc;
 
 /// The result of a lookup over all connections.
 pub enum Person {
-    One(Ways),
+    One(DirectoryMatches),
     Nobody,
     /// More than one user has this name. passquorum never guesses which one is meant.
     Several,
 }
 
 /// A user as one connection shows them.
-pub struct Way {
+pub struct DirectoryMatch {
     pub record: Box<UserRecord>,
     pub directory: Arc<dyn Directory>,
 }
 
 /// A user through every connection that shows the same object, in the order of the connections.
-pub struct Ways {
-    pub first: Way,
-    others: Vec<Way>,
+pub struct DirectoryMatches {
+    pub first: DirectoryMatch,
+    others: Vec<DirectoryMatch>,
 }
 
-impl Ways {
-    pub fn iter(&self) -> impl Iterator<Item = &Way> {
+impl DirectoryMatches {
+    pub fn iter(&self) -> impl Iterator<Item = &DirectoryMatch> {
         std::iter::once(&self.first).chain(&self.others)
     }
 
     /// Whether it is the access account of one of the realm's connections.
-    pub fn are_to_access_account(&self, config: &RealmConfig) -> bool {
-        let is_one =
-            |way: &Way| config.connections.iter().any(|connection| connection.signs_in_as(&way.record));
+    pub fn is_access_account(&self, config: &RealmConfig) -> bool {
+        let is_one = |matched: &DirectoryMatch| {
+            config.connections.iter().any(|connection| connection.signs_in_as(&matched.record))
+        };
         self.iter().any(is_one)
     }
 
@@ -94,29 +95,34 @@ pub async fn find_near(
     let mut found = Vec::new();
     for (is_named, answer, directory) in try_join_all(asked).await? {
         match answer {
-            Found::One(record) => found.push((is_named, Way { record, directory })),
+            Found::One(record) => found.push((is_named, DirectoryMatch { record, directory })),
             Found::Several if is_named => return Ok(Person::Several),
             Found::Several | Found::Nobody => {}
         }
     }
-    let implicit = |(_, way): &(bool, Way)| implicit_upn(&way.record.account, &way.record.dn);
-    let found = name.owners(found, |(_, way): &(bool, Way)| way.record.upn.as_deref(), implicit);
-    let identity = |way: &Way| way.record.user.guid;
-    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, way)| identity(way));
+    let implicit =
+        |(_, matched): &(bool, DirectoryMatch)| implicit_upn(&matched.record.account, &matched.record.dn);
+    let found =
+        name.owners(found, |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(), implicit);
+    let identity = |matched: &DirectoryMatch| matched.record.user.guid;
+    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| identity(matched));
     let Some(guid) = meant.next() else { return Ok(Person::Nobody) };
     if meant.any(|other| other != guid) {
         return Ok(Person::Several);
     }
-    let mut ways = found.into_iter().map(|(_, way)| way).filter(|way| identity(way) == guid);
-    Ok(ways.next().map_or(Person::Nobody, |first| Person::One(Ways { first, others: ways.collect() })))
+    let mut matches =
+        found.into_iter().map(|(_, matched)| matched).filter(|matched| identity(matched) == guid);
+    Ok(matches
+        .next()
+        .map_or(Person::Nobody, |first| Person::One(DirectoryMatches { first, others: matches.collect() })))
 }
 
 /// Finds a known user of one connection through every connection that may show the same object.
-pub async fn ways_of(
+pub async fn matches_of(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
-) -> Result<Option<Ways>, DirectoryError> {
+) -> Result<Option<DirectoryMatches>, DirectoryError> {
     let own = config.connection(user.connection);
     let may_show = |connection: &&DomainConnection| {
         own.is_some_and(|own| own.id == connection.id || own.may_share_users(connection))
@@ -129,15 +135,15 @@ pub async fn ways_of(
         };
         match directory.read(&UserRef { connection: connection.id, ..user.clone() }).await {
             Ok(record) if is_looked_for(&record, connection) => {
-                Ok(Some(Way { record: Box::new(record), directory }))
+                Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
             }
             Ok(_) => Ok(None),
             Err(error) if error.reason == DirectoryReason::NotFound => Ok(None),
             Err(error) => Err(error),
         }
     });
-    let mut ways = try_join_all(asked).await?.into_iter().flatten();
-    Ok(ways.next().map(|first| Ways { first, others: ways.collect() }))
+    let mut matches = try_join_all(asked).await?.into_iter().flatten();
+    Ok(matches.next().map(|first| DirectoryMatches { first, others: matches.collect() }))
 }
 
 /// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
@@ -163,18 +169,18 @@ pub fn cannot_ask(error: DirectoryError, config: &RealmConfig, name: &LoginName)
 /// Returns the first policy that serves a user through any connection, and that connection's view of them.
 pub async fn serving<'c, 'w>(
     config: &'c RealmConfig,
-    ways: &'w Ways,
-) -> Result<Option<(&'c ManagementPolicy, &'w Way)>, DirectoryError> {
-    for (policy, way, decision) in decisions(config, ways).await? {
+    matches: &'w DirectoryMatches,
+) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
+    for (policy, matched, decision) in decisions(config, matches).await? {
         match decision {
-            ScopeDecision::Allowed(_) => return Ok(Some((policy, way))),
+            ScopeDecision::Allowed(_) => return Ok(Some((policy, matched))),
             // Do not go on to a later policy: it may demand weaker proofs than this one.
             ScopeDecision::Undecided(part) => {
                 tracing::error!(
                     policy = policy.name, %part,
                     "the scope of a policy excludes a group or OU that does not exist; correct the scope"
                 );
-                let dc = way.record.user.dc.clone();
+                let dc = matched.record.user.dc.clone();
                 let (reason, retry) = (DirectoryReason::NotFound, Retry::Pointless);
                 return Err(DirectoryError { dc, operation: "read scope", reason, ad_code: None, retry });
             }
@@ -187,9 +193,9 @@ pub async fn serving<'c, 'w>(
 /// Returns the first policy that serves a user or may serve them. For decisions where a guess is better than none.
 pub async fn likely<'c>(
     config: &'c RealmConfig,
-    ways: &Ways,
+    matches: &DirectoryMatches,
 ) -> Result<Option<&'c ManagementPolicy>, DirectoryError> {
-    let mut decided = decisions(config, ways).await?.into_iter();
+    let mut decided = decisions(config, matches).await?.into_iter();
     let may = |decision| matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
     Ok(decided.find_map(|(policy, _, decision)| may(decision).then_some(policy)))
 }
@@ -197,15 +203,15 @@ pub async fn likely<'c>(
 /// Returns every policy in order with its decision about a user, and through which connection. The first that allows serves them.
 pub async fn decisions<'c, 'w>(
     config: &'c RealmConfig,
-    ways: &'w Ways,
-) -> Result<Vec<(&'c ManagementPolicy, &'w Way, ScopeDecision)>, DirectoryError> {
+    matches: &'w DirectoryMatches,
+) -> Result<Vec<(&'c ManagementPolicy, &'w DirectoryMatch, ScopeDecision)>, DirectoryError> {
     let mut decided: Vec<_> =
-        config.policies.iter().map(|policy| (policy, &ways.first, ScopeDecision::NotNamed)).collect();
-    for way in ways.iter() {
-        let by_this = decisions_by(config, &way.record, &*way.directory).await?;
+        config.policies.iter().map(|policy| (policy, &matches.first, ScopeDecision::NotNamed)).collect();
+    for matched in matches.iter() {
+        let by_this = decisions_by(config, &matched.record, &*matched.directory).await?;
         for (best, decision) in decided.iter_mut().zip(by_this) {
             if weight(&decision) > weight(&best.2) {
-                (best.1, best.2) = (way, decision);
+                (best.1, best.2) = (matched, decision);
             }
         }
     }

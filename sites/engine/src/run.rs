@@ -22,7 +22,7 @@ pub use attempt::count_typed;
 pub use ending::{end, ended, replaced};
 pub use progress::{Plan, Progress, Subject, Within};
 pub use step::{CustomField, Ending, ProfileSlot, SlotKind, StepView, Verdict};
-pub use ticket::{Deed, TicketEnd, Ticketed, ask_first, carry_out, taking_away, under_ticket};
+pub use ticket::{TicketEnd, Ticketed, TicketedChange, ask_first, carry_out, taking_away, under_ticket};
 pub use values::Values;
 
 use crate::failure::Failure;

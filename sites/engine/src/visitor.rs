@@ -8,7 +8,7 @@ pub use form::Form;
 
 use crate::failure::Failure;
 use crate::ports::Ports;
-use crate::ports::limits::{Origin, Way};
+use crate::ports::limits::{Intermediary, Origin};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
@@ -25,7 +25,7 @@ pub struct Visitor {
     source: IpAddr,
     /// Who reported the address. This is never sent: the receiving node takes it from the sender's certificate or API token.
     #[serde(skip)]
-    by_way_of: Option<Way>,
+    by_way_of: Option<Intermediary>,
     /// Whether the visitor talks to a program. This is never sent either.
     #[serde(skip)]
     is_program: bool,
@@ -40,7 +40,7 @@ impl Visitor {
     /// A visitor who talks to a program with an API token. Only the same program can continue a run that they start.
     pub fn of_program(ports: &Ports, caller: &Actor, source: IpAddr) -> Result<Self, Failure> {
         let (browser, by_way_of) = match caller {
-            Actor::ApiToken(id) => (BrowserId::of_program(ports, id.0)?, Some(Way::Program(*id))),
+            Actor::ApiToken(id) => (BrowserId::of_program(ports, id.0)?, Some(Intermediary::Program(*id))),
             _ => (BrowserId::of_program(ports, Uuid::nil())?, None),
         };
         Ok(Self { request: fresh_uuid(&*ports.entropy), browser, source, by_way_of, is_program: true })
@@ -49,7 +49,7 @@ impl Visitor {
     /// The same visitor, reported by another node.
     #[must_use]
     pub fn told_by(self, node: NodeId) -> Self {
-        Self { by_way_of: Some(Way::Node(node)), ..self }
+        Self { by_way_of: Some(Intermediary::Node(node)), ..self }
     }
 
     /// The id of the request.

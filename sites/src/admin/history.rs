@@ -89,13 +89,13 @@ struct RevisionPage {
     current: Revision,
     /// The effects of the rollback or undo.
     outlook: Outlook,
-    way: Way,
+    offer: Offer,
     /// Whether the administrator may carry it out.
     may_act: bool,
 }
 
 /// The page's texts for a rollback or an undo.
-struct Way {
+struct Offer {
     verb: &'static str,
     heading: &'static str,
     then: String,
@@ -108,7 +108,7 @@ struct Way {
     obstacles: Vec<String>,
 }
 
-impl Way {
+impl Offer {
     fn back_to(wanted: Revision, current: Revision) -> Self {
         Self {
             verb: "rollback",
@@ -162,27 +162,27 @@ async fn confirmation(
     if !desk.rights.show_change(Some((present, &kept.config))) {
         desk.permit(present, &kept.config).await?;
     }
-    let way = Way::back_to(wanted, present.revision);
-    let way = match history::way_back(&desk.app.ports, state, wanted) {
-        Err(error @ Irrecoverable::Unreadable { .. }) => way.refused(&error, error.problems()),
-        _ => way,
+    let offer = Offer::back_to(wanted, present.revision);
+    let offer = match history::way_back(&desk.app.ports, state, wanted) {
+        Err(error @ Irrecoverable::Unreadable { .. }) => offer.refused(&error, error.problems()),
+        _ => offer,
     };
     let outlook = desk.outlook(present, &kept.config).await?;
-    page_of(desk, (format!("Revision {wanted}"), wanted), (present.revision, outlook), way, notice)
+    page_of(desk, (format!("Revision {wanted}"), wanted), (present.revision, outlook), offer, notice)
 }
 
 fn page_of(
     desk: &Desk,
     (title, wanted): (String, Revision),
     (current, outlook): (Revision, Outlook),
-    way: Way,
+    offer: Offer,
     notice: Notice,
 ) -> Result<Response, PageError> {
     let status = if matches!(notice, Notice::Bad(_)) { StatusCode::CONFLICT } else { StatusCode::OK };
     let page = desk.page(title)?;
     let may_act = desk.rights.permit(Permission::TakeBack, None);
     let part = PART;
-    render_as(status, &RevisionPage { page, part, notice, wanted, current, outlook, way, may_act })
+    render_as(status, &RevisionPage { page, part, notice, wanted, current, outlook, offer, may_act })
 }
 
 /// Renders the page that offers to undo one revision.
@@ -198,20 +198,20 @@ async fn undoing(
             .into());
     }
     let present = config_of(state)?;
-    let way = Way::without(wanted);
-    let (way, outlook) = match history::way_around(&desk.app.ports, state, wanted) {
+    let offer = Offer::without(wanted);
+    let (offer, outlook) = match history::way_around(&desk.app.ports, state, wanted) {
         Ok(change) => match present.with(change) {
-            Ok(next) => (way, desk.outlook(present, &next).await?),
+            Ok(next) => (offer, desk.outlook(present, &next).await?),
             Err(problems) => (
-                way.refused(&"Without this revision the configuration would not be valid", &problems),
+                offer.refused(&"Without this revision the configuration would not be valid", &problems),
                 Outlook::default(),
             ),
         },
         Err(Irreversible::Irrecoverable(error @ Irrecoverable::NotKept { .. })) => return Err(error.into()),
-        Err(error) => (way.refused(&error, error.problems()), Outlook::default()),
+        Err(error) => (offer.refused(&error, error.problems()), Outlook::default()),
     };
     let title = format!("Undo revision {wanted}");
-    page_of(desk, (title, wanted), (present.revision, outlook), way, notice)
+    page_of(desk, (title, wanted), (present.revision, outlook), offer, notice)
 }
 
 /// Shows what undoing a revision would change.

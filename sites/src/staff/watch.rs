@@ -8,7 +8,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::{KeyedHash, Revision};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_sites_engine::people::sign_in::{Ground, ground};
+use passquorum_sites_engine::people::sign_in::{SessionCheck, check_session};
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::session::Staff;
 use std::collections::BTreeMap;
@@ -34,12 +34,12 @@ struct Heard {
     at: Timestamp,
     /// The revision of the configuration at the time of the query.
     revision: Revision,
-    ground: Ground,
+    check: SessionCheck,
 }
 
 impl Heard {
     fn holds(&self, revision: Revision, now: Timestamp) -> bool {
-        let long = if self.ground == Ground::Unknown { AGAIN } else { HOLDS };
+        let long = if self.check == SessionCheck::Unknown { AGAIN } else { HOLDS };
         self.revision == revision && now.since(self.at) < long
     }
 }
@@ -52,16 +52,22 @@ pub(super) struct Watch(Arc<Mutex<BTreeMap<(Site, KeyedHash), Person>>>);
 
 impl Watch {
     /// Whether the directory supports a session. The answer may be a few seconds old.
-    pub(super) async fn ground(&self, ports: &Ports, config: &RealmConfig, staff: &Staff) -> Ground {
+    pub(super) async fn check_session(
+        &self,
+        ports: &Ports,
+        config: &RealmConfig,
+        staff: &Staff,
+    ) -> SessionCheck {
         let person = self.person(staff);
         let mut heard = person.lock().await;
         let now = ports.now();
         if let Some(heard) = heard.as_ref().filter(|heard| heard.holds(config.revision, now)) {
-            return heard.ground.clone();
+            return heard.check.clone();
         }
-        let ground = timeout(PATIENCE, ground(ports, config, staff)).await.unwrap_or(Ground::Unknown);
-        *heard = Some(Heard { at: now, revision: config.revision, ground: ground.clone() });
-        ground
+        let check =
+            timeout(PATIENCE, check_session(ports, config, staff)).await.unwrap_or(SessionCheck::Unknown);
+        *heard = Some(Heard { at: now, revision: config.revision, check: check.clone() });
+        check
     }
 
     fn person(&self, staff: &Staff) -> Person {

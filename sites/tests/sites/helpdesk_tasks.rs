@@ -77,10 +77,10 @@ async fn act(browser: &mut Browser, path: &str, fields: &[(&str, String)], more:
     browser.submit(path, &[&fields, more].concat()).await
 }
 
-type Deed = (&'static str, HelpdeskTask, &'static [(&'static str, &'static str)]);
+type TaskForm = (&'static str, HelpdeskTask, &'static [(&'static str, &'static str)]);
 
 /// Every POST that does something for a person, with the fields that it needs beside their name.
-const DEEDS: [Deed; 7] = [
+const TASK_FORMS: [TaskForm; 7] = [
     ("/helpdesk/unlock", HelpdeskTask::UnlockProfile, &[]),
     ("/helpdesk/passcode", HelpdeskTask::AssignPasscode, &[("length", "10"), ("hours", "1")]),
     ("/helpdesk/enforce-update", HelpdeskTask::EnforceUpdate, &[]),
@@ -119,7 +119,7 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
     let nobody = find(&mut bob, "nobody").await;
     assert_eq!(other.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert_eq!(other.html.replace("\"alice\"", ""), nobody.html.replace("\"nobody\"", ""));
-    for (path, _, more) in DEEDS {
+    for (path, _, more) in TASK_FORMS {
         let page = act(&mut bob, path, &named(&world, "alice", "1"), more).await;
         assert_eq!(page.status, StatusCode::NOT_FOUND, "{path}");
     }
@@ -155,7 +155,7 @@ async fn whoever_is_denied_helps_none_of_a_policys_people_and_nobody_does_while_
     world.directory.edit("hilda", |user| user.groups.push(group.clone()));
     let page = find(&mut hilda, "alice").await;
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "the realm's operators are denied too");
-    for (path, _, more) in DEEDS {
+    for (path, _, more) in TASK_FORMS {
         let page = act(&mut hilda, path, &named(&world, "alice", "1"), more).await;
         assert_eq!(page.status, StatusCode::NOT_FOUND, "{path}");
     }
@@ -195,7 +195,7 @@ async fn what_a_policy_does_not_allow_is_neither_offered_nor_done_and_by_default
     });
     let usual = [HelpdeskTask::UnlockProfile, HelpdeskTask::AssignPasscode, HelpdeskTask::EnforceUpdate];
     let mut browser = hilda(&world).await;
-    for (path, task, more) in DEEDS {
+    for (path, task, more) in TASK_FORMS {
         let offered = find(&mut browser, "alice").await.html.contains(&format!("action=\"{path}\""));
         let page = act(&mut browser, path, &named(&world, "alice", path), more).await;
         if usual.contains(&task) {
@@ -206,7 +206,7 @@ async fn what_a_policy_does_not_allow_is_neither_offered_nor_done_and_by_default
     }
     assert_eq!(*world.directory.changes.lock().unwrap(), ["write profile", "write profile"]);
     configure(&world, HelpdeskPolicy { tasks: [].into(), ..HelpdeskPolicy::default() });
-    for (path, _, more) in DEEDS {
+    for (path, _, more) in TASK_FORMS {
         let page = act(&mut browser, path, &named(&world, "alice", path), more).await;
         assert_eq!(page.status, StatusCode::FORBIDDEN, "{path}");
     }
@@ -219,7 +219,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
     configure(&world, all());
     let mut browser = hilda(&world).await;
     let subject = world.consensus.state().tickets().next().unwrap().subject;
-    for (path, task, more) in DEEDS {
+    for (path, task, more) in TASK_FORMS {
         // Self-service being locked keeps the helpdesk from nothing.
         if matches!(task, HelpdeskTask::UnlockProfile | HelpdeskTask::AssignPasscode) {
             lock_out(&world, "alice").await;
@@ -261,8 +261,8 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
     let posts = ROUTES.iter().filter(|route| route.method == Method::POST).map(|route| route.path);
     let others = ["sign-in", "sign-out", "find", "verify", "answers", "workflow", "workflow/run"]
         .map(|path| format!("/helpdesk/{path}"));
-    let deeds: Vec<_> = posts.filter(|path| !others.iter().any(|other| other == path)).collect();
-    assert_eq!(deeds.len(), DEEDS.len(), "a new route of a task belongs into this test: {deeds:?}");
+    let forms: Vec<_> = posts.filter(|path| !others.iter().any(|other| other == path)).collect();
+    assert_eq!(forms.len(), TASK_FORMS.len(), "a new route of a task belongs into this test: {forms:?}");
     let tickets = world.consensus.state();
     assert!(tickets.tickets().all(|ticket| ticket.state != TicketState::Open));
     let closed = |kind| tickets.tickets().filter(|ticket| ticket.kind == kind).count();
@@ -348,7 +348,7 @@ async fn whoever_administers_or_helps_is_helped_with_their_lock_alone() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
-    for (path, task, more) in DEEDS {
+    for (path, task, more) in TASK_FORMS {
         let page = act(&mut browser, path, &named(&world, "root", path), more).await;
         let expected =
             if task == HelpdeskTask::UnlockProfile { StatusCode::OK } else { StatusCode::FORBIDDEN };
@@ -429,7 +429,7 @@ async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_t
     with_mail(&world, Notices { user: true, administrators: true });
     let mut browser = hilda(&world).await;
     let more = [("how", "made"), ("length", "10"), ("hours", "1")];
-    let deeds = [
+    let forms = [
         ("/helpdesk/unlock", "The helpdesk unlocked self-service for you"),
         ("/helpdesk/passcode", "The helpdesk assigned you a passcode"),
         ("/helpdesk/reset", "The helpdesk reset your password"),
@@ -438,7 +438,7 @@ async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_t
         ("/helpdesk/force-change", "You must change your password"),
         ("/helpdesk/enforce-update", "Please choose new security questions"),
     ];
-    for (done, (path, told)) in (1..).zip(deeds) {
+    for (done, (path, told)) in (1..).zip(forms) {
         act(&mut browser, path, &named(&world, "alice", path), &more).await;
         // The mails are queued after the answer: let that task run.
         for _ in 0..1000 {

@@ -1,11 +1,11 @@
 //! Tests the guarantees of the storage, with the engine on disk and the one in memory.
 
 #[cfg(test)]
+mod bootstrap;
+#[cfg(test)]
 mod crash;
 #[cfg(test)]
 mod faults;
-#[cfg(test)]
-mod founding;
 #[cfg(test)]
 mod golden;
 #[cfg(test)]

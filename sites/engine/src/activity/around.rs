@@ -28,7 +28,7 @@ pub(crate) enum Taken {
     /// The same activity goes on so: it does not come to what it is there for yet.
     Aside(Verdict),
     /// It is right. This does what it asks for; until then nothing is done.
-    Right(Deed),
+    Right(Work),
 }
 
 impl From<Verdict> for Taken {
@@ -38,7 +38,7 @@ impl From<Verdict> for Taken {
     }
 }
 
-type Deed = BoxFuture<'static, Result<Verdict, Failure>>;
+type Work = BoxFuture<'static, Result<Verdict, Failure>>;
 
 impl Taken {
     /// A form that asks for one thing under a ticket.
@@ -79,21 +79,21 @@ pub(super) async fn carry_out(
     around: Option<&Around>,
     taken: Taken,
 ) -> Result<Verdict, Failure> {
-    let deed = match taken {
+    let work = match taken {
         Taken::Wrong(problems) => return Ok(Verdict::Again(problems)),
         Taken::Aside(verdict) => return Ok(verdict),
-        Taken::Right(deed) => deed,
+        Taken::Right(work) => work,
     };
-    let Some(around) = around else { return deed.await };
+    let Some(around) = around else { return work.await };
     let script = script(context, around).await?;
     let values = match script.before_deed(&Entered::new()).await? {
         Ok(values) => values,
         Err(why) => return Ok(Verdict::Again(refused(why))),
     };
-    let Some(command) = &around.command else { return Ok(keeping(values, deed.await?)) };
+    let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
     let command = ask_first(context, script.command(command, Entered::new(), values))?;
     // Both go on when the browser goes away: whoever sends the form again is told that the step was taken already.
-    tokio::spawn(after_command(command, deed)).await.unwrap_or_else(|error| {
+    tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "an activity that runs a command first panicked");
         Ok(Verdict::Finished(Ending::Unknown))
     })
@@ -101,11 +101,11 @@ pub(super) async fn carry_out(
 
 async fn after_command(
     command: Ticketed<(Option<String>, Values), ExtensionError>,
-    deed: Deed,
+    work: Work,
 ) -> Result<Verdict, Failure> {
     Ok(match command.await? {
-        // The command's ticket is used up, so that the run goes on however the deed ends.
-        TicketEnd::Done((None, values)) => keeping(values, deed.await.unwrap_or_else(Verdict::Failed)),
+        // The command's ticket is used up, so that the run goes on however the work ends.
+        TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(Verdict::Failed)),
         TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
         TicketEnd::Refused(error) => Verdict::Failed(error.into()),
         // Whatever became of the command, the activity has done nothing.

@@ -104,7 +104,7 @@ async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     if !config.is_delegated(context.policy()?.id) {
         return Ok(());
     }
-    match people::ways_of(&context.app.ports, config, user).await? {
+    match people::matches_of(&context.app.ports, config, user).await? {
         Some(ways) if sign_in::is_staff(config, &ways).await? => {
             Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF))
         }

@@ -5,7 +5,7 @@
 
 use crate::failure::Failure;
 use crate::people::notify;
-use crate::people::{self, Way};
+use crate::people::{self, DirectoryMatch};
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
 use passquorum_domain::config::RealmConfig;
@@ -144,22 +144,22 @@ async fn judged(
     let Some(config) = ports.local_config() else { return Ok(Seen::Nothing) };
     let Some(settings) = &config.general.mail else { return Ok(Seen::Nothing) };
     let user = UserRef { connection, guid: person.guid, dc: String::new() };
-    let Some(ways) = people::ways_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
-    let Some((policy, way)) = people::serving(&config, &ways).await? else { return Ok(Seen::Nothing) };
-    let (record, status) = (&way.record, way.record.status);
+    let Some(matches) = people::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
+    let Some((policy, matched)) = people::serving(&config, &matches).await? else { return Ok(Seen::Nothing) };
+    let (record, status) = (&matched.record, matched.record.status);
     // A user whom the policy serves through another connection is handled in that connection's run.
     if record.user.connection != connection || status.disabled || status.expired {
         return Ok(Seen::Nothing);
     }
     let Some(rule) = rule(task, policy) else { return Ok(Seen::Nothing) };
-    if is_left_out(rule, way).await? {
+    if is_left_out(rule, matched).await? {
         return Ok(Seen::Nothing);
     }
     let template = match task {
         DailyTask::PasswordExpiry(_) if person.at > ports.now() && plan.reminds_of(rule, person.at) => {
             Some(MailTemplate::PasswordExpiry)
         }
-        DailyTask::Registration(_) => called(ports, plan, (policy, rule), way, person.at).await?,
+        DailyTask::Registration(_) => called(ports, plan, (policy, rule), matched, person.at).await?,
         DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) => None,
     };
     let Some(template) = template else { return Ok(Seen::Nothing) };
@@ -175,13 +175,13 @@ async fn judged(
     Ok(Seen::Due(TaskMail { subject: person.subject, content, not_after }))
 }
 
-async fn is_left_out(rule: &ReminderRule, way: &Way) -> Result<bool, DirectoryError> {
-    let here = rule.except.iter().filter(|group| group.connection == way.record.user.connection);
+async fn is_left_out(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+    let here = rule.except.iter().filter(|group| group.connection == matched.record.user.connection);
     let groups: Vec<DistinguishedName> = here.map(|group| group.group.clone()).collect();
     if groups.is_empty() {
         return Ok(false);
     }
-    let belonging = way.directory.belonging(&way.record, &groups, &[]).await?;
+    let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
     for group in &belonging.gone {
         tracing::warn!(%group, "a group that is excluded from reminders does not exist");
     }
@@ -194,12 +194,12 @@ async fn called(
     ports: &Ports,
     plan: &TaskPlan,
     (policy, rule): (&ManagementPolicy, &ReminderRule),
-    way: &Way,
+    matched: &DirectoryMatch,
     created: Timestamp,
 ) -> Result<Option<MailTemplate>, DirectoryError> {
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
-    let user = &way.record.user;
-    let held = way.directory.read_profile(user).await?;
+    let user = &matched.record.user;
+    let held = matched.directory.read_profile(user).await?;
     let lack = match profile_store::open(ports, user.guid, &held) {
         Stored::Profile(registered)
             if policy.qa.is_satisfied_by(&registered.profile, registered.made_under) =>

@@ -1,11 +1,11 @@
 //! One helpdesk task in two parts: the first reads all input from the form, the second does the task. So a workflow starts no task while
 //! its form has errors.
 
-use super::deeds::{self, Help};
 use super::desk::{Desk, Outcome, Said, Shown};
 use super::passcode::{self, Wanted};
 use super::person_status::PersonStatus;
 use super::reset::{self, NewPassword};
+use super::tasks::{self, Help};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Message;
@@ -48,13 +48,13 @@ impl Errand {
     /// Does the task and returns the text for the operator. Secrets for the operator go into `shown`, even if the task fails.
     pub(crate) async fn run(self, help: &Help<'_>, shown: &mut Shown) -> Result<Message, Failure> {
         match self {
-            Self::LiftLock => deeds::lift_lock(help).await,
+            Self::LiftLock => tasks::lift_lock(help).await,
             Self::AssignPasscode(wanted) => passcode::assign(help, wanted, shown).await,
-            Self::EnforceUpdate => deeds::enforce_update(help).await,
+            Self::EnforceUpdate => tasks::enforce_update(help).await,
             Self::ResetPassword(new) => reset::reset(help, new, shown).await,
-            Self::ForceChange => deeds::force_change(help).await,
-            Self::UnlockAccount => deeds::unlock_account(help).await,
-            Self::EnableAccount => deeds::enable_account(help).await,
+            Self::ForceChange => tasks::force_change(help).await,
+            Self::UnlockAccount => tasks::unlock_account(help).await,
+            Self::EnableAccount => tasks::enable_account(help).await,
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Assigns a passcode to a user. The operator sees it once, and it is stored nowhere in clear. A new passcode replaces the one before. A
 //! repeated form creates none.
 
-use super::deeds::Help;
 use super::desk::Shown;
 use super::person_status::PersonStatus;
+use super::tasks::Help;
 use crate::failure::Failure;
 use crate::locale::text;
 use crate::locale::{Key, Message};

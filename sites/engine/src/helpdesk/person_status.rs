@@ -9,7 +9,7 @@ use crate::locale::audit_text;
 use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
 use crate::people::sign_in;
-use crate::people::{self, Person, Way, Ways};
+use crate::people::{self, DirectoryMatch, DirectoryMatches, Person};
 use crate::profiles::profile_store::{self, Stored};
 use crate::run::step_form::RuleText;
 use passquorum_domain::authentication::lockout::AttemptTarget;
@@ -137,29 +137,30 @@ pub async fn look_up(desk: &Desk, wanted: Wanted<'_>, records: usize) -> Result<
     let Some(operator) = sign_in::in_use(ports, config, &desk.staff).await? else {
         return Ok(Search::NotServed);
     };
-    let helps_all = sign_in::way_in(&config.helpdesk, &operator).await?.is_some();
+    let helps_all = sign_in::match_in(&config.helpdesk, &operator).await?.is_some();
     let person = match wanted {
         Wanted::Named(name) => people::find(ports, config, name).await?,
         Wanted::Known(user) => {
-            people::ways_of(ports, config, user).await?.map_or(Person::Nobody, Person::One)
+            people::matches_of(ports, config, user).await?.map_or(Person::Nobody, Person::One)
         }
     };
-    let ways = match person {
-        Person::One(ways) => ways,
+    let matches = match person {
+        Person::One(matches) => matches,
         // An operator of some policies must not learn about other users.
         Person::Several if helps_all => return Ok(Search::Several),
         Person::Several | Person::Nobody => return Ok(Search::NotServed),
     };
-    let Some((policy, way)) = people::serving(config, &ways).await? else {
+    let Some((policy, matched)) = people::serving(config, &matches).await? else {
         return Ok(Search::NotServed);
     };
-    if !helps_all && sign_in::way_in(&policy.helpdesk.groups, &operator).await?.is_none() {
+    if !helps_all && sign_in::match_in(&policy.helpdesk.groups, &operator).await?.is_none() {
         return Ok(Search::NotServed);
     }
     if sign_in::is_kept_out(&policy.helpdesk.denied, &operator).await? {
         return Ok(Search::NotServed);
     }
-    let status = status_of(desk, &state, policy, (way, &ways), (&operator, helps_all), records).await?;
+    let status =
+        status_of(desk, &state, policy, (matched, &matches), (&operator, helps_all), records).await?;
     Ok(Search::Served(Box::new(status)))
 }
 
@@ -167,18 +168,18 @@ async fn status_of(
     desk: &Desk,
     state: &State,
     policy: &ManagementPolicy,
-    (way, ways): (&Way, &Ways),
-    (operator, helps_all): (&Ways, bool),
+    (matched, matches): (&DirectoryMatch, &DirectoryMatches),
+    (operator, helps_all): (&DirectoryMatches, bool),
     records: usize,
 ) -> Result<PersonStatus, Failure> {
     let (ports, now) = (&desk.app.ports, desk.app.ports.now());
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let Way { record, directory } = way;
+    let DirectoryMatch { record, directory } = matched;
     let subject = people::subject(ports, record.user.guid)?;
     let guid = record.user.guid;
     let held = directory.read_profile(&record.user).await?;
     let stored = profile_store::open(ports, guid, &held);
-    let is_staff = sign_in::is_staff(config, ways).await?;
+    let is_staff = sign_in::is_staff(config, matches).await?;
     let owner = PasswordOwner::from((**record).clone());
     let target = AttemptTarget::User(subject);
     let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
@@ -220,8 +221,8 @@ async fn status_of(
         record: (**record).clone(),
     };
     let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
-    let mut ways = std::iter::once(None).chain(workflows);
-    if ways.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
+    let mut places = std::iter::once(None).chain(workflows);
+    if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
         let domain = directory.password_rules(&status.record.user).await?;
         status.rules = effective_rules(&policy.password_rules, Some(&domain));
     }

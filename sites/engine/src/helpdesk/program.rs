@@ -166,7 +166,7 @@ pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<Sign
     };
     let signing_in = async {
         let attempt = sign_in::sign_in_from(ports, Site::Helpdesk, &name, &password, visitor.origin());
-        let staff = app.on_the_grid(attempt).await.map_err(|failure| match failure.code {
+        let staff = app.with_fixed_timing(attempt).await.map_err(|failure| match failure.code {
             ErrorCode::WrongCredentials if failure.message.is_none() => failure.saying(text::WRONG_PASSWORD),
             _ => failure,
         })?;

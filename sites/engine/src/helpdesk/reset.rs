@@ -1,9 +1,9 @@
 //! *Reset password*: the operator types a new password, or one is generated and shown once. The policy's rules and the domain's history
 //! apply as they do for the user. Passwords of staff cannot be reset here.
 
-use super::deeds::{Help, Known, done};
 use super::desk::{Desk, Shown};
 use super::person_status::PersonStatus;
+use super::tasks::{Help, Known, done};
 use crate::activity::new_password;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;

@@ -4,15 +4,15 @@
 //! before each task its permission is checked again, and a task that would change nothing is skipped; the first failed task ends the
 //! workflow; a form is carried out once, and to its end even if the browser goes away.
 
-use super::deeds::Help;
 use super::desk::{Desk, Outcome, Said, Shown};
 use super::errand::Errand;
 use super::first;
 use super::person_status::PersonStatus;
+use super::tasks::Help;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts};
-use crate::run::{Deed, TicketEnd, carry_out};
+use crate::run::{TicketEnd, carry_out};
 use crate::visitor::Form;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
 use passquorum_domain::state::ticket::TicketKind;
@@ -127,8 +127,8 @@ pub async fn run(desk: &Desk, form: &Arc<Form>) -> Outcome {
     if !judged.note.is_empty() {
         note = format!("{note}; {}", judged.note);
     }
-    let deed: Deed = help.deed(TicketKind::HelpdeskWorkflow, note)?;
-    let (own, sent, ticket) = (desk.clone(), Arc::clone(form), deed.ticket);
+    let change = help.ticketed_change(TicketKind::HelpdeskWorkflow, note)?;
+    let (own, sent, ticket) = (desk.clone(), Arc::clone(form), change.ticket);
     // The ticket stores only how the workflow ended. The details for the operator go through this channel, and are lost if the browser
     // is gone.
     let (tell, told) = oneshot::channel();
@@ -143,7 +143,7 @@ pub async fn run(desk: &Desk, form: &Arc<Form>) -> Outcome {
         drop(tell.send(Ok((run, shown))));
         end
     };
-    if let TicketEnd::NotOpened(failure) = carry_out(&desk.app.ports, deed, work).await? {
+    if let TicketEnd::NotOpened(failure) = carry_out(&desk.app.ports, change, work).await? {
         return Err(failure);
     }
     let broke_off = |error| Failure::new(ErrorCode::UnknownOutcome).because(error);

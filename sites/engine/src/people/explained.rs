@@ -51,17 +51,17 @@ fn in_words(decision: &ScopeDecision, serves: bool) -> String {
 
 pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failure> {
     let config = ports.current_config().await?;
-    let ways = match people::find(ports, &config, name).await? {
-        Person::One(ways) => ways,
+    let matches = match people::find(ports, &config, name).await? {
+        Person::One(matches) => matches,
         Person::Nobody => return Ok(Explained::Nobody),
         Person::Several => return Ok(Explained::Several),
     };
     let mut serving = None;
-    let policies = people::decisions(&config, &ways).await?.into_iter();
-    let decided = policies.map(|(policy, way, decision)| {
+    let policies = people::decisions(&config, &matches).await?.into_iter();
+    let decided = policies.map(|(policy, matched, decision)| {
         let serves = serving.is_none() && matches!(decision, ScopeDecision::Allowed(_));
         if serves {
-            serving = Some(way);
+            serving = Some(matched);
         }
         Decided {
             id: policy.id,
@@ -72,7 +72,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failu
         }
     });
     let policies = decided.collect();
-    let record = &serving.unwrap_or(&ways.first).record;
+    let record = &serving.unwrap_or(&matches.first).record;
     let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
     Ok(Explained::One { dn: record.dn.to_string(), domain: connection.alias.clone(), policies })
 }

@@ -8,7 +8,7 @@ use crate::failure::problems::Problems;
 use crate::locale::Key;
 use crate::locale::text;
 use crate::people::permission::Rights;
-use crate::people::{self, Person, Way, Ways};
+use crate::people::{self, DirectoryMatch, DirectoryMatches, Person};
 use crate::ports::Ports;
 use crate::ports::attempt;
 use crate::ports::limits::{self, Origin};
@@ -61,14 +61,14 @@ pub async fn sign_in_from(
     let config = ports.current_config().await?;
     let note = format!("{name} from {source}");
     let person = people::find(ports, &config, name).await?;
-    let ways = match person {
+    let matches = match person {
         // Wrong passwords would lock the access account in the domain, and the realm would lose its directory.
-        Person::One(ways) if ways.are_to_access_account(&config) => Err(Refusal::AccessAccount),
-        Person::One(ways) => Ok(ways),
+        Person::One(matches) if matches.is_access_account(&config) => Err(Refusal::AccessAccount),
+        Person::One(matches) => Ok(matches),
         Person::Nobody | Person::Several => Err(Refusal::NoSuchUser),
     };
-    let ways = match ways {
-        Ok(ways) => ways,
+    let matches = match matches {
+        Ok(matches) => matches,
         Err(why) => {
             let counter = counter(ports, site, people::nobody(ports, &config, name)?)?;
             let policy = lockout_of(&config, first_policy(&config));
@@ -77,22 +77,22 @@ pub async fn sign_in_from(
             return refuse(ports, site, name, source, why).await;
         }
     };
-    let subject = people::subject(ports, ways.guid())?;
+    let subject = people::subject(ports, matches.guid())?;
     // A guess is enough here: only administrators can correct a scope that cannot be decided, so they must get in.
-    let policy = people::likely(&config, &ways).await?;
-    let with_role = way_of_role(&config, site, &ways).await?;
+    let policy = people::likely(&config, &matches).await?;
+    let with_role = match_with_role(&config, site, &matches).await?;
     let elsewhere = match with_role {
         Some(_) => None,
-        None => way_of_role(&config, other(site), &ways).await?,
+        None => match_with_role(&config, other(site), &matches).await?,
     };
-    let Way { record, directory } = with_role.or(elsewhere).unwrap_or(&ways.first);
+    let DirectoryMatch { record, directory } = with_role.or(elsewhere).unwrap_or(&matches.first);
     let policy = lockout_of(&config, policy.map(|policy| policy.id).or(first_policy(&config)));
     let counted = attempt::count(ports, counter(ports, site, subject)?, policy, &note).await?;
     let refusal = match directory.check_password(record, password).await? {
         PasswordCheck::Wrong | PasswordCheck::Barred(_) => Some(Refusal::WrongPassword),
-        PasswordCheck::Right if elsewhere.is_some() && is_usable(&ways) => Some(Refusal::OtherSite),
+        PasswordCheck::Right if elsewhere.is_some() && is_usable(&matches) => Some(Refusal::OtherSite),
         _ if with_role.is_none() => Some(Refusal::NoRole),
-        PasswordCheck::Right if is_usable(&ways) => None,
+        PasswordCheck::Right if is_usable(&matches) => None,
         PasswordCheck::Right | PasswordCheck::RightButMustChange => Some(Refusal::NotUsable),
     };
     // A right password without a role stays counted: otherwise this form would be an oracle for passwords. A visitor with a role on
@@ -101,12 +101,12 @@ pub async fn sign_in_from(
     match refusal {
         None => {
             let groups = match site {
-                Site::Admin => Some(marks(ports, &administrator_groups(&config, &ways).await?)?),
+                Site::Admin => Some(marks(ports, &administrator_groups(&config, &matches).await?)?),
                 Site::Helpdesk | Site::SelfService => None,
             };
             ports.record(Actor::User(subject), AuditEvent::SignedIn(site), Some(subject), &note).await?;
             let UserRecord { user, display_name, .. } = (**record).clone();
-            Ok(Staff { site, user, subject, display_name, groups, password_set: password_set(&ways) })
+            Ok(Staff { site, user, subject, display_name, groups, password_set: password_set(&matches) })
         }
         Some(why) => refuse(ports, site, name, source, why).await,
     }
@@ -169,11 +169,11 @@ fn first_policy(config: &RealmConfig) -> Option<PolicyId> {
 }
 
 /// The connection through which a user may use a site, if any. Operators of any single policy may use the Helpdesk site.
-pub async fn way_of_role<'w>(
+pub async fn match_with_role<'w>(
     config: &RealmConfig,
     site: Site,
-    ways: &'w Ways,
-) -> Result<Option<&'w Way>, DirectoryError> {
+    matches: &'w DirectoryMatches,
+) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
     let scopes: Vec<RoleScope> = match site {
         Site::Admin => config.administrators.iter().map(AdministratorGroup::members).collect(),
         Site::Helpdesk => {
@@ -182,25 +182,25 @@ pub async fn way_of_role<'w>(
         }
         Site::SelfService => Vec::new(),
     };
-    way_in(&scopes, ways).await
+    match_in(&scopes, matches).await
 }
 
 /// Whether a user may use the Admin or the Helpdesk site.
-pub async fn is_staff(config: &RealmConfig, ways: &Ways) -> Result<bool, DirectoryError> {
-    Ok(way_of_role(config, Site::Admin, ways).await?.is_some()
-        || way_of_role(config, Site::Helpdesk, ways).await?.is_some())
+pub async fn is_staff(config: &RealmConfig, matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+    Ok(match_with_role(config, Site::Admin, matches).await?.is_some()
+        || match_with_role(config, Site::Helpdesk, matches).await?.is_some())
 }
 
 /// The groups of administrators that a user is in. The search stops at a group with all rights.
 async fn administrator_groups<'c>(
     config: &'c RealmConfig,
-    ways: &Ways,
+    matches: &DirectoryMatches,
 ) -> Result<Vec<&'c AdministratorGroup>, DirectoryError> {
     let (full, limited): (Vec<_>, Vec<_>) =
         config.administrators.iter().partition(|group| group.role.is_full());
     let mut groups = Vec::new();
     for group in full.into_iter().chain(limited) {
-        if way_in(&[group.members()], ways).await?.is_some() {
+        if match_in(&[group.members()], matches).await?.is_some() {
             groups.push(group);
             if group.role.is_full() {
                 break;
@@ -215,19 +215,22 @@ fn marks(ports: &Ports, groups: &[&AdministratorGroup]) -> Result<Vec<GroupMark>
 }
 
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
-pub async fn way_in<'w>(scopes: &[RoleScope], ways: &'w Ways) -> Result<Option<&'w Way>, DirectoryError> {
-    for way in ways.iter() {
-        if !membership(scopes, way).await?.to.is_empty() {
-            return Ok(Some(way));
+pub async fn match_in<'w>(
+    scopes: &[RoleScope],
+    matches: &'w DirectoryMatches,
+) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
+    for matched in matches.iter() {
+        if !membership(scopes, matched).await?.to.is_empty() {
+            return Ok(Some(matched));
         }
     }
     Ok(None)
 }
 
 /// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
-pub async fn is_kept_out(denied: &[RoleScope], ways: &Ways) -> Result<bool, DirectoryError> {
-    for way in ways.iter() {
-        let Belonging { to, gone } = membership(denied, way).await?;
+pub async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+    for matched in matches.iter() {
+        let Belonging { to, gone } = membership(denied, matched).await?;
         if !to.is_empty() || !gone.is_empty() {
             return Ok(true);
         }
@@ -236,15 +239,15 @@ pub async fn is_kept_out(denied: &[RoleScope], ways: &Ways) -> Result<bool, Dire
 }
 
 /// The groups that a user is in, among those of this connection's domain.
-async fn membership(scopes: &[RoleScope], way: &Way) -> Result<Belonging, DirectoryError> {
-    let own = |scope: &&RoleScope| scope.connection == way.record.user.connection;
+async fn membership(scopes: &[RoleScope], matched: &DirectoryMatch) -> Result<Belonging, DirectoryError> {
+    let own = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
     let mut groups: Vec<_> = scopes.iter().filter(own).map(|scope| scope.group.clone()).collect();
     groups.sort();
     groups.dedup();
     if groups.is_empty() {
         return Ok(Belonging::default());
     }
-    let belonging = way.directory.belonging(&way.record, &groups, &[]).await?;
+    let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
     for group in &belonging.gone {
         tracing::warn!(%group, "a group that a role names does not exist");
     }
@@ -252,13 +255,13 @@ async fn membership(scopes: &[RoleScope], way: &Way) -> Result<Belonging, Direct
 }
 
 /// Whether the account is active and its password need not be changed first.
-fn is_usable(ways: &Ways) -> bool {
-    let is_out = |way: &Way| {
-        let AccountStatus { disabled, expired, must_change_password, locked: _ } = way.record.status;
+fn is_usable(matches: &DirectoryMatches) -> bool {
+    let is_out = |matched: &DirectoryMatch| {
+        let AccountStatus { disabled, expired, must_change_password, locked: _ } = matched.record.status;
         // A lock in the domain does not count: any stranger could cause one by wrong passwords and so end a session.
         disabled || expired || must_change_password
     };
-    !ways.iter().any(is_out)
+    !matches.iter().any(is_out)
 }
 
 /// Looks up a user who is signed in. Returns none if the account is gone or not usable, or if the password was changed since the sign-in.
@@ -266,43 +269,46 @@ pub async fn in_use(
     ports: &Ports,
     config: &RealmConfig,
     staff: &Staff,
-) -> Result<Option<Ways>, DirectoryError> {
+) -> Result<Option<DirectoryMatches>, DirectoryError> {
     // A domain controller may lag behind another, so an earlier time is no sign of a change.
-    let is_same = |ways: &Ways| staff.password_set.is_none_or(|at| password_set(ways) <= Some(at));
-    Ok(people::ways_of(ports, config, &staff.user).await?.filter(|ways| is_usable(ways) && is_same(ways)))
+    let is_same =
+        |matches: &DirectoryMatches| staff.password_set.is_none_or(|at| password_set(matches) <= Some(at));
+    Ok(people::matches_of(ports, config, &staff.user)
+        .await?
+        .filter(|matches| is_usable(matches) && is_same(matches)))
 }
 
 /// When the user's password was last set, as far as the queried domain controllers know.
-fn password_set(ways: &Ways) -> Option<Timestamp> {
-    ways.iter().filter_map(|way| way.record.password_set).max()
+fn password_set(matches: &DirectoryMatches) -> Option<Timestamp> {
+    matches.iter().filter_map(|matched| matched.record.password_set).max()
 }
 
 /// Whether the directory still supports a session.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Ground {
+pub enum SessionCheck {
     /// The account is usable and has a role on the site, with these rights on the Admin site.
     Role(Rights),
     /// The account is no longer usable or has no role any more.
-    Gone,
+    Ended,
     /// The directory does not answer.
     Unknown,
 }
 
 /// Asks the directory whether the session is still valid. Any answer other than a role ends it.
-pub async fn ground(ports: &Ports, config: &RealmConfig, staff: &Staff) -> Ground {
+pub async fn check_session(ports: &Ports, config: &RealmConfig, staff: &Staff) -> SessionCheck {
     let asked = async {
-        let Some(ways) = in_use(ports, config, staff).await? else { return Ok(Ground::Gone) };
+        let Some(matches) = in_use(ports, config, staff).await? else { return Ok(SessionCheck::Ended) };
         let rights = match staff.site {
-            Site::Admin => Some(Rights::of(administrator_groups(config, &ways).await?)),
-            site => way_of_role(config, site, &ways).await?.map(|_| Rights::default()),
+            Site::Admin => Some(Rights::of(administrator_groups(config, &matches).await?)),
+            site => match_with_role(config, site, &matches).await?.map(|_| Rights::default()),
         };
         let is_role = |rights: &Rights| staff.site != Site::Admin || !rights.is_none();
-        Ok(rights.filter(is_role).map_or(Ground::Gone, Ground::Role))
+        Ok(rights.filter(is_role).map_or(SessionCheck::Ended, SessionCheck::Role))
     };
     asked.await.unwrap_or_else(|DirectoryError { reason, .. }| {
         let goes_on = cannot_be_asked(reason);
         tracing::warn!(%reason, goes_on, "cannot check the roles of a signed-in operator");
-        if goes_on { Ground::Unknown } else { Ground::Gone }
+        if goes_on { SessionCheck::Unknown } else { SessionCheck::Ended }
     })
 }
 
@@ -310,7 +316,7 @@ pub async fn ground(ports: &Ports, config: &RealmConfig, staff: &Staff) -> Groun
 /// until the session ends: administrators are needed most during an outage of the domain, and only they can correct a changed access
 /// account or certificate authority.
 pub async fn rights(ports: &Ports, config: &RealmConfig, staff: &Staff) -> Result<Rights, Failure> {
-    rights_on(ports, config, staff, ground(ports, config, staff).await)
+    rights_on(ports, config, staff, check_session(ports, config, staff).await)
 }
 
 /// The same, if the directory was asked already.
@@ -318,12 +324,12 @@ pub fn rights_on(
     ports: &Ports,
     config: &RealmConfig,
     staff: &Staff,
-    ground: Ground,
+    check: SessionCheck,
 ) -> Result<Rights, Failure> {
-    Ok(match ground {
-        Ground::Role(rights) => rights,
-        Ground::Gone => Rights::default(),
-        Ground::Unknown => rights_at_sign_in(ports, config, staff)?,
+    Ok(match check {
+        SessionCheck::Role(rights) => rights,
+        SessionCheck::Ended => Rights::default(),
+        SessionCheck::Unknown => rights_at_sign_in(ports, config, staff)?,
     })
 }
 

@@ -54,7 +54,7 @@ impl App {
 
 impl App {
     /// Runs a step and returns at the next multiple of the time grid, so that its real duration stays hidden.
-    pub async fn on_the_grid<T>(&self, step: impl Future<Output = T>) -> T {
+    pub async fn with_fixed_timing<T>(&self, step: impl Future<Output = T>) -> T {
         let grid = self.settings.answer_grid;
         let began = Instant::now();
         let result = step.await;

@@ -17,19 +17,19 @@ use std::net::IpAddr;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Origin {
     pub address: IpAddr,
-    pub by_way_of: Option<Way>,
+    pub by_way_of: Option<Intermediary>,
 }
 
 /// Who reported the address of a visitor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Way {
+pub enum Intermediary {
     /// A node in the perimeter.
     Node(NodeId),
     /// A program that users talk to, by its API token.
     Program(ApiTokenId),
 }
 
-impl fmt::Display for Way {
+impl fmt::Display for Intermediary {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Node(node) => write!(f, "node {node}"),
@@ -96,10 +96,10 @@ mod tests {
         let address: IpAddr = [192, 0, 2, 1].into();
         assert_eq!(Origin::from(address).to_string(), "192.0.2.1");
         let told = |way| Origin { address, by_way_of: Some(way) }.to_string();
-        assert_eq!(told(Way::Node(NodeId(4))), "192.0.2.1 by way of node 4");
+        assert_eq!(told(Intermediary::Node(NodeId(4))), "192.0.2.1 by way of node 4");
         let token = ApiTokenId(uuid::Uuid::nil());
         assert_eq!(
-            told(Way::Program(token)),
+            told(Intermediary::Program(token)),
             "192.0.2.1 by way of API token 00000000-0000-0000-0000-000000000000"
         );
     }

@@ -6,7 +6,7 @@
 
 use crate::failure::Failure;
 use crate::ports::SiteSettings;
-use crate::ports::limits::{Origin, Way};
+use crate::ports::limits::{Intermediary, Origin};
 use passquorum_domain::rate_limit::{Place, Places, Source, Window};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -32,7 +32,7 @@ struct Sources {
     settings: Arc<SiteSettings>,
     requests: Arc<Places>,
     wrong_tokens: Window,
-    begun: Window<(Source, Option<Way>)>,
+    begun: Window<(Source, Option<Intermediary>)>,
     counts: Arc<Semaphore>,
 }
 

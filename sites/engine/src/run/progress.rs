@@ -128,7 +128,7 @@ impl Within {
 #[derive(Debug, Clone, Copy)]
 pub enum Use {
     /// The step's own change.
-    Deed,
+    Change,
     /// A command that runs before that change.
     AskFirst,
 }
@@ -207,7 +207,7 @@ impl Progress {
     /// The ticket for this state of the run and this purpose. The same state always gives the same ticket, which the log opens only once.
     pub fn ticket(&self, ports: &Ports, for_use: Use) -> Result<TicketId, Failure> {
         let purpose = match for_use {
-            Use::Deed => "ticket",
+            Use::Change => "ticket",
             Use::AskFirst => "ticket to ask first",
         };
         Ok(TicketId(as_uuid(self.draw(ports, purpose, self.tickets)?)?))

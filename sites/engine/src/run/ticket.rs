@@ -71,7 +71,7 @@ impl TicketEnd {
 }
 
 /// One change under a ticket, as the log records it.
-pub struct Deed {
+pub struct TicketedChange {
     pub actor: Actor,
     /// The user whom it concerns.
     pub subject: KeyedHash,
@@ -103,8 +103,8 @@ pub fn taking_away<T: Send + 'static, E: Undone>(
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<Ticketed<T, E>, Failure> {
     let notice = context.notice(kind).map(|notice| notice.also_to(former));
-    let deed = Deed { notice, ..deed(context, kind, Use::Deed)? };
-    Ok(ticketed(context, deed, work))
+    let change = TicketedChange { notice, ..ticketed_change(context, kind, Use::Change)? };
+    Ok(ticketed(context, change, work))
 }
 
 /// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
@@ -112,22 +112,22 @@ pub fn ask_first<T: Send + 'static>(
     context: &Context<'_>,
     work: impl Future<Output = Result<T, ExtensionError>> + Send + 'static,
 ) -> Result<Ticketed<T, ExtensionError>, Failure> {
-    Ok(ticketed(context, deed(context, TicketKind::RunCommand, Use::AskFirst)?, work))
+    Ok(ticketed(context, ticketed_change(context, TicketKind::RunCommand, Use::AskFirst)?, work))
 }
 
 fn ticketed<T: Send + 'static, E: Undone>(
     context: &Context<'_>,
-    deed: Deed,
+    change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Ticketed<T, E> {
     let ports = context.app.ports.clone();
-    Box::pin(async move { carry_out(&ports, deed, work).await })
+    Box::pin(async move { carry_out(&ports, change, work).await })
 }
 
 /// A change for the run's user that sends no mail.
-fn deed(context: &Context<'_>, kind: TicketKind, for_use: Use) -> Result<Deed, Failure> {
+fn ticketed_change(context: &Context<'_>, kind: TicketKind, for_use: Use) -> Result<TicketedChange, Failure> {
     let subject = context.subject();
-    Ok(Deed {
+    Ok(TicketedChange {
         actor: Actor::User(subject),
         subject,
         ticket: context.progress.ticket(&context.app.ports, for_use)?,
@@ -141,11 +141,11 @@ fn deed(context: &Context<'_>, kind: TicketKind, for_use: Use) -> Result<Deed, F
 /// could stay open and block the next try.
 pub async fn carry_out<T: Send + 'static, E: Undone>(
     ports: &Ports,
-    deed: Deed,
+    change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<TicketEnd<T, E>, Failure> {
     let ports = ports.clone();
-    tokio::spawn(open_and_do(ports, deed, work)).await.unwrap_or_else(|error| {
+    tokio::spawn(open_and_do(ports, change, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "the task that changes the directory panicked");
         Ok(TicketEnd::Unknown)
     })
@@ -153,10 +153,10 @@ pub async fn carry_out<T: Send + 'static, E: Undone>(
 
 async fn open_and_do<T, E: Undone>(
     ports: Ports,
-    deed: Deed,
+    change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
 ) -> Result<TicketEnd<T, E>, Failure> {
-    let Deed { actor, subject, ticket, kind, note, notice } = deed;
+    let TicketedChange { actor, subject, ticket, kind, note, notice } = change;
     let letter = match notice {
         Some(notice) => notice.look_up(&ports).await,
         None => None,

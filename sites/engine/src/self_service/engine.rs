@@ -132,7 +132,7 @@ impl Engine {
             domain: form.text(DOMAIN).filter(|domain| !domain.is_empty()),
             near: form.text(CONTROLLER).and_then(ClientController::parse),
         };
-        let mut progress = self.0.on_the_grid(begin(&self.0, visitor.origin(), task, &asked)).await?;
+        let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
         progress.language = language_of(form, LANGUAGE);
         Ok(Answer::Begun(progress.keep(&self.0.ports, visitor.browser(), progress.expires)?))
     }
@@ -228,7 +228,7 @@ impl Engine {
         step: impl Future<Output = Result<T, Failure>>,
     ) -> Result<T, Failure> {
         if !stage.has_proved(progress) || stage.present(progress).is_some_and(Activity::authenticates) {
-            self.0.on_the_grid(step).await
+            self.0.with_fixed_timing(step).await
         } else {
             step.await
         }
@@ -343,22 +343,22 @@ async fn served<'c>(
     asked: &Asked<'_>,
 ) -> Result<Result<Served<'c>, NotServed>, Failure> {
     let found = match &asked.person {
-        Some(user) => people::ways_of(&app.ports, config, user)
+        Some(user) => people::matches_of(&app.ports, config, user)
             .await
-            .map(|ways| ways.map_or(Person::Nobody, Person::One)),
+            .map(|matches| matches.map_or(Person::Nobody, Person::One)),
         None => people::find_near(&app.ports, config, name, asked.near.as_ref()).await,
     };
-    let ways = match found.map_err(|error| people::cannot_ask(error, config, name))? {
-        Person::One(ways) => ways,
+    let matches = match found.map_err(|error| people::cannot_ask(error, config, name))? {
+        Person::One(matches) => matches,
         Person::Nobody => return Ok(Err(NotServed::NoSuchUser)),
         Person::Several => return Ok(Err(NotServed::Ambiguous)),
     };
-    let Some((policy, way)) = people::serving(config, &ways).await? else {
+    let Some((policy, matched)) = people::serving(config, &matches).await? else {
         return Ok(Err(NotServed::OutsideEveryScope));
     };
     let Some(workflow) = task.of(policy) else { return Ok(Err(NotServed::TaskNotOffered)) };
-    let hash = people::subject(&app.ports, ways.guid())?;
-    Ok(Ok((policy, workflow, Subject::User { user: way.record.user.clone(), hash })))
+    let hash = people::subject(&app.ports, matches.guid())?;
+    Ok(Ok((policy, workflow, Subject::User { user: matched.record.user.clone(), hash })))
 }
 
 async fn not_served(app: &App, origin: Origin, name: &LoginName, why: NotServed) -> Result<(), Failure> {

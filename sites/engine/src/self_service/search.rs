@@ -77,8 +77,8 @@ async fn people(
                 continue;
             }
             seen.push(user.guid);
-            let Some(ways) = people::ways_of(ports, config, user).await? else { continue };
-            if people::serving(config, &ways).await?.is_none() {
+            let Some(matches) = people::matches_of(ports, config, user).await? else { continue };
+            if people::serving(config, &matches).await?.is_none() {
                 continue;
             }
             let name: String = candidate.record.display_name.chars().take(64).collect();

@@ -34,7 +34,7 @@ async fn nothing_is_done_for_a_caller_who_is_not_verified_and_a_verification_hol
     assert!(!page.html.contains("/helpdesk/reset") && !page.html.contains("/helpdesk/passcode"));
     assert_eq!(page.html.matches("name=\"answer-").count(), 1, "{}", page.html);
     assert_eq!(answers(&page).len(), 1, "of the mandatory ones");
-    for (path, _, more) in DEEDS {
+    for (path, _, more) in TASK_FORMS {
         let refused = act(&mut browser, path, &named(&world, "alice", path), more).await;
         assert_eq!(refused.status, StatusCode::FORBIDDEN, "{path}");
     }

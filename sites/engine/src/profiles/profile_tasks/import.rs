@@ -83,15 +83,15 @@ async fn one(
     let Ok(name) = LoginName::parse(&typed) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or mail address".to_owned());
     };
-    let ways = match people::find(&desk.ports, config, &name).await? {
-        Person::One(ways) => ways,
+    let matches = match people::find(&desk.ports, config, &name).await? {
+        Person::One(matches) => matches,
         Person::Nobody => return failed(ErrorCode::NotFound, "no user has this name".to_owned()),
         Person::Several => return failed(ErrorCode::NotFound, "several users have this name".to_owned()),
     };
-    let Some((policy, way)) = people::serving(config, &ways).await? else {
+    let Some((policy, matched)) = people::serving(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
     };
-    let (user, directory) = (way.record.user.clone(), Arc::clone(&way.directory));
+    let (user, directory) = (matched.record.user.clone(), Arc::clone(&matched.directory));
     let answers =
         match answers.into_iter().map(|given| taken(&policy.qa, given)).collect::<Result<Vec<_>, _>>() {
             Ok(answers) => answers,

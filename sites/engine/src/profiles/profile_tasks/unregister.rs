@@ -164,8 +164,8 @@ async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> 
     if record.status.disabled || record.status.expired {
         return Ok(false);
     }
-    match people::ways_of(ports, config, &record.user).await? {
-        Some(ways) => Ok(people::serving(config, &ways).await?.is_some()),
+    match people::matches_of(ports, config, &record.user).await? {
+        Some(matches) => Ok(people::serving(config, &matches).await?.is_some()),
         None => Ok(false),
     }
 }

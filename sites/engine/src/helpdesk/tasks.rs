@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::locale::{Key, Message};
 use crate::people::notify::{self, Notice};
 use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::run::{Deed, TicketEnd, carry_out};
+use crate::run::{TicketEnd, TicketedChange, carry_out};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::profile::RequirementsDigest;
@@ -136,7 +136,12 @@ impl Help<'_> {
         let Self { desk, user, .. } = self;
         let (whom, actor) = ((&user.record.user, user.subject), desk.staff.actor());
         let notice = Notice::by_helpdesk(&user.config, &user.policy, whom, actor, (task, mail));
-        carry_out(&desk.app.ports, Deed { notice, ..self.deed(kind, desk.note(user))? }, work).await
+        carry_out(
+            &desk.app.ports,
+            TicketedChange { notice, ..self.ticketed_change(kind, desk.note(user))? },
+            work,
+        )
+        .await
     }
 
     /// Commits an action that changes only the log. A repeated form does not commit it again.
@@ -152,9 +157,9 @@ impl Help<'_> {
     }
 
     /// A change under the ticket of the form that sends no mail.
-    pub(crate) fn deed(&self, kind: TicketKind, note: String) -> Result<Deed, Failure> {
+    pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, Failure> {
         let (actor, subject) = (self.desk.staff.actor(), self.user.subject);
-        Ok(Deed { actor, subject, ticket: self.ticket()?, kind, note, notice: None })
+        Ok(TicketedChange { actor, subject, ticket: self.ticket()?, kind, note, notice: None })
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed
