@@ -67,7 +67,6 @@ pub struct RealmConfig {
     pub administrators: Vec<AdministratorGroup>,
     /// The groups that may use the Helpdesk site.
     pub helpdesk: Vec<RoleScope>,
-    /// The rest.
     pub general: GeneralSettings,
 }
 
@@ -75,7 +74,6 @@ pub struct RealmConfig {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DomainConnection {
-    /// Its id.
     pub id: ConnectionId,
     /// The name people see and may type before a backslash; at most 100 characters.
     pub alias: String,
@@ -102,8 +100,10 @@ pub enum DirectoryEndpoint {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LdapsSettings {
-    /// In order of preference: `ldaps://host` or `ldaps://host:port`; `dns://domain` or `dns://domain/site`, for the controllers
-    /// that DNS names; [`CLIENT_CONTROLLER`] and [`DEFAULT_CONTROLLER`].
+    /// In order of preference. Each entry is one of:
+    /// - `ldaps://host` or `ldaps://host:port`.
+    /// - `dns://domain` or `dns://domain/site`, for the controllers listed in DNS.
+    /// - [`CLIENT_CONTROLLER`] or [`DEFAULT_CONTROLLER`].
     pub servers: Vec<String>,
     /// Where users are searched.
     pub base: DistinguishedName,
@@ -140,7 +140,7 @@ impl LdapsSettings {
 }
 
 impl DomainConnection {
-    /// The feature level from which on it may be configured so.
+    /// The lowest feature level that allows this connection.
     fn needs(&self) -> FeatureLevel {
         match &self.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) => ldaps.needs(),
@@ -150,7 +150,7 @@ impl DomainConnection {
 }
 
 impl ConfigChange {
-    /// The feature level from which on it may be proposed.
+    /// The lowest feature level that allows this change.
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
@@ -212,31 +212,29 @@ impl RealmConfig {
         }
     }
 
-    /// The feature level from which on it may be had.
+    /// The lowest feature level that allows this configuration.
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         let connections = self.connections.iter().map(DomainConnection::needs);
         connections.max().unwrap_or_default().max(self.general.needs())
     }
 
-    /// The connection with this id.
     #[must_use]
     pub fn connection(&self, id: ConnectionId) -> Option<&DomainConnection> {
         self.connections.iter().find(|connection| connection.id == id)
     }
 
-    /// The policy with this id.
     #[must_use]
     pub fn policy(&self, id: PolicyId) -> Option<&ManagementPolicy> {
         self.policies.iter().find(|policy| policy.id == id)
     }
 
-    /// The configuration after a change, with the next revision; or all its problems, in words.
+    /// Applies a change and raises the revision. If the result is invalid, returns a message for each problem.
     pub fn with(&self, change: ConfigChange) -> Result<Self, Vec<Problem>> {
         self.changed(change).map_err(|faults| faults.into_iter().map(Problem::from).collect())
     }
 
-    /// The same, as the state remembers a refusal.
+    /// Like [`Self::with`], but returns the problems as codes, the form that the state stores.
     pub(crate) fn changed(&self, change: ConfigChange) -> Result<Self, Vec<InvalidField>> {
         let mut next = self.clone();
         match change {
@@ -264,13 +262,12 @@ impl RealmConfig {
         if problems.is_empty() { Ok(next) } else { Err(problems) }
     }
 
-    /// All problems, in words.
+    /// Validates the configuration and returns a message for each problem.
     #[must_use]
     pub fn problems(&self) -> Vec<Problem> {
         self.faults().into_iter().map(Problem::from).collect()
     }
 
-    /// All problems.
     pub(crate) fn faults(&self) -> Vec<InvalidField> {
         self.checked().problems
     }

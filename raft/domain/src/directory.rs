@@ -35,10 +35,7 @@ pub enum NameError {
     Empty,
     /// Longer than any name of its kind.
     #[error("it is longer than {max} characters")]
-    TooLong {
-        /// The most characters that are accepted.
-        max: usize,
-    },
+    TooLong { max: usize },
     /// A character that such a name cannot have.
     #[error("it holds a character that such a name cannot have")]
     BadCharacter,
@@ -72,7 +69,6 @@ impl DistinguishedName {
         Ok(Self(text.to_owned()))
     }
 
-    /// The DN as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -140,11 +136,11 @@ impl ClientController {
         &self.0
     }
 
-    /// Whether a host is meant: by its whole name, or by the first label of it alone.
+    /// Whether this name equals the host's full name or its first label.
     #[must_use]
     pub fn is(&self, host: &str) -> bool {
         let first_label = || host.split('.').next() == Some(self.0.as_str());
-        // Of an address the first part is no name.
+        // The first octet of an IP address is not a host name.
         host == self.0 || (host.parse::<std::net::IpAddr>().is_err() && first_label())
     }
 }
@@ -178,7 +174,7 @@ fn unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
     parts
 }
 
-/// A value without its escapes and quotes, its case and its blanks but one between words.
+/// Normalises a value: removes escapes and quotes, folds case, and leaves one space between words.
 fn plain_value(value: &str) -> String {
     let mut bytes = Vec::with_capacity(value.len());
     let mut rest = value.as_bytes();
@@ -230,7 +226,6 @@ impl fmt::Display for DistinguishedName {
 pub struct UserRef {
     /// The connection it was found through.
     pub connection: ConnectionId,
-    /// Its identity.
     pub guid: ObjectGuid,
     /// The domain controller that answered, so that later steps stay on it when they can.
     pub dc: String,
@@ -309,7 +304,6 @@ pub struct AccountStatus {
 /// The rules that the domain, or a fine-grained password settings object (PSO), sets for one user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainPasswordRules {
-    /// Their source.
     pub source: RulesSource,
     /// Fewest characters.
     pub min_length: u32,

@@ -52,7 +52,7 @@ fn take(change: ConfigChange) -> bool {
     }
 }
 
-/// Names, ids, passwords and answers: two lines of text, each taken for everything.
+/// Feeds two lines of text to the parsers of names, ids, passwords and answers.
 pub fn names(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let (first, second) = text.split_once('\n').unwrap_or((text, ""));

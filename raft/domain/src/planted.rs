@@ -1,7 +1,7 @@
-//! Bugs of the domain that the simulation has to catch. Only the simulation turns the feature on; without
-//! it every question is answered "no" at compile time.
+//! Deliberate bugs that the simulation has to catch. Only the simulation enables the feature. Without it, `on` is false
+//! at compile time.
 
-/// A bug on purpose.
+/// A deliberate bug.
 #[cfg_attr(not(feature = "planted"), allow(dead_code, unreachable_pub, reason = "in use with the feature"))]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Plant {

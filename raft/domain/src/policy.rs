@@ -30,7 +30,6 @@ use std::collections::BTreeSet;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ManagementPolicy {
-    /// Its id.
     pub id: PolicyId,
     /// Its name; at most 100 characters.
     pub name: String,
@@ -38,7 +37,7 @@ pub struct ManagementPolicy {
     pub scope: Vec<UserScope>,
     /// Questions and what a profile needs.
     pub qa: QaPolicy,
-    /// When wrong answers lock.
+    /// When wrong answers lock a user out.
     pub lockout: LockoutSettings,
     /// Password rules in addition to the domain's.
     pub password_rules: Vec<PasswordRule>,

@@ -48,7 +48,7 @@ use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// What is known of a proposal that was not answered with an outcome.
+/// Why a proposal returned no outcome.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ProposeError {
     /// Nothing was done: no leader could be reached, or it has no quorum.
@@ -60,7 +60,7 @@ pub enum ProposeError {
     /// Nothing was done: this node's role may not propose it.
     #[error("a node of this role may not do that; nothing was changed; do it on a voter: {}", voters.join(", "))]
     Forbidden {
-        /// Where the nodes are that may.
+        /// The addresses of the nodes that may propose it.
         voters: Vec<String>,
     },
     /// Nothing was done: this node's clock is more than a minute off the leader's.
@@ -77,15 +77,13 @@ pub enum ProposeError {
          program that supports it, finish the upgrade: passquorum upgrade finalise"
     )]
     LevelTooLow {
-        /// The level that it needs.
         needs: FeatureLevel,
-        /// What the realm has.
+        /// The realm's current level.
         level: FeatureLevel,
     },
 }
 
 impl ProposeError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -111,7 +109,6 @@ pub enum ReadError {
 }
 
 impl ReadError {
-    /// The stable code.
     #[must_use]
     pub fn code(self) -> ErrorCode {
         match self {
@@ -133,8 +130,8 @@ pub enum Consistency {
 /// The replicated state, whichever node leads.
 #[async_trait]
 pub trait Consensus: Send + Sync {
-    /// Commits a command and returns its outcome. May be called on any node. It retries only what was
-    /// certainly not applied twice (same request id).
+    /// Commits a command and returns its outcome. May be called on any node. Retries use the same request id, so the
+    /// command is never applied twice.
     async fn propose(&self, command: Command) -> Result<Outcome, ProposeError>;
 
     /// The state, as recent as requested. With [`Consistency::Local`] it never fails.
@@ -168,14 +165,13 @@ pub struct ClusterStatus {
     pub quorum: bool,
     /// The highest log index at which this node's state was compared with a majority's and found equal.
     pub checked: Option<u64>,
-    /// How far this node's clock is ahead of the other voters' in the middle, in milliseconds, once it was compared.
+    /// How far this node's clock is ahead of the median of the other voters' clocks; `None` until they were compared.
     pub clock_ahead_ms: Option<i64>,
     /// Whether this node's clock is near enough to the majority's for it to lead and to write.
     pub clock_fit: bool,
-    /// Whether a majority of the voters has welcomed this node since it started. Before, it may be an old copy.
+    /// Whether a majority of the voters has accepted this node since it started. Until then it may be a stale copy.
     #[serde(default = "yes")]
     pub takes_part: bool,
-    /// How far this node's log is.
     #[serde(default)]
     pub log: LogPositions,
     /// Every member that was not removed.
@@ -203,23 +199,19 @@ pub struct LogPositions {
 /// One member in [`ClusterStatus`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MemberStatus {
-    /// Its id.
     pub id: NodeId,
-    /// Its name.
     pub name: String,
     /// Its current role in the cluster: a voter that is still catching up counts as a learner.
     pub role: MemberRole,
     /// Its intended role; programs of the previous release do not report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub joined_as: Option<Role>,
-    /// Where other nodes reach it; the same.
+    /// Where other nodes reach it; programs of the previous release do not report it.
     #[serde(default)]
     pub cluster_address: String,
-    /// Whether it leads.
     pub leader: bool,
-    /// Its site URL.
     pub site_url: String,
-    /// The last log index it has applied (for others than the answering node: has in its log), when known.
+    /// For the answering node, the last applied index. For other members, the last index in their log, if known.
     pub applied: Option<u64>,
     /// Entries it is behind the leader's log, when known.
     pub lag: Option<u64>,
@@ -239,7 +231,7 @@ pub enum MemberRole {
     Learner,
 }
 
-/// A membership verb could not be done.
+/// Why a membership operation failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum MembershipError {
     /// There is no such active node.
@@ -260,7 +252,7 @@ pub enum MembershipError {
     /// No leader with a quorum.
     #[error(transparent)]
     Propose(#[from] ProposeError),
-    /// It would leave a majority that works, and no voter to spare while one is down.
+    /// A majority would remain, but one voter is down and no other could then fail.
     #[error("{0}")]
     NoSpare(String),
     /// Not every node supports the next feature level.
@@ -269,7 +261,6 @@ pub enum MembershipError {
 }
 
 impl MembershipError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -285,13 +276,13 @@ impl MembershipError {
 /// How much a removal may risk. None may leave the realm without a working majority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Removal {
-    /// Nothing: a voter that lives stays when the realm would have none to spare while another is down.
+    /// Refuse to remove a live voter if another is down and the realm would have none to spare.
     Careful,
-    /// That.
+    /// Remove the voter even if the realm then has none to spare.
     Forced,
 }
 
-/// The verbs on nodes, each in the name of an actor for the audit. May be called on any voter.
+/// Operations on nodes. Each takes an actor for the audit. May be called on any voter.
 #[async_trait]
 pub trait Membership: Send + Sync {
     /// Makes a caught-up learner with the voter role a voter.
@@ -308,7 +299,6 @@ pub trait Membership: Send + Sync {
     async fn transfer_leader(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, MembershipError>;
 }
 
-/// The time.
 pub trait Clock: Send + Sync {
     /// Now, UTC.
     fn now(&self) -> Timestamp;
@@ -316,7 +306,6 @@ pub trait Clock: Send + Sync {
 
 /// Randomness fit for secrets.
 pub trait Entropy: Send + Sync {
-    /// Fills the buffer.
     fn fill(&self, buffer: &mut [u8]);
 }
 
@@ -327,8 +316,8 @@ pub fn fresh_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
     uuid::Builder::from_random_bytes(bytes).into_uuid()
 }
 
-/// The header of a join request that says which feature level the node's program supports. The body is read strictly by
-/// every release, so that an older voter would refuse it there.
+/// The header in which a joining node reports the feature level that it supports. It cannot go in the body, since older
+/// voters refuse unknown fields there.
 pub const SUPPORTED_LEVEL: &str = "passquorum-supported-level";
 
 /// What a joining node sends.
@@ -337,7 +326,6 @@ pub const SUPPORTED_LEVEL: &str = "passquorum-supported-level";
 pub struct JoinRequest {
     /// The whole token, as the operator pasted it.
     pub token: String,
-    /// The node.
     pub node: crate::state::command::NewNode,
     /// Certificate signing request (PKCS#10, PEM) for the node's own key; its subject is ignored.
     pub csr: String,
@@ -352,11 +340,9 @@ impl std::fmt::Debug for JoinRequest {
 /// What a joining node gets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinGrant {
-    /// The realm.
     pub realm: crate::types::ids::RealmId,
     /// The id it has from now on.
     pub node: NodeId,
-    /// Its role.
     pub role: Role,
     /// Its certificate, PEM.
     pub certificate: String,
@@ -370,18 +356,13 @@ pub enum AdmissionError {
     /// The token is unknown, malformed, expired or used.
     #[error("the join token is unknown, expired or used")]
     TokenInvalid,
-    /// A field of the request.
+    /// A field of the request is invalid.
     #[error("{field}: {message}")]
-    BadRequest {
-        /// Which.
-        field: &'static str,
-        /// What is wrong with it.
-        message: String,
-    },
-    /// The realm key is not here.
+    BadRequest { field: &'static str, message: String },
+    /// This node cannot use the realm key.
     #[error(transparent)]
     Vault(#[from] VaultError),
-    /// No quorum, or unknown.
+    /// The proposal failed, or its outcome is unknown.
     #[error(transparent)]
     Propose(#[from] ProposeError),
     /// The membership change failed.
@@ -392,15 +373,14 @@ pub enum AdmissionError {
         "the realm runs at feature level {level}, and the program of this node supports {supports}; join with a newer one"
     )]
     ProgramTooOld {
-        /// The realm's.
+        /// The realm's current level.
         level: FeatureLevel,
-        /// The program's.
+        /// The highest level that the node's program supports.
         supports: FeatureLevel,
     },
 }
 
 impl AdmissionError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {

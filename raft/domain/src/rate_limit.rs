@@ -1,4 +1,4 @@
-//! What a node lets each caller use before it refuses: by name, by network source, and in total.
+//! Limits on what callers may use on a node: per name, per network source, and in total.
 //!
 //! Nothing of this is replicated: each node counts for itself, in memory. Invariants: memory is bounded, and the
 //! time comes in from outside. The caller of this module refuses the request and chooses the answer.

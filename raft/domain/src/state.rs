@@ -50,7 +50,6 @@ use std::collections::BTreeSet;
 /// The realm itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Realm {
-    /// Its id.
     pub id: RealmId,
     /// Raised by a recovery after quorum loss, so that nodes of the old epoch are refused.
     pub epoch: u32,
@@ -58,11 +57,10 @@ pub struct Realm {
     pub authority: String,
     /// The authority's private key, sealed.
     pub authority_key: Sealed,
-    /// When it was made.
     pub created_at: Timestamp,
 }
 
-/// Counters that belong to no single thing.
+/// Realm-wide counters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
 pub struct Totals {
     /// The highest node id given out.
@@ -73,18 +71,18 @@ pub struct Totals {
     pub audit_seq: u64,
     /// The hash of the last audit record.
     pub audit_head: ChainHash,
-    /// The latest time any command brought.
+    /// The latest time stamp of any command.
     pub latest: Timestamp,
     /// Requests from before this time are no longer remembered.
     pub forgotten_before: Timestamp,
 }
 
-/// What a request was answered.
+/// The stored outcome of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remembered {
     /// The command's time.
     pub at: Timestamp,
-    /// The answer, given again to a repetition.
+    /// Returned again if the request is repeated.
     pub outcome: Outcome,
 }
 
@@ -97,7 +95,7 @@ pub struct State {
     pub(crate) instances: OrdMap<NodeId, Instance>,
     pub(crate) wraps: OrdMap<NodeId, KeyWrap>,
     pub(crate) join_tokens: OrdMap<JoinTokenId, JoinToken>,
-    /// The nodes that the nodes of join tokens replace, until they are removed.
+    /// For each replacement token, the node to be replaced. The entry lasts until that node is removed.
     pub(crate) replacements: OrdMap<JoinTokenId, NodeId>,
     pub(crate) api_tokens: OrdMap<ApiTokenId, ApiToken>,
     pub(crate) join_token_records: OrdMap<JoinTokenId, TokenRecord>,
@@ -109,27 +107,27 @@ pub struct State {
     pub(crate) requests: OrdMap<RequestId, Remembered>,
     pub(crate) revisions: OrdMap<Revision, KeptRevision>,
     pub(crate) keys: Option<RealmKeys>,
-    /// When the newest certificate of each node ends.
+    /// When each node's newest certificate expires.
     pub(crate) certificates: OrdMap<NodeId, Timestamp>,
     pub(crate) level: FeatureLevel,
     /// Passcodes that were not used yet, by subject.
     pub(crate) passcodes: OrdMap<KeyedHash, Passcode>,
     /// The mails that wait, and those that were closed lately.
     pub(crate) outbox: OrdMap<MailId, QueuedMail>,
-    /// The codes that went by mail lately, by subject.
+    /// Recently mailed codes, by subject.
     pub(crate) mail_codes: OrdMap<KeyedHash, MailCode>,
     /// The notices that users have turned off, by subject.
     pub(crate) turned_off: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
-    /// The daily tasks that ever ran, or were to.
+    /// The daily tasks that were ever started or requested.
     pub(crate) tasks: OrdMap<DailyTask, TaskRecord>,
     pub(crate) statistics: Option<std::sync::Arc<UserStatistics>>,
-    /// How far each configured webhook is.
+    /// The delivery progress of each configured webhook.
     pub(crate) webhooks: OrdMap<WebhookId, WebhookProgress>,
-    /// Sessions that ended before their time, and when they would have ended by themselves.
+    /// Sessions that ended early, with their original expiry times.
     pub(crate) ended: OrdMap<SessionId, Timestamp>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
-    /// Those of clients by time: an index, rebuilt from `requests`.
+    /// Client requests ordered by time: an index, rebuilt from `requests`.
     pub(crate) client_requests: imbl::OrdSet<(Timestamp, RequestId)>,
 }
 
@@ -157,13 +155,12 @@ impl State {
         self.revisions.get(&revision)
     }
 
-    /// What was in force before a revision, if it is kept. The numbers after a restore do not follow those before it.
+    /// The previous revision, if it is kept. Revision numbers jump after a restore.
     #[must_use]
     pub fn revision_before(&self, revision: Revision) -> Option<&KeptRevision> {
         self.revisions.range(..revision).next_back().map(|(_, kept)| kept)
     }
 
-    /// The totals.
     #[must_use]
     pub fn totals(&self) -> &Totals {
         &self.totals
@@ -174,8 +171,8 @@ impl State {
         self.instances.values()
     }
 
-    /// Where the realm's voters are, for a caller of a node that may not do it: their sites, or their hosts where nodes share
-    /// the site of a load balancer.
+    /// The voters' addresses, for a caller whom this node cannot serve. Each is a site URL, or a host name if nodes
+    /// share a load balancer's URL.
     #[must_use]
     pub fn voter_sites(&self) -> Vec<String> {
         let active = || self.instances().filter(|instance| instance.is_active());
@@ -189,7 +186,6 @@ impl State {
             .collect()
     }
 
-    /// One node.
     #[must_use]
     pub fn instance(&self, id: NodeId) -> Option<&Instance> {
         self.instances.get(&id)
@@ -212,7 +208,7 @@ impl State {
         self.keys.as_ref()
     }
 
-    /// When the newest certificate of a node ends.
+    /// When the node's newest certificate expires.
     #[must_use]
     pub fn certificate_end(&self, id: NodeId) -> Option<Timestamp> {
         self.certificates.get(&id).copied()
@@ -224,7 +220,7 @@ impl State {
         self.level
     }
 
-    /// Refuses the state of a realm that no release has created.
+    /// Refuses a realm from before the first release.
     ///
     /// # Errors
     /// Its level is below [`FeatureLevel::SIXTH`].
@@ -238,7 +234,6 @@ impl State {
         Some(self.level).filter(|level| *level > FeatureLevel::START)
     }
 
-    /// A join token.
     #[must_use]
     pub fn join_token(&self, id: JoinTokenId) -> Option<&JoinToken> {
         self.join_tokens.get(&id)
@@ -252,7 +247,6 @@ impl State {
         })
     }
 
-    /// An API token.
     #[must_use]
     pub fn api_token(&self, id: ApiTokenId) -> Option<&ApiToken> {
         self.api_tokens.get(&id)
@@ -275,23 +269,19 @@ impl State {
         self.api_token_records.get(&id)
     }
 
-    /// The API tokens.
     pub fn api_tokens(&self) -> impl Iterator<Item = &ApiToken> {
         self.api_tokens.values()
     }
 
-    /// One ticket.
     #[must_use]
     pub fn ticket(&self, id: TicketId) -> Option<&Ticket> {
         self.tickets.get(&id)
     }
 
-    /// All tickets.
     pub fn tickets(&self) -> impl Iterator<Item = &Ticket> {
         self.tickets.values()
     }
 
-    /// One label.
     #[must_use]
     pub fn label(&self, key: &LabelKey) -> Option<&Label> {
         self.labels.get(key)
@@ -302,7 +292,7 @@ impl State {
         self.audit.values()
     }
 
-    /// The records of the window behind one, oldest first.
+    /// The audit records after `seq`, oldest first.
     pub fn audit_after(&self, seq: u64) -> impl Iterator<Item = &AuditRecord> {
         self.audit.range(seq.saturating_add(1)..).map(|(_, record)| record)
     }

@@ -1,5 +1,5 @@
-//! Webhooks: other systems that receive audit records by HTTP. These are their settings; [`crate::state::webhook`]
-//! is how far each one is.
+//! The settings of webhooks: other systems that receive audit records by HTTP. [`crate::state::webhook`] tracks their
+//! progress.
 //!
 //! Invariant: a webhook's secret opens for no other webhook and no other host. Nothing here sends.
 
@@ -24,9 +24,9 @@ pub struct Webhook {
     pub id: WebhookId,
     /// Its name; at most 100 characters.
     pub name: String,
-    /// Its address.
     pub url: WebhookUrl,
-    /// The bytes of its [`SigningKey`], sealed under [`crate::types::sealed::Purpose::Webhook`] with [`Webhook::context`].
+    /// The bytes of its [`SigningKey`], sealed under [`crate::types::sealed::Purpose::Webhook`] with
+    /// [`Webhook::context`].
     pub secret: Sealed,
     /// The events that it receives.
     pub events: BTreeSet<EventGroup>,
@@ -36,7 +36,7 @@ pub struct Webhook {
 }
 
 impl Webhook {
-    /// The most of them. Each is a connection of the leader's, and a look at every record.
+    /// The maximum number of webhooks. Each costs the leader a connection and a check of every audit record.
     pub const MOST: usize = 8;
 
     /// What the secret is bound to.

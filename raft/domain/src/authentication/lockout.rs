@@ -6,11 +6,12 @@ use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// When guesses lock, for how long, and when old failures are forgotten (the guide's *Lock Q&A profile* activity).
+/// How many wrong guesses cause a lock, how long it lasts, and when the counter is reset (the guide's *Lock Q&A
+/// profile* activity).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LockoutSettings {
-    /// Failures that lock. At least 1.
+    /// The number of failures that causes a lock. At least 1.
     pub threshold: u32,
     /// How long the lock lasts.
     pub duration: Span,
@@ -51,9 +52,9 @@ pub struct Counter {
 /// The verdict on one attempt.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AttemptVerdict {
-    /// The attempt is counted; the check may go on. Says how many are left after this one.
+    /// The attempt was counted, so the caller may check the answer.
     Counted {
-        /// Attempts left before the lock.
+        /// Attempts left after this one, before the lock.
         remaining: u32,
     },
     /// Locked: the check must not take place.
@@ -64,7 +65,7 @@ pub enum AttemptVerdict {
 }
 
 impl Counter {
-    /// Whether a lock holds at `at`, and until when.
+    /// When the lock ends, if the target is locked at `at`.
     #[must_use]
     pub fn locked_at(&self, at: Timestamp) -> Option<Timestamp> {
         self.locked_until.filter(|until| *until > at)
@@ -89,7 +90,7 @@ impl Counter {
         AttemptVerdict::Counted { remaining: settings.threshold.saturating_sub(self.failures) }
     }
 
-    /// The same, and the failures before it grow no younger by an attempt that may turn out right.
+    /// Like [`Self::count`], but does not delay the reset of earlier failures, since this attempt may turn out right.
     pub fn count_apart(
         &mut self,
         attempt: AttemptId,
@@ -99,7 +100,7 @@ impl Counter {
         let last = self.last_attempt;
         let is_old = self.locked_until.is_none() && at.since(last) >= settings.reset_after;
         if is_old && at < self.forget_at && !self.undecided.is_empty() {
-            // What is being checked is not forgotten with the rest.
+            // The old failures expire, but undecided attempts still count.
             self.failures = u32::try_from(self.undecided.len()).unwrap_or(u32::MAX);
             self.last_attempt = at;
             return self.count(attempt, at, settings);
@@ -111,19 +112,19 @@ impl Counter {
         verdict
     }
 
-    /// Reports that an attempt was right, and forgives nothing else: only this attempt no longer counts.
-    /// False when it is not one of ours.
+    /// Uncounts an attempt that turned out right. Other failures still count. Returns false if the attempt is not among
+    /// the undecided ones.
     pub fn take_back(&mut self, attempt: AttemptId) -> bool {
         let known = self.undecided.remove(&attempt);
         if known {
             self.failures = self.failures.saturating_sub(1);
-            // Without this attempt the threshold was not reached: past it none is counted.
+            // Counting stops at the threshold, so without this attempt the counter is below it.
             self.locked_until = None;
         }
         known
     }
 
-    /// Reports that an attempt that was counted apart was wrong.
+    /// Records that an attempt counted by [`Self::count_apart`] was wrong.
     pub fn fail_at(&mut self, attempt: AttemptId, at: Timestamp) -> bool {
         let known = self.fail(attempt);
         if known {
@@ -137,7 +138,7 @@ impl Counter {
         self.undecided.remove(&attempt)
     }
 
-    /// The same, with its last attempt moved to now if a clock that ran ahead had put it into the future.
+    /// Returns the counter shifted back to `at`, if a fast clock dated its last attempt in the future.
     pub(crate) fn brought_back_to(&self, at: Timestamp) -> Option<Self> {
         let ahead = self.last_attempt.since(at);
         (self.last_attempt > at).then(|| Self {

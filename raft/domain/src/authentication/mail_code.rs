@@ -28,43 +28,43 @@ pub struct NewMailCode {
 /// The mail that brings a code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CodeMail {
-    /// Fresh id.
     pub id: MailId,
     /// The sealed [`crate::mail::Mail`].
     pub content: Sealed,
 }
 
-/// What is kept of the codes that a user was sent lately.
+/// The record of the codes recently sent to one user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MailCode {
-    /// The keyed hash of the last one, until it is used.
+    /// The keyed hash of the latest code, until it is used.
     secret: Option<KeyedHash>,
-    /// When it expires.
+    /// When the latest code expires.
     until: Timestamp,
-    /// When it was made.
+    /// When the latest code was created.
     made_at: Timestamp,
-    /// When the first one was made of those that still count.
+    /// When the current rate-limit window began.
     first_at: Timestamp,
-    /// How many were made since.
+    /// The number of codes created since `first_at`.
     count: u32,
-    /// Wrong tries at the last one.
+    /// Wrong guesses at the latest code.
     wrong: u32,
 }
 
 impl MailCode {
-    /// The longest that one may be valid.
+    /// The maximum lifetime of a code.
     pub const MOST_LIFE: Span = Span::minutes(30);
     /// How many codes a user may be sent within [`MailCode::WITHIN`].
     pub const MOST: u32 = 5;
-    /// How long they count.
+    /// The length of the rate-limit window.
     pub const WITHIN: Span = Span::hours(1);
     /// How many wrong tries one code allows. The user's own counter limits guesses too, but below feature
     /// level 6 another kind of proof clears that one.
     pub const MOST_WRONG: u32 = 5;
-    /// The least time between two.
+    /// The minimum time between two codes.
     pub const PAUSE: Span = Span::seconds(30);
 
-    /// What is kept after a new code, given what was kept before; or when the next one may be made.
+    /// Returns the record after a new code is issued. If the rate limit refuses the code, the error is the time at
+    /// which the next one is allowed.
     pub(crate) fn after(
         before: Option<&Self>,
         secret: KeyedHash,
@@ -85,24 +85,24 @@ impl MailCode {
         Ok(Self { first_at: before.first_at, count: before.count.saturating_add(1), ..fresh })
     }
 
-    /// Whether this is the code, at this time. Compares in constant time.
+    /// Whether `secret` matches and the code is still valid at `at`. Compares in constant time.
     pub(crate) fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same = |kept: &KeyedHash| bool::from(subtle::ConstantTimeEq::ct_eq(&kept.0[..], &secret.0[..]));
         self.secret.as_ref().is_some_and(same) && at < self.until
     }
 
-    /// What is kept after a wrong try: not the code itself, after the last one.
+    /// Counts a wrong guess. The last allowed one invalidates the code.
     pub(crate) fn missed(self) -> Self {
         let wrong = self.wrong.saturating_add(1);
         Self { wrong, secret: self.secret.filter(|_| wrong < Self::MOST_WRONG), ..self }
     }
 
-    /// What is kept once the code was used.
+    /// Marks the code as used.
     pub(crate) fn used(self) -> Self {
         Self { secret: None, ..self }
     }
 
-    /// The same, moved to now if a clock that ran ahead had put it into the future.
+    /// Returns the record shifted back to `at`, if a fast clock dated it in the future.
     pub(crate) fn brought_back_to(&self, at: Timestamp) -> Option<Self> {
         let ahead = self.made_at.since(at);
         (self.made_at > at).then(|| Self {
@@ -113,7 +113,7 @@ impl MailCode {
         })
     }
 
-    /// Whether nothing of it matters any more.
+    /// Whether both the code and the rate-limit window have expired.
     pub(crate) fn is_past(&self, at: Timestamp) -> bool {
         at >= self.until && at.since(self.first_at) >= Self::WITHIN
     }

@@ -18,10 +18,10 @@ pub struct Passcode {
 }
 
 impl Passcode {
-    /// The longest that one may be valid.
+    /// The maximum lifetime of a passcode.
     pub const MOST_LIFE: Span = Span::hours(7 * 24);
 
-    /// Whether this is it, at this time. Compares in constant time.
+    /// Whether `secret` matches and the passcode is still valid at `at`. Compares in constant time.
     #[must_use]
     pub fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same: bool = subtle::ConstantTimeEq::ct_eq(&self.secret.0[..], &secret.0[..]).into();
@@ -33,7 +33,7 @@ impl Passcode {
 #[derive(Debug, Clone)]
 pub struct PasscodeText(SecretString);
 
-/// Why a typed passcode cannot be one.
+/// The typed text does not have the form of a passcode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a passcode has {} to {} letters and digits", PasscodeText::LEAST, PasscodeText::MOST)]
 pub struct NotAPasscode;
@@ -41,11 +41,11 @@ pub struct NotAPasscode;
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 impl PasscodeText {
-    /// Fewest characters: 40 bits, of which five attempts in a quarter of an hour find nothing.
+    /// The minimum length. It gives 40 bits, too many to guess at five attempts per 15 minutes.
     pub const LEAST: usize = 8;
-    /// Most characters.
+    /// The maximum length.
     pub const MOST: usize = 32;
-    /// What is proposed.
+    /// The default length.
     pub const USUAL: usize = 10;
 
     /// A passcode from random bytes, one character for each. The length is brought within the bounds.
@@ -57,7 +57,7 @@ impl PasscodeText {
         Self(SecretString::from(text.as_str()))
     }
 
-    /// Reads what was typed: small letters, spaces and hyphens do not matter, and what looks like a digit is one.
+    /// Parses a typed passcode, ignoring case, spaces and hyphens. `O` is read as 0, `I` and `L` as 1.
     pub fn parse(typed: &str) -> Result<Self, NotAPasscode> {
         let mut text = Zeroizing::new(String::with_capacity(Self::MOST.saturating_add(1)));
         let typed = Zeroizing::new(passquorum_text::folded(typed));

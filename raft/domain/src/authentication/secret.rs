@@ -12,10 +12,7 @@ pub enum SecretError {
     Empty,
     /// More characters than any directory accepts.
     #[error("it is longer than {max} characters")]
-    TooLong {
-        /// The most characters that are accepted.
-        max: usize,
-    },
+    TooLong { max: usize },
     /// A control character, which no keyboard enters.
     #[error("it holds a control character")]
     ControlCharacter,
@@ -81,7 +78,7 @@ impl Answer {
         Zeroizing::new(passquorum_text::folded(self.0.expose_secret()))
     }
 
-    /// The answer as it was compared below the seventh feature level: NFKC, lower case, runs of white space as one space.
+    /// The normalisation used below feature level 7: NFKC, lower case, runs of white space as one space.
     #[must_use]
     pub fn formerly_normalized(&self) -> Zeroizing<String> {
         let folded = Zeroizing::new(self.0.expose_secret().nfkc().collect::<String>().to_lowercase());

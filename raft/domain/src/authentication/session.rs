@@ -11,6 +11,6 @@ use serde::{Deserialize, Serialize};
 pub struct SessionId(pub KeyedHash);
 
 impl SessionId {
-    /// The longest that the end of one is remembered. No session lasts longer.
+    /// How long the realm remembers an ended session at most. No session lasts longer.
     pub const LONGEST: Span = Span::hours(24);
 }

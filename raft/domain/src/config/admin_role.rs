@@ -11,11 +11,8 @@ use std::collections::BTreeSet;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AdministratorGroup {
-    /// The domain connection.
     pub connection: ConnectionId,
-    /// The group.
     pub group: DistinguishedName,
-    /// What they may do.
     #[serde(default, with = "document::only", skip_serializing_if = "AdminRole::is_full")]
     pub role: AdminRole,
 }
@@ -31,7 +28,7 @@ pub enum AdminRole {
     ReadOnly,
     /// See the audit, the history of the configuration and the cluster.
     Auditor,
-    /// Edit these policies, but not which users they serve or who may help these.
+    /// Edit these policies, except their scopes and helpdesk groups.
     PolicyAdministrator(BTreeSet<PolicyId>),
 }
 

@@ -8,15 +8,14 @@ use super::{ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, 
 use passquorum_text::{authorities, holds_key};
 use std::collections::BTreeSet;
 
-/// Without this the rules of the configuration refuse a text anyway.
+/// Validation of the configuration refuses a text without this marker anyway.
 const MARK: &str = "-----BEGIN CERTIFICATE-----";
 
 impl RealmConfig {
-    /// A change with every list of authorities as plain PEM, and whether private keys were left out; or what is wrong with lists that
-    /// are new.
+    /// Converts the change's new lists of authorities to plain PEM. Also returns whether private keys were removed.
     ///
     /// # Errors
-    /// Each list that has a certificate which is not whole.
+    /// One problem for each new list that has an incomplete certificate.
     pub fn with_plain_authorities(
         &self,
         mut change: ConfigChange,
@@ -34,10 +33,10 @@ impl RealmConfig {
         Ok((change, had_key))
     }
 
-    /// The same for a whole configuration that is to take the place of this one.
+    /// Like [`Self::with_plain_authorities`], for a whole configuration that replaces this one.
     ///
     /// # Errors
-    /// Each list that has a certificate which is not whole.
+    /// One problem for each new list that has an incomplete certificate.
     pub fn plain_successor(&self, mut next: Self) -> Result<Self, Vec<Problem>> {
         self.make_plain(of_config(&mut next))?;
         Ok(next)
@@ -64,7 +63,7 @@ impl RealmConfig {
         if problems.is_empty() { Ok(had_key) } else { Err(problems) }
     }
 
-    /// The same without the private keys that were once saved among authorities.
+    /// Returns a copy without any private keys that were saved among the authorities.
     #[must_use]
     pub fn without_private_keys(&self) -> Self {
         let mut shown = self.clone();
@@ -117,7 +116,7 @@ mod tests {
     use crate::types::sealed::Sealed;
     use uuid::Uuid;
 
-    /// A certificate that was made for this test and opens nothing.
+    /// A certificate made for this test. It grants no access.
     const WHOLE: &str = include_str!("authorities/example.pem");
     const KEY: &str = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
     const CUT_OFF: &str = "-----BEGIN CERTIFICATE-----\nMII=\n-----END CERTIFICATE-----\n";
@@ -143,7 +142,7 @@ mod tests {
         RealmConfig { connections: vec![connection(authorities)], ..RealmConfig::empty() }
     }
 
-    /// What becomes of authorities that somebody saves over those that are there.
+    /// What is stored when an administrator saves the authorities `next` over `present`.
     fn saved(present: &str, next: &str) -> Result<String, Vec<Problem>> {
         let change = ConfigChange::PutConnection(Box::new(connection(next)));
         match holding(present).with_plain_authorities(change)? {

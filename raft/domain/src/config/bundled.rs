@@ -10,12 +10,12 @@ use crate::types::ids::{QuestionId, WorkflowId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// Workflows on their way to another policy, maybe of another realm.
+/// Workflows exported for another policy, possibly in another realm.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct BundledWorkflows {
-    /// No two of them are the same one.
+    /// Has no duplicates.
     pub workflows: Vec<Workflow>,
-    /// The questions that they name one by one.
+    /// The questions that the workflows name by id.
     pub questions: Vec<BundledQuestion>,
 }
 
@@ -25,7 +25,7 @@ pub struct BundledWorkflows {
 pub struct BundledQuestion {
     /// The id by which the workflow names it.
     pub id: QuestionId,
-    /// Its text, without those in other languages.
+    /// The original text, without translations.
     pub text: String,
 }
 
@@ -42,7 +42,7 @@ fn quoted(texts: &BTreeSet<String>) -> String {
 }
 
 impl BundledQuestion {
-    /// The question of a list that has these words, or else the one that had them once.
+    /// Finds this question in `list` by its text. Falls back to its id, since it may have been reworded.
     fn place_in(&self, list: &QaPolicy) -> Option<QuestionId> {
         let alike = list.questions.iter().filter(|listed| listed.text == self.text);
         // If two questions have the same words, only the one that is not for the helpdesk can be asked here.
@@ -51,7 +51,7 @@ impl BundledQuestion {
     }
 }
 
-/// The ids of the questions that a workflow names one by one.
+/// The ids of the questions that a workflow names explicitly.
 fn asked_for(workflow: &mut Workflow) -> impl Iterator<Item = &mut QuestionId> {
     let settings = workflow.activities.iter_mut().filter_map(|activity| match activity {
         Activity::AuthenticateWithQuestions(settings) => Some(settings),
@@ -80,7 +80,7 @@ impl Workflow {
 }
 
 impl ManagementPolicy {
-    /// Those of its workflows that have these ids, for another policy.
+    /// Exports the workflows with these ids.
     #[must_use]
     pub fn bundled(&self, which: &BTreeSet<WorkflowId>) -> BundledWorkflows {
         let chosen = self.workflows.iter().filter(|workflow| which.contains(&workflow.id));
@@ -91,8 +91,8 @@ impl ManagementPolicy {
         BundledWorkflows { questions: questions.collect(), workflows }
     }
 
-    /// The policy with these workflows: each in the place of the same one and under its id, or after the others. They ask this
-    /// policy's own questions.
+    /// Returns the policy with these workflows imported. A workflow that exists already is replaced and keeps its id;
+    /// the others are appended. Their questions are mapped to this policy's own.
     ///
     /// # Errors
     /// The policy lacks a question.
@@ -101,7 +101,7 @@ impl ManagementPolicy {
         let (mut policy, mut missing) = (self.clone(), BTreeSet::new());
         for mut workflow in workflows {
             for id in asked_for(&mut workflow) {
-                // Whatever has no words here has to be on the list by its id, as in any other change.
+                // The bundle may lack a question's text. Its id must then be on the list, as in any other change.
                 let Some(question) = questions.iter().find(|question| question.id == *id) else { continue };
                 match question.place_in(&self.qa) {
                     Some(own) => *id = own,
@@ -129,7 +129,7 @@ mod tests {
     const TOWN: &str = "Which town were you born in?";
     const PET: &str = "What was your first pet called?";
 
-    /// A policy with these questions, whose ids count from a number on.
+    /// A policy with these questions, numbered from `first`.
     fn asking(first: u128, texts: &[&str]) -> ManagementPolicy {
         let mut policy = policy(ConnectionId(Uuid::from_u128(1)));
         let question = |(id, text): (u128, &&str)| {
@@ -139,7 +139,7 @@ mod tests {
         policy
     }
 
-    /// The first workflow of a policy, which asks for these of its questions in two ways.
+    /// Exports the policy's first workflow, changed to ask these questions in two activities.
     fn leaving(mut policy: ManagementPolicy, places: &[usize]) -> BundledWorkflows {
         let ids = places.iter().map(|place| policy.qa.questions[*place].id).collect();
         let asks = QuestionAuthentication::asking(AskedQuestions::These(ids));

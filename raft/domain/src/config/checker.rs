@@ -1,4 +1,4 @@
-//! The rules on each part of a configuration. A problem names its place. The words are a replicated form.
+//! Validates each part of a configuration. Each problem names its field. The messages are a replicated format.
 
 use super::{
     BY_DNS, DirectoryEndpoint, DomainConnection, Fault, InvalidField, LdapsSettings, MirrorSettings, Named,
@@ -19,10 +19,9 @@ use crate::types::time::Span;
 use crate::types::translations::Translations;
 use std::collections::BTreeSet;
 
-/// Each site is up to a dozen controllers that every change is sent to.
+/// Every change is pushed to up to a dozen controllers per site.
 const MOST_PUSH_SITES: usize = 16;
 
-/// Collects the problems.
 pub(super) struct Checker {
     pub(super) known: BTreeSet<ConnectionId>,
     /// Whether the realm has mail servers.
@@ -212,7 +211,7 @@ impl Checker {
         self.names(&format!("{at}.denied_ous"), &scope.denied_ous);
     }
 
-    /// A denial that names nobody would let in the users whom it was to keep out.
+    /// Refuses DNs with an unclosed quote. They match no object, so a denial would admit the users it should exclude.
     pub(super) fn names(&mut self, at: &str, names: &[DistinguishedName]) {
         for (index, name) in names.iter().enumerate() {
             if name.has_open_quote() {
@@ -364,7 +363,7 @@ impl Checker {
         }
     }
 
-    /// At least one bound, and none that allows nothing at all.
+    /// Requires at least one bound, each from 1 to 256.
     fn bounds(&mut self, at: &str, bounds: [(&str, Option<u32>); 2]) {
         if bounds.iter().all(|(_, bound)| bound.is_none()) {
             self.add(at.to_owned(), Fault::NoBound);

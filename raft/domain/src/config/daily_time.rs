@@ -14,7 +14,7 @@ const DAY: i64 = 24 * 60;
 pub struct DailyTime {
     /// Minutes since midnight.
     minute: i64,
-    /// How many minutes that clock is ahead of UTC.
+    /// The offset from UTC, in minutes.
     ahead: i64,
 }
 
@@ -26,19 +26,18 @@ impl Default for DailyTime {
 }
 
 impl DailyTime {
-    /// Whether a realm says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// How many minutes its clock is ahead of UTC.
+    /// The offset from UTC, in minutes.
     #[must_use]
     pub fn ahead(self) -> i64 {
         self.ahead
     }
 
-    /// The last moment that was this time of the day.
+    /// The latest occurrence of this time of day, up to `now`.
     #[must_use]
     pub fn last(self, now: Timestamp) -> Timestamp {
         let minute = u64::try_from((self.minute - self.ahead).rem_euclid(DAY)).unwrap_or_default();
@@ -47,7 +46,7 @@ impl DailyTime {
         now.minus(Span(since))
     }
 
-    /// The day of the week on its clock, from 1 for Monday to 7 for Sunday.
+    /// The day of the week at this offset, from 1 for Monday to 7 for Sunday.
     #[must_use]
     pub fn weekday(self, at: Timestamp) -> i64 {
         let distance = Span::minutes(self.ahead.unsigned_abs());
@@ -55,7 +54,6 @@ impl DailyTime {
     }
 }
 
-/// A text is no time of the day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "this is no time of the day; use 03:00 for UTC, or 03:00+01:00 for a clock that is an hour ahead of it"
@@ -91,7 +89,7 @@ impl FromStr for DailyTime {
     }
 }
 
-/// `HH:MM` with fewer than so many hours.
+/// Parses `HH:MM` into minutes. The hour must be less than `hours`.
 fn minutes(text: &str, hours: i64) -> Option<i64> {
     let (hour, minute) = text.split_once(':')?;
     let number = |digits: &str, less_than: i64| {

@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 const END_OF_CERTIFICATE: &str = "-----END CERTIFICATE-----";
 
 impl LdapsSettings {
-    /// The fields by which the password would be sent to a destination that it does not go to with the other
-    /// settings. A field that only removes destinations is not among them.
+    /// The fields that would send the password to a destination that `known` does not have. A field that only removes
+    /// destinations is not returned.
     #[must_use]
     pub fn leads_beyond(&self, known: &Self) -> Vec<&'static str> {
         let fields = [
@@ -21,9 +21,9 @@ impl LdapsSettings {
         fields.into_iter().filter(|(_, is_known)| !is_known).map(|(field, _)| field).collect()
     }
 
-    /// The controllers that are named by address, and the domains whose controllers are meant. A controller
-    /// of a domain shows a certificate for that domain, so one that is named by address never counts as one
-    /// of these, whatever its name ends with.
+    /// The destinations: controllers named by address, and domains whose controllers are looked up. A looked-up
+    /// controller must present a certificate for its domain. So an address never counts as part of a domain, whatever
+    /// its suffix.
     fn reached(&self) -> BTreeSet<String> {
         let one = |server: &String| match server.as_str() {
             CLIENT_CONTROLLER | DEFAULT_CONTROLLER => {

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// The lists whose items are objects; other things with an id are fields of the object that they lie in.
+/// Lists whose items are compared as separate objects. Other items with an id are fields of their parent.
 const OBJECT_LISTS: [&str; 3] = ["connections", "policies", "workflows"];
 
 /// Fields whose number is a span.
@@ -23,10 +23,10 @@ const SPANS: [&str; 6] = ["session", "duration", "reset_after", "life", "valid_f
 /// Fields whose text is a sealed value.
 const SEALED: [&str; 3] = ["bind_password", "login.password", "].secret"];
 
-/// Fields that a summary names at most.
+/// The maximum number of fields in a summary.
 const SUMMARY_FIELDS: usize = 20;
 
-/// Characters of the names in a summary, since it stays in the audit.
+/// The maximum number of characters of all names in a summary, which is stored in the audit.
 const SUMMARY_LENGTH: usize = 1000;
 
 /// An object that differs between the versions.
@@ -34,37 +34,31 @@ const SUMMARY_LENGTH: usize = 1000;
 pub struct ObjectDifference {
     /// The object, by the names that administrators know, such as `policies[Everyone].workflows[Register]`.
     pub object: String,
-    /// What becomes of it.
     pub change: ObjectChange,
     /// Its fields that differ.
     pub fields: Vec<FieldDifference>,
 }
 
-/// What becomes of an object.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ObjectChange {
-    /// It was added.
     Added,
-    /// It was removed.
     Removed,
-    /// It stays, with other values.
+    /// The object is in both versions, with different values.
     Changed,
 }
 
 /// A field that differs between the versions; `None` where a version lacks it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldDifference {
-    /// Its place in the object.
+    /// The path within the object.
     pub field: String,
-    /// The value before.
     pub before: Option<String>,
-    /// The value after.
     pub after: Option<String>,
 }
 
 impl ObjectDifference {
-    /// The place of one of its fields in the whole configuration.
+    /// The full path of a field in the configuration.
     #[must_use]
     pub fn place_of(&self, field: &FieldDifference) -> String {
         let dot = if field.field.starts_with('[') { "" } else { "." };
@@ -72,7 +66,7 @@ impl ObjectDifference {
     }
 }
 
-/// Every object that differs, by its place; the revision apart.
+/// Returns the objects that differ, sorted by path. Ignores the revision.
 #[must_use]
 pub fn differences(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDifference> {
     let (before, after) = (Objects::of(before), Objects::of(after));
@@ -85,7 +79,7 @@ pub fn differences(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDiffe
     found
 }
 
-/// What differs in one line, without values: for the audit.
+/// Summarises the differences for the audit: one line, without values.
 #[must_use]
 pub fn summary(differences: &[ObjectDifference]) -> String {
     let mut named: Vec<String> = Vec::new();
@@ -159,7 +153,7 @@ fn labels(items: &[Name]) -> String {
     items.iter().map(|item| item.label.as_str()).collect::<Vec<_>>().join(", ")
 }
 
-/// How a thing is found in the other version, and the name that administrators know it by.
+/// The key that matches an item across versions, and the label that administrators see.
 #[derive(Debug, Clone, Default)]
 struct Name {
     key: String,
@@ -227,7 +221,7 @@ impl Content {
     }
 }
 
-/// The objects of one version, by keys that hold ids where things have one.
+/// The objects of one version. Their keys use ids where there are any.
 struct Objects {
     found: BTreeMap<String, Object>,
     /// The names of the policies, for places that have only their ids.
@@ -238,7 +232,8 @@ impl Objects {
     fn of(config: &RealmConfig) -> Self {
         // A configuration has string keys only, so that it always has a JSON form; without one nothing is shown.
         let mut root = serde_json::to_value(config).unwrap_or_default();
-        // What is usual is not written, and is to be seen once it changes: that a group may do everything, what a helpdesk may do.
+        // Defaults, such as a group's full role or the helpdesk's tasks, are not serialised. Fill them in, so that a
+        // change shows both values.
         let usual = [
             ("administrators", "role", "full".into()),
             ("policies", "helpdesk", serde_json::to_value(HelpdeskPolicy::default()).unwrap_or_default()),
@@ -272,7 +267,7 @@ impl Objects {
                 }
             }
             Value::Array(items) => self.list(items, object, field, &object.key),
-            // What an option lacks is no field.
+            // An unset option does not count as a field.
             Value::Null => {}
             _ => self.leaf(object, field, Content::Value(value.clone())),
         }

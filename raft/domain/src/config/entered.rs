@@ -9,19 +9,18 @@ use crate::types::ids::ConnectionId;
 /// A group or a container that the configuration names.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NamedObject<'a> {
-    /// Where it stands, as a path such as `policies[0].scope[0].denied_ous[0]`.
+    /// A path such as `policies[0].scope[0].denied_ous[0]`.
     pub field: String,
     /// The part of the configuration that names it, in words.
     pub whose: String,
     /// The connection in whose domain it is looked for.
     pub connection: ConnectionId,
-    /// Its name.
     pub name: &'a DistinguishedName,
     /// Whether its members count, and not the objects below it.
     pub is_group: bool,
 }
 
-/// A value that can never serve.
+/// A value that can never work.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Unusable {
     value: String,
@@ -130,7 +129,7 @@ impl RealmConfig {
         u32::try_from(answers).unwrap_or(u32::MAX).saturating_mul(ONE_ANSWER).saturating_add(REST_OF_PROFILE)
     }
 
-    /// Profile attributes that a change newly names and that are known to be too small, in words.
+    /// Returns a warning for each profile attribute that is new in `next` and known to be too small.
     #[must_use]
     pub fn small_attributes(&self, next: &Self) -> Vec<String> {
         let chosen = next.connections.iter().filter(|after| {
@@ -152,10 +151,10 @@ impl RealmConfig {
     }
 }
 
-/// What a search base has to be.
+/// The message for an invalid search base.
 pub const WRITE_A_BASE: &str = "use a distinguished name such as DC=corp,DC=example";
 
-/// A profile in the directory: sealed, in base64, with salts, hashes and questions in JSON.
+/// The approximate characters per answer in a stored profile: salt, hash and question as JSON, sealed, in base64.
 const ONE_ANSWER: u32 = 480;
 const REST_OF_PROFILE: u32 = 180;
 /// How many answers a new policy requires.

@@ -1,7 +1,7 @@
-//! What can be wrong with a configuration: a code and values, as the log and the state have it. Words are made where it is shown.
+//! The faults of a configuration. The log and the state store a code and values; the message is formatted for display.
 //!
-//! At feature level 6 the state remembers a refusal in these words, byte for byte as 94daba4 has them (`raft/tests/releases` compares).
-//! A fault that is worded anew keeps its former words for that level.
+//! At feature level 6 the state stores the messages themselves. They must match release 94daba4 byte for byte, which
+//! `raft/tests/releases` checks. If you reword a fault, keep its old message for that level.
 
 use super::Problem;
 use super::looks::{LogoFault, LowContrast};
@@ -16,7 +16,6 @@ use std::fmt;
 pub struct InvalidField {
     /// Where, as a path such as `policies[0].lockout.threshold`.
     pub field: String,
-    /// Why.
     pub fault: Fault,
 }
 
@@ -26,31 +25,21 @@ impl From<InvalidField> for Problem {
     }
 }
 
-/// What is counted.
+/// The unit of a limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Things {
-    /// Attempts.
     Attempts,
-    /// Characters.
     Characters,
-    /// Entries of a list.
     Entries,
-    /// Kinds of character.
     Kinds,
-    /// Languages.
     Languages,
     /// Users.
     People,
-    /// Questions.
     Questions,
-    /// Seconds.
     Seconds,
-    /// Texts.
     Texts,
-    /// Webhooks.
     Webhooks,
-    /// Workflows.
     Workflows,
 }
 
@@ -72,17 +61,13 @@ impl fmt::Display for Things {
     }
 }
 
-/// What has an id or a name that another one has.
+/// The kind of object whose id or name is a duplicate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Named {
-    /// A domain connection.
     Connection,
-    /// A management policy.
     Policy,
-    /// A webhook.
     Webhook,
-    /// A workflow.
     Workflow,
 }
 
@@ -97,7 +82,7 @@ impl fmt::Display for Named {
     }
 }
 
-/// A number has to be one of these.
+/// The fault for a number outside `least..=most`.
 pub(super) fn between(least: u64, most: u64, of: Things) -> Fault {
     Fault::Between { least, most, of }
 }
@@ -110,65 +95,41 @@ fn group_of(questions: CallerQuestions) -> &'static str {
     }
 }
 
-/// Why a field is not valid, and what would be. A new fault goes to the end and needs a feature level.
+/// Why a field is invalid, and how to correct it. Append new faults at the end; each needs a feature level.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum Fault {
     /// A line of text that is too short, too long or not one line.
     #[error("use {least} to {most} characters, none of them control characters")]
-    Line {
-        /// Fewest characters.
-        least: usize,
-        /// Most characters.
-        most: usize,
-    },
-    /// The same where there may be no text.
+    Line { least: usize, most: usize },
+    /// Like [`Self::Line`], for a text that may be empty.
     #[error("use at most {most} characters, none of them control characters")]
-    OptionalLine {
-        /// Most characters.
-        most: usize,
-    },
+    OptionalLine { most: usize },
     /// A number out of its bounds.
     #[error("use {least} to {most} {of}")]
-    Between {
-        /// The least.
-        least: u64,
-        /// The most.
-        most: u64,
-        /// Of what.
-        of: Things,
-    },
+    Between { least: u64, most: u64, of: Things },
     /// Too many of something.
     #[error("use at most {most} {of}")]
-    AtMost {
-        /// The most.
-        most: usize,
-        /// Of what.
-        of: Things,
-    },
+    AtMost { most: usize, of: Things },
     /// Too large a number.
     #[error("use at most {0}")]
     TooHigh(u32),
-    /// An id that another one has.
     #[error("another {0} has this id; a new one needs a new UUID")]
     RepeatedId(Named),
-    /// A name that another one has.
     #[error("another {0} has this name")]
     RepeatedName(Named),
-    /// An id that another question has.
     #[error("another question has this id")]
     RepeatedQuestionId,
-    /// An alias that another connection has.
     #[error("another connection has this alias; share that one instead")]
     RepeatedAlias,
-    /// What is to be removed is not there.
+    /// The object to remove does not exist.
     #[error("there is none with this id; it may have been removed already")]
     NotThere,
 
     /// A connection that the realm does not have.
     #[error("there is no domain connection with this id; add it first")]
     UnknownConnection,
-    /// No place for the mirror.
+    /// The name of the mirror's container is invalid.
     #[error("use a name such as CN=_QPMStorageContainer,CN=System,DC=...")]
     ContainerName,
     /// The former attribute is the present one.
@@ -177,7 +138,7 @@ pub enum Fault {
     /// No certificate of an authority.
     #[error("give at least one PEM certificate of an authority")]
     NoAuthority,
-    /// The same where none is needed.
+    /// An optional list of authorities is neither empty nor PEM.
     #[error("give PEM certificates of authorities, or leave it empty")]
     NotAnAuthority,
     /// No domain controller.
@@ -191,19 +152,18 @@ pub enum Fault {
     /// The base does not say which domain it is.
     #[error("for this the base has to end with the domain, such as DC=example,DC=com")]
     BaseWithoutDomain,
-    /// No address of a controller.
+    /// A controller's address is invalid.
     #[error("use ldaps://host or ldaps://host:port")]
     ControllerAddress,
-    /// The base does not say whose sites are meant.
+    /// Push sites are set, but the base names no domain.
     #[error("to push, the base has to end with the domain, such as DC=example,DC=com")]
     PushWithoutDomain,
     /// Too many AD sites.
     #[error("name 16 sites at most: replication reaches the others by itself")]
     TooManySites,
-    /// An AD site twice.
     #[error("this site is named before")]
     RepeatedSite,
-    /// No name of an attribute.
+    /// An attribute name is invalid.
     #[error("use an LDAP attribute name such as comment")]
     AttributeName,
     /// A distinguished name that no object can have.
@@ -217,16 +177,16 @@ pub enum Fault {
     )]
     LostKey,
 
-    /// The activities of a workflow.
+    /// A workflow's list of activities is invalid.
     #[error(transparent)]
     Workflow(WorkflowProblem),
-    /// A built-in workflow twice.
+    /// A built-in workflow occurs twice.
     #[error("the policy has this workflow already")]
     RepeatedWorkflow,
     /// A code by mail without a mail server.
     #[error("a code goes by mail, but no mail server is configured; do that first")]
     NoMailServer,
-    /// A custom activity.
+    /// A custom activity is invalid.
     #[error(transparent)]
     CustomActivity(CustomProblem),
     /// Translations of options for a field that has none.
@@ -239,12 +199,11 @@ pub enum Fault {
     /// More questions for a caller than there are.
     #[error("use 1 to {there}, the number of the policy's {} questions", group_of(*.of))]
     CallerQuestions {
-        /// How many there are.
+        /// How many questions of this kind the policy has.
         there: usize,
-        /// Of these.
         of: CallerQuestions,
     },
-    /// Operators are to see what is not kept.
+    /// Operators would need answers that the policy stores only as hashes.
     #[error(
         "the answers to mandatory questions are not kept for this; keep them, or ask helpdesk questions only"
     )]
@@ -255,7 +214,6 @@ pub enum Fault {
     /// A question whose answer operators may see.
     #[error("a question to be asked is for the helpdesk, whose operators may see the answer")]
     QuestionForHelpdesk,
-    /// A question twice.
     #[error("a question is to be asked twice")]
     RepeatedQuestion,
     /// Questions that no profile has.
@@ -268,7 +226,7 @@ pub enum Fault {
     #[error("a profile needs at least one question")]
     NoQuestion,
 
-    /// Lengths that no password has.
+    /// The bounds on a password's length are invalid.
     #[error("use a least length from 1 and a greatest up to 256")]
     PasswordLength,
     /// A rule that refuses nothing.
@@ -277,7 +235,7 @@ pub enum Fault {
     /// A list of words that is empty or too long.
     #[error("use 1 to 5000 words; a longer list can be one of breached passwords")]
     Words,
-    /// No property of the user.
+    /// A rule on user properties names none.
     #[error("name at least one property")]
     NoProperty,
 
@@ -294,10 +252,10 @@ pub enum Fault {
     /// No mail server, or too many.
     #[error("name one to ten SMTP servers")]
     MailServers,
-    /// No host of a mail server.
+    /// A mail server's host is invalid.
     #[error("use a host name or an address, without a port")]
     HostName,
-    /// No port.
+    /// The port is 0.
     #[error("use a port from 1 to 65535")]
     Port,
     /// A password without TLS.
@@ -306,37 +264,37 @@ pub enum Fault {
     /// Two texts for one mail.
     #[error("there is another text for this mail in this language")]
     RepeatedText,
-    /// A text with what its mail does not have.
+    /// A mail text has an unknown parameter or an unmatched brace.
     #[error(transparent)]
     Template(TemplateProblem),
     /// A webhook that selects no events.
     #[error("choose at least one sort of event, or everything")]
     NoEvent,
 
-    /// Reminders of a password without a day.
+    /// A password expiry rule names no day.
     #[error("name at least one number of days before the password expires")]
     NoDay,
     /// Too many reminders, or too long a time.
     #[error("use at most {most} numbers of days from 1 to {longest}")]
     Days {
-        /// Most reminders.
+        /// The maximum number of reminders.
         most: usize,
-        /// The longest time.
+        /// The maximum number of days.
         longest: u16,
     },
     /// Two entries for one domain.
     #[error("there is an entry for this domain before; put both together")]
     RepeatedDomain,
-    /// No users who have left.
+    /// A scope of leavers names no group or OU.
     #[error("name a group or an OU of people who have left")]
     NobodyLeft,
-    /// Names are to be shown and hidden.
+    /// The search would show names that the realm hides.
     #[error("a search shows names, and the realm hides them on every page; choose one of both")]
     HiddenNames,
     /// A picture that is not accepted.
     #[error(transparent)]
     Logo(LogoFault),
-    /// A colour that cannot be read.
+    /// A colour has too little contrast.
     #[error(transparent)]
     LowContrast(LowContrast),
     /// An address for help that cannot become a link.

@@ -43,7 +43,7 @@ pub struct GeneralSettings {
     /// How the realm sends mail; not at all by default.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub mail: Option<Box<MailSettings>>,
-    /// When the leader does what is done once a day, where `schedules` say nothing else.
+    /// When the leader runs the daily tasks, unless `schedules` overrides it.
     #[serde(default, with = "document::only", skip_serializing_if = "DailyTime::is_usual")]
     pub daily_tasks: DailyTime,
     /// What the pages show of the user whom they are about.
@@ -52,7 +52,7 @@ pub struct GeneralSettings {
     /// How users identify themselves on the Self-Service site.
     #[serde(default, with = "document::only", skip_serializing_if = "LogonSettings::is_usual")]
     pub logon: LogonSettings,
-    /// What the pages have of the organisation's own.
+    /// The organisation's branding.
     #[serde(default, with = "document::only", skip_serializing_if = "Looks::is_usual")]
     pub looks: Looks,
     /// The systems that receive audit records by HTTP; at most [`Webhook::MOST`].
@@ -112,7 +112,7 @@ impl GeneralSettings {
         self.schedules.get(&kind).copied().unwrap_or_default().or(self.daily_tasks)
     }
 
-    /// The feature level from which on they may be had.
+    /// The lowest feature level that allows these settings.
     pub(super) fn needs(&self) -> FeatureLevel {
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs())
     }

@@ -1,12 +1,11 @@
-//! By which names people mean a connection's domain, and whether somebody is its access account.
+//! Resolves a typed domain name to connections, and recognises a connection's access account.
 
 use super::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use crate::directory::{DistinguishedName, LoginName, UserRecord, implicit_upn};
 
 impl RealmConfig {
-    /// The connections that a user means by a domain before a backslash: the one with this alias; else those
-    /// of the domain with this DNS name; else those whose DNS name starts with it, as a domain's short name
-    /// does unless it was chosen.
+    /// Resolves the domain in `DOMAIN\name`. Tries the alias, then the DNS name, then the first label of the DNS name,
+    /// which is a domain's default NetBIOS name.
     #[must_use]
     pub fn connections_called(&self, domain: &str) -> Vec<&DomainConnection> {
         let domain = domain.to_lowercase();
@@ -35,7 +34,7 @@ impl DomainConnection {
         }
     }
 
-    /// Whether a name is that of this connection's access account, in any notation.
+    /// Whether the user is this connection's access account, in whatever notation that is configured.
     #[must_use]
     pub fn signs_in_as(&self, user: &UserRecord) -> bool {
         match &self.endpoint {

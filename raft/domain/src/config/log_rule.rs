@@ -20,12 +20,10 @@ pub enum LogLevel {
     Info,
     /// What helps to find a fault.
     Debug,
-    /// Everything.
     Trace,
 }
 
 impl LogLevel {
-    /// Every level.
     pub const ALL: [Self; 5] = [Self::Error, Self::Warn, Self::Info, Self::Debug, Self::Trace];
 
     /// The level in its written form.
@@ -48,7 +46,7 @@ pub enum Component {
     Node,
     /// Consensus and the connections between nodes.
     Raft,
-    /// The library under it.
+    /// The consensus library.
     Openraft,
     /// The disk.
     Storage,
@@ -59,7 +57,6 @@ pub enum Component {
 }
 
 impl Component {
-    /// Every component.
     pub const ALL: [Self; 6] =
         [Self::Node, Self::Raft, Self::Openraft, Self::Storage, Self::Directory, Self::Sites];
 
@@ -77,15 +74,13 @@ impl Component {
     }
 }
 
-/// One rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct LogRule {
     /// The node, or every node.
     pub node: Option<NodeId>,
-    /// The component, or each of ours; the library under consensus must be named.
+    /// `None` matches every component except openraft, which must be named.
     pub component: Option<Component>,
-    /// How much.
     pub level: LogLevel,
 }
 
@@ -96,13 +91,12 @@ impl LogRule {
     }
 }
 
-/// What the rules say of a component of a node.
+/// The level of the last rule that matches this node and component.
 #[must_use]
 pub fn level_of(rules: &[LogRule], node: NodeId, component: Component) -> Option<LogLevel> {
     rules.iter().rev().find(|rule| rule.fits(node, component)).map(|rule| rule.level)
 }
 
-/// A text is no rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "use [NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug; components are node, raft, openraft, \

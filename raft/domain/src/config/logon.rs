@@ -14,7 +14,7 @@ pub struct LogonSettings {
     /// The attribute that users enter instead of the logon name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub identifier: Option<LogonIdentifier>,
-    /// The search for oneself by name, which anybody may use; none by default.
+    /// Lets any visitor search for their account by name; off by default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub search: Option<PersonSearch>,
 }
@@ -30,22 +30,15 @@ pub struct PersonSearch {
     pub shown: BTreeSet<ShownAttribute>,
 }
 
-/// What strangers may see: enough to tell two users of the same name apart, and nothing else that a directory
-/// has.
+/// The attributes that anonymous visitors may see: just enough to distinguish two users of the same name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ShownAttribute {
-    /// The department.
     Department,
-    /// The job title.
     Title,
-    /// The company.
     Company,
-    /// The office.
     Office,
-    /// The city.
     City,
-    /// The mail address.
     Mail,
 }
 
@@ -55,7 +48,6 @@ impl PersonSearch {
 }
 
 impl ShownAttribute {
-    /// All of them.
     pub const ALL: [Self; 6] =
         [Self::Department, Self::Title, Self::Company, Self::Office, Self::City, Self::Mail];
 
@@ -84,14 +76,13 @@ pub struct LogonIdentifier {
 }
 
 impl LogonSettings {
-    /// Whether a configuration says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Whom somebody means by what they typed, and by the domain that they chose from the list, if they did. One that was typed
-    /// counts, and an address names its own.
+    /// Builds the logon name from what the user typed and the domain chosen from the list, if any. A typed domain
+    /// overrides the chosen one, and an address includes its domain.
     ///
     /// # Errors
     /// As [`LoginName::parse`].

@@ -10,7 +10,7 @@ use super::{Fault, InvalidField};
 use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 
-/// What the pages have of an organisation's own. What is not set is as the product has it.
+/// The organisation's branding. Unset fields use the product's defaults.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Looks {
@@ -38,18 +38,16 @@ pub struct Looks {
 const SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 
 impl Looks {
-    /// Whether a configuration says nothing of them.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// The feature level from which on they may be had.
+    /// The lowest feature level that allows this branding.
     pub(super) fn needs(&self) -> FeatureLevel {
         if self.phone.is_empty() { FeatureLevel::START } else { FeatureLevel::SEVENTH }
     }
 
-    /// All their problems.
     pub(super) fn problems(&self) -> Vec<InvalidField> {
         let mut problems = Vec::new();
         let mut add = |field: &str, fault| {

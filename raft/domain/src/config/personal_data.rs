@@ -1,4 +1,4 @@
-//! How much the pages show of the user whom they are about, and the one way in which a name is masked.
+//! Which personal data the pages show, and how names are masked.
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -11,20 +11,19 @@ pub enum PersonalData {
     /// The name as typed, and all other details of a page.
     #[default]
     Shown,
-    /// The display name; account names only as [`masked`] leaves them.
+    /// Show the display name, and mask account names with [`masked`].
     DisplayName,
-    /// Every name only as [`masked`] leaves it.
+    /// Mask every name with [`masked`].
     Hidden,
 }
 
 impl PersonalData {
-    /// Whether a configuration says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// A display name as a page has it.
+    /// The display name, masked if this setting requires it.
     #[must_use]
     pub fn display_name(self, name: &str) -> Cow<'_, str> {
         match self {
@@ -43,10 +42,10 @@ impl PersonalData {
     }
 }
 
-/// A name with the first letter of each word, and a star for each other one: `Sam Smith (dom\SSmith)` is `S** S**** (dom\S*****)`.
-/// What names a domain stays: the part before a backslash, and the one behind an `@`.
+/// Keeps the first letter of each word and replaces the others with stars: `Sam Smith (dom\SSmith)` becomes `S** S****
+/// (dom\S*****)`. A domain before a backslash or after an `@` is not masked.
 ///
-/// Letters are what readers take for one (grapheme clusters), so that marks neither count nor stand alone.
+/// A letter is a grapheme cluster, so combining marks stay with their base letter.
 #[must_use]
 pub fn masked(name: &str) -> String {
     name.split_inclusive(ends_word)

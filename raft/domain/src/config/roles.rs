@@ -20,7 +20,7 @@ impl RealmConfig {
         self.administrators.iter().any(|group| group.role.is_full())
     }
 
-    /// Whether a policy is in the hands of administrators of its own.
+    /// Whether a policy has its own administrators.
     #[must_use]
     pub fn is_delegated(&self, policy: PolicyId) -> bool {
         self.administrators.iter().any(|group| match &group.role {
@@ -29,7 +29,7 @@ impl RealmConfig {
         })
     }
 
-    /// What another version changes beyond what the administrators of these policies may.
+    /// The changes in `next` that the administrators of these policies may not make.
     #[must_use]
     pub fn beyond_policies(&self, policies: &BTreeSet<PolicyId>, next: &Self) -> Vec<ObjectDifference> {
         let mut permitted = self.clone();
@@ -43,8 +43,8 @@ impl RealmConfig {
 }
 
 impl ManagementPolicy {
-    /// The policy with everything that its own administrators may edit taken from another version. Each field
-    /// is named here, so a new one does not compile until its owner was decided.
+    /// Copies from `next` the fields that a policy administrator may edit. Every field is listed, so a new one does not
+    /// compile until you decide who may edit it.
     fn edited_as(&self, next: &Self) -> Self {
         let Self {
             id,
@@ -86,26 +86,27 @@ impl ManagementPolicy {
     }
 }
 
-/// Whether a workflow is not its policy's own administrators' to edit: what may go on unseen in one that tells others than the policy
-/// does, was decided with that.
+/// Whether policy administrators may not edit this workflow. A workflow that overrides the policy's notices may run
+/// unnoticed, and that was approved for its present activities only.
 fn is_reserved(workflow: &Workflow) -> bool {
     workflow.notices.is_some()
 }
 
 impl ManagementPolicy {
-    /// Whether its own administrators may put an activity into one of its workflows.
+    /// Whether a policy administrator may add this activity to this workflow.
     #[must_use]
     pub fn is_open_to(&self, activity: &Activity, workflow: &Workflow) -> bool {
         !is_reserved(workflow) && self.has_command_of(activity)
     }
 
-    /// Whether everything in another version that runs a command of the nodes is in this one, unchanged.
+    /// Whether every activity in `next` that runs a node command is already in this policy, unchanged.
     fn has_commands_of(&self, next: &Self) -> bool {
         let mut activities = next.workflows.iter().flat_map(|workflow| &workflow.activities);
         activities.all(|activity| self.has_command_of(activity))
     }
 
-    /// The workflows of the helpdesk as in another version, unless one of them has a command of the nodes run that none here does.
+    /// Returns the helpdesk workflows of `next`, or the present ones if `next` adds or changes a step that runs a node
+    /// command.
     fn helpdesk_workflows_as<'p>(&'p self, next: &'p Self) -> &'p [HelpdeskWorkflow] {
         let (present, next) = (&self.helpdesk.workflows, &next.helpdesk.workflows);
         let mut asking = next.iter().filter(|workflow| workflow.command().is_some());

@@ -1,8 +1,8 @@
 //! On which days of the week, and at which time, a kind of daily task starts: `mon-fri 07:00`, `sun`, `22:30+01:00`
 //! or `never`.
 //!
-//! Invariant: the day is that of the clock which the time names. There are no hourly runs: what these tasks report
-//! changes by the day, and an operator who cannot wait can start one at once.
+//! Invariant: the weekday is taken at the time's UTC offset. There are no hourly runs: the results of these tasks
+//! change by the day, and an operator can start a task at any time.
 
 use crate::config::daily_time::DailyTime;
 use crate::types::time::{Span, Timestamp};
@@ -10,12 +10,10 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// The names of the days.
 const NAMES: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 const EVERY_DAY: u8 = 0b111_1111;
 const NEVER: &str = "never";
-/// A run whose time is at the end of a day may start at least this much later: a restarting node or another
-/// task may delay it.
+/// How late a run may still start after its day has ended. A restarting node or another task may delay it.
 const LATE: Span = Span::hours(6);
 
 /// A kind of task; each may have days and a time of its own.
@@ -33,7 +31,6 @@ pub enum TaskKind {
 }
 
 impl TaskKind {
-    /// Each of them.
     pub const ALL: [Self; 4] = [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers];
 
     /// Its name in the API and in logs.
@@ -48,7 +45,7 @@ impl TaskKind {
     }
 }
 
-/// When a kind of task starts, as far as it has its own time; the rest is common to all tasks.
+/// The days on which a kind of task starts, and optionally a time that overrides the common one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Schedule {
@@ -65,7 +62,7 @@ impl Default for Schedule {
 }
 
 impl Schedule {
-    /// With the common time, where it has none of its own.
+    /// Falls back to the common time if the schedule has none.
     #[must_use]
     pub fn or(self, common: DailyTime) -> RunTimes {
         RunTimes { days: self.days, at: self.at.unwrap_or(common) }
@@ -87,9 +84,8 @@ impl RunTimes {
         (1..=7).map(|days| last.plus(Span::hours(24 * days))).find(|at| self.is_on(*at))
     }
 
-    /// Whether a run has become due since a moment and may still start. A run that could not start at its
-    /// time starts later that day, in the night after an evening, or early on the next day if that day is
-    /// chosen too. After that it waits for the next time.
+    /// Whether a run became due after `since` and may still start. A missed run may start later on any scheduled day,
+    /// or else less than six hours late. After that it waits for the next scheduled time.
     #[must_use]
     pub fn has_come(self, since: Timestamp, now: Timestamp) -> bool {
         let last = self.at.last(now);
@@ -102,7 +98,6 @@ impl RunTimes {
     }
 }
 
-/// A text is no schedule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "these are no days and no time; use mon-fri 07:00, mon wed, 22:30+01:00 for a clock that is an hour ahead of UTC, or never"
@@ -119,7 +114,7 @@ impl fmt::Display for Schedule {
     }
 }
 
-/// The written form of days; a row of days is written as its first and last.
+/// Formats the days. Consecutive days become a range such as `mon-fri`.
 fn named(days: u8) -> String {
     if days == 0 {
         return NEVER.to_owned();
@@ -150,7 +145,7 @@ impl FromStr for Schedule {
     }
 }
 
-/// The days of a word such as `mon` or `sun-thu`: a week may start on any day.
+/// Parses `mon` or a range such as `sun-thu`. A range may wrap around the end of the week.
 fn read(word: &str) -> Option<u8> {
     let (first, last) = word.split_once('-').unwrap_or((word, word));
     let place = |name: &str| NAMES.iter().position(|known| *known == name);

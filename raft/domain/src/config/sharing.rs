@@ -16,7 +16,7 @@ pub enum ConnectionUse<'a> {
     Helpdesk,
     /// The realm is mirrored there.
     Mirror,
-    /// It says which of the domain's users have left.
+    /// A scope of leavers names the domain.
     Leavers,
 }
 
@@ -43,9 +43,8 @@ impl RealmConfig {
         uses.map(|policy| ConnectionUse::Policy(policy.id, &policy.name)).chain(others).collect()
     }
 
-    /// Each connection that a change would make the second one for the same users. Existing ones pass. This
-    /// is checked before a change is proposed, since a realm that was configured before this rule must stay
-    /// editable.
+    /// Returns a problem for each duplicate connection that a change would add. Existing duplicates pass. The check
+    /// runs before the change is proposed, since a realm configured before this rule must stay editable.
     #[must_use]
     pub fn doubled_by(&self, change: &ConfigChange) -> Vec<Problem> {
         let Ok(next) = self.with(change.clone()) else { return Vec::new() };
@@ -70,7 +69,7 @@ impl RealmConfig {
 }
 
 impl DomainConnection {
-    /// Whether a user may be found through both, as one object.
+    /// Whether both connections can find the same user object.
     #[must_use]
     pub fn may_share_users(&self, other: &Self) -> bool {
         match (&self.endpoint, &other.endpoint) {
@@ -83,8 +82,7 @@ impl DomainConnection {
     }
 }
 
-/// A second connection for the same users is useful if it contacts other controllers or binds as another
-/// account.
+/// Whether two connections are duplicates. They are not if they use different controllers or access accounts.
 fn is_double(one: &DomainConnection, other: &DomainConnection) -> bool {
     match (&one.endpoint, &other.endpoint) {
         (DirectoryEndpoint::Ldaps(one), DirectoryEndpoint::Ldaps(other)) => {

@@ -1,4 +1,4 @@
-//! What a configuration takes and refuses.
+//! Tests of configuration validation.
 
 use super::*;
 use crate::types::blob::Blob;

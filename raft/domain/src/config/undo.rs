@@ -16,10 +16,11 @@ pub enum CannotUndo {
     Needed(String),
 }
 
-/// The present configuration without what was changed from one version to the next one.
+/// Returns `present` with the change from `before` to `after` reverted.
 ///
 /// # Errors
-/// [`CannotUndo::ChangedSince`] with each place that was changed again, [`CannotUndo::Needed`] where the rest has no form.
+/// [`CannotUndo::ChangedSince`] lists the fields that were changed again. [`CannotUndo::Needed`] means that the result
+/// does not deserialise as a configuration.
 pub fn undone(
     before: &RealmConfig,
     after: &RealmConfig,
@@ -89,7 +90,8 @@ impl Undo {
         merged.collect()
     }
 
-    /// Items by their ids: those of the present list in its order, and those that the change took away where they were.
+    /// Merges a list by id. Present items keep their order. Items that the change removed return to their old
+    /// positions.
     fn items(&mut self, at: &str, [before, after, present]: [&[Value]; 3]) -> Vec<Value> {
         let mut merged = Vec::new();
         for item in present {

@@ -12,14 +12,14 @@ use std::collections::BTreeSet;
 const KEPT: &str = "/(kept)";
 
 impl WebhookUrl {
-    /// The address with nothing in it that may be a secret.
+    /// The address with its path and query hidden, since they may hold a secret.
     #[must_use]
     pub fn without_path(&self) -> Self {
         let (scheme, _) = self.as_str().split_once("://").unwrap_or_default();
         let hidden = format!("{scheme}://{}{KEPT}", self.authority());
         match hidden.parse() {
             Ok(hidden) if self.path() != "/" => hidden,
-            // What has no path hides none; and the name of a host always leaves room for one.
+            // There is no path to hide. Parsing cannot fail: any host name leaves room for the placeholder.
             _ => self.clone(),
         }
     }
@@ -30,8 +30,8 @@ impl Webhook {
     pub const NO_KEPT_URL: &str =
         "the realm keeps no path for this webhook at this host; give the whole address";
 
-    /// The complete address: the stored one of this webhook if the path refers to it; `None` if nothing is
-    /// stored.
+    /// Resolves a placeholder path to the webhook's stored address; `None` if none matches. Other addresses are
+    /// returned unchanged.
     #[must_use]
     pub fn meant_url(kept: &[Self], id: WebhookId, url: &WebhookUrl) -> Option<WebhookUrl> {
         if url.path() != KEPT {
@@ -43,8 +43,7 @@ impl Webhook {
 }
 
 impl RealmConfig {
-    /// The same for readers who may not change it: without anything in webhooks' addresses that may be a
-    /// secret.
+    /// Returns a copy with the webhooks' paths hidden, for readers who may not edit the configuration.
     #[must_use]
     pub fn without_webhook_paths(&self) -> Self {
         let mut shown = self.clone();
@@ -54,7 +53,8 @@ impl RealmConfig {
         shown
     }
 
-    /// A change with the kept addresses of webhooks where it leaves them to that, or what is wrong with the others.
+    /// Replaces the placeholders in a change's webhook addresses with the stored paths. Returns a problem for each
+    /// placeholder that has no stored path.
     pub fn with_kept_addresses(&self, mut change: ConfigChange) -> Result<ConfigChange, Vec<Problem>> {
         let webhooks = match &mut change {
             ConfigChange::SetGeneral(general) => &mut general.webhooks,

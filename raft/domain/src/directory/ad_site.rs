@@ -22,13 +22,12 @@ impl AdSite {
         }
     }
 
-    /// The name.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    /// Whether it has letters, digits, `-` and `_` of ASCII only, which is all that programs before the seventh feature level read.
+    /// Whether the name has only ASCII letters, digits, `-` and `_`. Programs before feature level 7 read no others.
     #[must_use]
     pub fn is_plain(&self) -> bool {
         self.0.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))

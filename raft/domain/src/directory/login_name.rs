@@ -64,8 +64,8 @@ impl LoginName {
         }
     }
 
-    /// Whom it means of those who have it: an address is that of the account whose UPN it is, else of the one whose
-    /// [`implicit_upn`] it is, whoever else has it as mail.
+    /// Narrows the accounts found for an address. A match by UPN wins over a match by [`implicit_upn`], which wins over
+    /// a match by mail address.
     #[must_use]
     pub fn owners<T>(
         &self,
@@ -85,7 +85,7 @@ impl LoginName {
         found
     }
 
-    /// The same name in a domain, unless it names its own.
+    /// Adds the chosen domain, unless the name has one.
     #[must_use]
     pub fn or_in(mut self, chosen: &str) -> Self {
         if let Self::Account { domain, .. } | Self::Value { domain, .. } = &mut self {
@@ -108,7 +108,7 @@ impl fmt::Display for LoginName {
     }
 }
 
-/// The name by which a domain knows each of its accounts, whatever UPN it has: `account@dns-domain`, in small letters.
+/// The UPN that every account has besides its explicit one: `account@dns-domain`, in lower case.
 #[must_use]
 pub fn implicit_upn(account: &str, dn: &DistinguishedName) -> Option<String> {
     Some(format!("{}@{}", account.to_lowercase(), dn.dns_domain()?))

@@ -17,10 +17,10 @@ impl PersonQuery {
     /// The most words that are searched for.
     const MOST_WORDS: usize = 5;
 
-    /// Takes a whole mail address, or one to five words with two letters at least.
+    /// Accepts a mail address or names, with at least two letters or digits in all. Keeps the first five words.
     ///
     /// # Errors
-    /// Why not.
+    /// The text is too short, too long, or has a control character.
     pub fn parse(text: &str) -> Result<Self, NameError> {
         let text = text.trim();
         if text.chars().nth(Self::MAX).is_some() {

@@ -1,6 +1,7 @@
-//! How a connection names its domain controllers: each by its address, `ldaps://host` or `ldaps://host:port`, or those
-//! that the domain's DNS names, `dns://domain` or `dns://domain/site`, where those of the AD site come first; and, in the
-//! connection's own domain, `client` and `default`.
+//! The entries by which a connection names its domain controllers:
+//! - `ldaps://host` or `ldaps://host:port`: one controller.
+//! - `dns://domain` or `dns://domain/site`: the controllers listed in DNS, those of the AD site first.
+//! - `client` and `default`: controllers of the connection's own domain.
 
 use super::{AdSite, DistinguishedName};
 use std::fmt;
@@ -19,44 +20,25 @@ const GLOBAL_CATALOG: u16 = 3269;
 /// Names below these have other uses, so no name server is ever queried for one (RFC 6761, RFC 7686).
 const NOT_IN_DNS: [&str; 3] = ["invalid", "localhost", "onion"];
 
-/// One entry in a connection's list of servers.
+/// One entry in a connection's list of servers. Each `domain` is a DNS name.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Server {
-    /// This one.
+    /// The controller at this address.
     At(Address),
-    /// Those of a domain, the ones of a site first.
-    Of {
-        /// Its DNS name.
-        domain: String,
-        /// The AD site.
-        site: Option<AdSite>,
-    },
-    /// Those of the connection's own domain, the ones of this host's site first.
-    Default {
-        /// Its DNS name.
-        domain: String,
-    },
-    /// The one that the visitor's computer uses, if it is listed or belongs to the connection's own domain.
-    Client {
-        /// Its DNS name.
-        domain: String,
-    },
-    /// Those of a site of a domain, and no others.
-    InSite {
-        /// Its DNS name.
-        domain: String,
-        /// The AD site.
-        site: AdSite,
-    },
-    /// The one that holds a domain's PDC emulator role.
-    PrimaryOf {
-        /// Its DNS name.
-        domain: String,
-    },
+    /// The controllers of a domain, starting with those in `site`.
+    Of { domain: String, site: Option<AdSite> },
+    /// The controllers of the connection's own domain, starting with those in this host's site.
+    Default { domain: String },
+    /// The controller that the visitor's computer uses, if it is listed or belongs to the connection's own domain.
+    Client { domain: String },
+    /// Only the controllers in one site of a domain.
+    InSite { domain: String, site: AdSite },
+    /// The domain's PDC emulator.
+    PrimaryOf { domain: String },
 }
 
 impl Server {
-    /// An entry that needs no connection to be understood.
+    /// Parses an `ldaps://` or `dns://` entry.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
         let Some(rest) = text.strip_prefix("dns://") else { return Address::parse(text).map(Self::At) };
         let (domain, site) = match rest.strip_suffix('/').unwrap_or(rest).split_once('/') {
@@ -70,7 +52,7 @@ impl Server {
         Ok(Self::Of { domain: domain.to_lowercase(), site })
     }
 
-    /// An entry of a connection that searches below `base`, whose domain is the connection's own.
+    /// Parses any entry. `client` and `default` take their domain from the search base.
     pub fn of_connection(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
         let own_domain = || base.dns_domain().ok_or(AddressError::Form);
         match text {
@@ -80,8 +62,8 @@ impl Server {
         }
     }
 
-    /// The same for an entry that an administrator saves now. Entries that can never work are refused, though
-    /// a realm may have some stored.
+    /// Like [`Self::of_connection`], for an entry that an administrator is saving. Refuses entries that can never work,
+    /// though a realm may have some stored.
     pub fn entered(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
         let server = Self::of_connection(text, base)?;
         match &server {
@@ -93,7 +75,7 @@ impl Server {
         }
     }
 
-    /// The same, with one controller at most; `None` for what differs from visitor to visitor.
+    /// Narrows the entry to a single controller; `None` if the controller depends on the visitor.
     #[must_use]
     pub fn single(self) -> Option<Self> {
         match self {
@@ -110,7 +92,7 @@ fn is_name(text: &str) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'.' | b'_'))
 }
 
-/// Whether the parts of a name, or an address, are as long as DNS has them. One dot may end it.
+/// Whether each label has the 1 to 63 bytes that DNS allows. A trailing dot is accepted.
 fn has_labels(name: &str) -> bool {
     name.strip_suffix('.').unwrap_or(name).split('.').all(|label| (1..=63).contains(&label.len()))
 }
@@ -126,8 +108,8 @@ fn is_asked_for(domain: &str) -> bool {
 pub struct Address {
     host: String,
     port: u16,
-    /// What its certificate must name: what an administrator wrote, and never what DNS answered (RFC 4513, 3.1.3), since any
-    /// host of the company may have a certificate of the same authority for its own name.
+    /// The name that the certificate must have. It comes from the configuration, never from DNS (RFC 4513, 3.1.3): any
+    /// host of the company may have a certificate for its own name from the same authority.
     certified: String,
 }
 
@@ -140,7 +122,7 @@ pub enum AddressError {
          connection whose base ends with DC= parts also client or default"
     )]
     Form,
-    /// It can be read, but accepts no change.
+    /// The global catalog is read-only.
     #[error(
         "port 3269 is the global catalog, where nothing can be changed: use ldaps://host, which is port 636"
     )]
@@ -194,7 +176,6 @@ impl Address {
         &self.host
     }
 
-    /// The port.
     #[must_use]
     pub fn port(&self) -> u16 {
         self.port

@@ -51,7 +51,7 @@ impl DistinguishedName {
         self.tidy_parts().join(",")
     }
 
-    /// The part that names its domain, written so; `None` when it does not end with one.
+    /// The trailing `DC=` parts, formatted as by [`Self::tidy`]; `None` if there are none.
     #[must_use]
     pub fn domain_part(&self) -> Option<String> {
         let parts = self.tidy_parts();

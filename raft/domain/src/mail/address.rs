@@ -9,13 +9,11 @@ use std::str::FromStr;
 #[serde(try_from = "String", into = "String")]
 pub struct MailAddress(String);
 
-/// A text is no mail address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a mail address; use one such as alice@corp.example, without a name around it")]
 pub struct NotAnAddress;
 
 impl MailAddress {
-    /// The address as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -27,13 +25,13 @@ impl MailAddress {
         self.0.split_once('@').map_or("", |(_, domain)| domain)
     }
 
-    /// As much of it as its owner knows it by, and others learn little from: `a***@c***.example`.
+    /// Masks the address so that its owner recognises it and others learn little: `a***@c***.example`.
     #[must_use]
     pub fn masked(&self) -> String {
         Self::mask(self.0.chars().next().unwrap_or('*'), self.domain())
     }
 
-    /// The address with the same part before the `@` in another domain.
+    /// Builds a masked address from its first character and its domain.
     #[must_use]
     pub fn mask(first: char, domain: &str) -> String {
         let ending = domain.rsplit_once('.').map(|(_, ending)| format!(".{ending}")).unwrap_or_default();
@@ -41,7 +39,7 @@ impl MailAddress {
         format!("{first}***@{domain}***{ending}").to_lowercase()
     }
 
-    /// Whether one of both is in the other's domain, or below that.
+    /// Whether the domains are equal, or one is a subdomain of the other.
     #[must_use]
     pub fn shares_domain(&self, other: &Self) -> bool {
         let (one, other) = (self.domain().to_lowercase(), other.domain().to_lowercase());

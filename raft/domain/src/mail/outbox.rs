@@ -17,55 +17,48 @@ use serde::{Deserialize, Serialize};
 /// the mail's id before the mail is proposed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mail {
-    /// The recipient.
     pub to: MailAddress,
     /// Its `Message-ID`, without the angle brackets: the same at each attempt.
     pub message_id: String,
-    /// When it was written.
     pub written_at: Timestamp,
-    /// The language.
     pub language: Language,
-    /// The subject.
     pub subject: String,
-    /// The text.
+    /// The body as plain text.
     pub text: String,
-    /// The same as HTML.
+    /// The body as HTML.
     pub html: String,
 }
 
 /// A mail in the outbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QueuedMail {
-    /// Its id.
     pub id: MailId,
     /// The user whom it is about.
     pub subject: Option<KeyedHash>,
-    /// When it was queued.
     pub queued_at: Timestamp,
     /// After this it is not sent any more.
     pub not_after: Timestamp,
     /// How often it was tried.
     pub attempts: u32,
-    /// Its state.
     pub state: MailState,
-    /// What came of the attempts, from feature level 7 on.
+    /// The results of the delivery attempts, from feature level 7 on.
     #[serde(default, with = "document::only", skip_serializing_if = "MailTries::is_none")]
     pub tries: MailTries,
 }
 
-/// What came of the attempts at a mail that waits.
+/// The results of the attempts to deliver a waiting mail.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct MailTries {
     /// Attempts since the last one with a known result: each was claimed, and no node reported its result.
     #[serde(default)]
     pub unfinished: u32,
-    /// Why the last one that had an end came to nothing.
+    /// Why the last finished attempt failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trouble: Option<MailTrouble>,
 }
 
 impl MailTries {
-    /// After so many attempts without a result a mail is set aside: it may crash the node that sends it.
+    /// After this many attempts without a result the mail is set aside, since it may be crashing the sending node.
     pub const MOST_UNFINISHED: u32 = 2;
 
     pub(crate) fn is_none(&self) -> bool {
@@ -86,30 +79,30 @@ pub enum MailTrouble {
     /// No answer in time.
     #[error("the mail server does not answer in time")]
     Silent,
-    /// Something else than SMTP.
+    /// The server closed the connection or does not speak SMTP.
     #[error("the mail server breaks off, or does not speak SMTP")]
     Broken,
-    /// It may accept the mail later.
+    /// The server may accept the mail later.
     #[error("the mail server puts it off with {0}")]
     PutOff(u16),
-    /// It refuses this node, or what this node sends, and not the recipient.
+    /// The server refuses this node or its mail, not the recipient.
     #[error(
         "the mail server takes no such mail from the node that leads ({0}); allow every node's address there"
     )]
     Relay(u16),
-    /// It received the whole mail and never said whether it accepts it.
+    /// The server received the whole mail but never replied.
     #[error("the mail server got the mail and did not answer, so the mail may have arrived")]
     Unanswered,
     /// No server was contacted.
     #[error("another node leads since, and sends the mail next")]
     Handover,
-    /// The password of its account does not open, or the account is refused.
+    /// The account's password cannot be unsealed, or the server refuses the account.
     #[error("the account at the mail server cannot be used; enter its password again")]
     Account,
-    /// The client of an account gets no token.
+    /// The account's OAuth client gets no token.
     #[error("the mail account gets no token; check its token address, client id and secret")]
     NoToken,
-    /// It does not open with the realm's keys, or is none that SMTP can carry.
+    /// The mail cannot be unsealed, or SMTP cannot carry it.
     #[error("the mail cannot be read or written on the node that leads")]
     Unsendable,
 }
@@ -121,16 +114,11 @@ pub enum MailState {
     Waiting {
         /// The sealed [`Mail`].
         content: Sealed,
-        /// The node that tries, or tried last.
+        /// The claim of the current or latest attempt.
         claim: Option<MailClaim>,
     },
     /// Nothing more happens to it, and its text was removed.
-    Closed {
-        /// How it ended.
-        result: MailResult,
-        /// When.
-        at: Timestamp,
-    },
+    Closed { result: MailResult, at: Timestamp },
 }
 
 /// The right to send one mail.
@@ -138,7 +126,7 @@ pub enum MailState {
 pub struct MailClaim {
     /// The term of the leader that has it.
     pub term: u64,
-    /// When it ends. Until then no other node tries, and it is the pause before the next attempt.
+    /// When the claim ends. No other node tries before then, so this also delays the next attempt.
     pub until: Timestamp,
 }
 
@@ -146,14 +134,14 @@ pub struct MailClaim {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MailResult {
-    /// A server took it.
+    /// A server accepted the mail.
     Sent,
     /// A server refused it for good, with this code. The server's words may name users, so they are not kept.
     Refused {
         /// The SMTP code.
         code: u16,
     },
-    /// No server took it in time.
+    /// No server accepted the mail in time.
     Expired,
 }
 
@@ -162,30 +150,30 @@ pub enum MailResult {
 pub struct OutboxCount {
     /// Mails that wait.
     pub waiting: usize,
-    /// Their bytes.
+    /// The total size of the waiting mails.
     pub bytes: usize,
     /// Mails that are closed and not yet forgotten.
     pub closed: usize,
 }
 
 impl QueuedMail {
-    /// Mails that may wait at a time.
+    /// The maximum number of waiting mails.
     pub const MOST_WAITING: usize = 2_000;
-    /// Bytes of all that wait.
+    /// The maximum total size of the waiting mails.
     pub const MOST_BYTES: usize = 16 * 1024 * 1024;
-    /// Bytes of one.
+    /// The maximum size of one mail, in bytes.
     pub const LARGEST: usize = 32 * 1024;
-    /// Closed ones that are remembered.
+    /// The maximum number of closed mails that the state remembers.
     pub const MOST_CLOSED: usize = 1_000;
-    /// How long closed ones are remembered.
+    /// How long the state remembers a closed mail.
     pub const KEEP_CLOSED: Span = Span::hours(24);
     /// The longest that a mail may wait.
     pub const LONGEST: Span = Span::hours(24 * 7);
-    /// How long one attempt may take over all servers, and the first pause.
+    /// The time limit of one attempt across all servers. Also the first retry delay.
     pub const ATTEMPT: Span = Span::minutes(1);
-    /// A claim is prolonged by so much at least.
+    /// The minimum extension of a claim.
     const LEAST_PROLONGED: Span = Span::minutes(5);
-    /// The longest pause.
+    /// The maximum retry delay.
     pub const LONGEST_PAUSE: Span = Span::minutes(30);
 
     /// Whether it waits, no node is sending it now, and it is not set aside.
@@ -206,8 +194,8 @@ impl QueuedMail {
         self.tries.unfinished > 0
     }
 
-    /// Whether the leader that sends it now only needs more time. A second attempt by the same leader has the
-    /// same pause, so its claim ends at about the same time, and is refused.
+    /// Whether `longer` extends the claim of the leader that is sending the mail. A duplicate claim by that leader
+    /// would end at about the same time as the first, so it does not count.
     pub(crate) fn is_prolonged_by(&self, longer: MailClaim, at: Timestamp) -> bool {
         let held = |claim: &MailClaim| {
             let is_much_later = longer.until >= claim.until.plus(Self::LEAST_PROLONGED);
@@ -246,8 +234,8 @@ impl QueuedMail {
         }
     }
 
-    /// How long the next attempt has exclusive use of the mail: as long as one may take, and twice as long
-    /// after each.
+    /// The length of the next claim. It starts at [`Self::ATTEMPT`] and doubles with each attempt, up to
+    /// [`Self::LONGEST_PAUSE`].
     #[must_use]
     pub fn next_pause(&self) -> Span {
         let doubled = Self::ATTEMPT.0.saturating_mul(1_u64.checked_shl(self.attempts).unwrap_or(u64::MAX));

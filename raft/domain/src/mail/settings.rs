@@ -9,7 +9,6 @@ use crate::types::sealed::Sealed;
 use crate::webhook::WebhookUrl;
 use serde::{Deserialize, Serialize};
 
-/// How the realm sends mail.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MailSettings {
@@ -32,7 +31,7 @@ pub struct MailSettings {
 }
 
 impl MailSettings {
-    /// The feature level from which on they may be had.
+    /// The lowest feature level that allows these settings.
     pub(crate) fn needs(&self) -> FeatureLevel {
         let is_oauth = |login: &MailLogin| login.oauth.is_some();
         let mut logins = self.servers.iter().filter_map(|server| server.login.as_ref());
@@ -46,10 +45,8 @@ impl MailSettings {
 pub struct MailServer {
     /// Its host name or address.
     pub host: String,
-    /// Its port.
     #[serde(default = "MailServer::usual_port")]
     pub port: u16,
-    /// How what is sent is protected on the way.
     #[serde(default)]
     pub security: MailSecurity,
     /// PEM certificates of the authorities that may sign its certificate; when empty those that the node's host trusts.
@@ -64,16 +61,16 @@ pub struct MailServer {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MailLogin {
-    /// Its name.
     pub user: String,
-    /// Its password, or the client's secret; sealed under [`crate::types::sealed::Purpose::MailAccount`] with [`MailServer::context`].
+    /// The password or client secret, sealed under [`crate::types::sealed::Purpose::MailAccount`] with
+    /// [`MailServer::context`].
     pub password: Sealed,
     /// The client that gets tokens, if the server accepts nothing else.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub oauth: Option<OauthClient>,
 }
 
-/// An OAuth 2.0 client that gets its tokens by a secret (RFC 6749, 4.4), as Exchange Online wants it.
+/// An OAuth 2.0 client that uses the client credentials grant (RFC 6749, 4.4), as Exchange Online requires.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OauthClient {
@@ -114,7 +111,8 @@ impl MailServer {
         25
     }
 
-    /// What an account's password is bound to, so that it opens for no other host or name, and a client's secret for no other place.
+    /// The sealing context of a login. It binds a password to its host and user, and a client secret also to its token
+    /// URL and client id.
     #[must_use]
     pub fn context(host: &str, user: &str, oauth: Option<&OauthClient>) -> Vec<u8> {
         let host = host.to_lowercase();
@@ -128,7 +126,6 @@ impl MailServer {
         bound.into_bytes()
     }
 
-    /// Host and port.
     #[must_use]
     pub fn address(&self) -> String {
         let Self { host, port, .. } = self;
@@ -152,17 +149,15 @@ impl MailServer {
     }
 }
 
-/// One text in place of a built-in one, or in a language without any.
+/// A custom text. It overrides a built-in one or adds a language.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MailText {
-    /// Which.
     pub template: MailTemplate,
-    /// Its language.
     pub language: Language,
     /// The subject, with parameters such as `{task}`.
     pub subject: String,
-    /// The text, with parameters; an empty line parts paragraphs.
+    /// The text, with parameters. An empty line separates paragraphs.
     pub body: String,
 }
 
@@ -171,9 +166,7 @@ pub struct MailText {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Notices {
-    /// The user.
     pub user: bool,
-    /// The administrators.
     pub administrators: bool,
 }
 
@@ -184,7 +177,6 @@ impl Default for Notices {
 }
 
 impl Notices {
-    /// Whether a policy says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()

@@ -161,7 +161,7 @@ impl Parameters {
         self
     }
 
-    /// Something for each, for a preview.
+    /// An example value for each parameter, for previews.
     #[must_use]
     pub fn examples(organisation: &str, site: &str) -> Self {
         Self::default()
@@ -189,10 +189,10 @@ pub enum TemplateProblem {
     Unknown {
         /// The parameter in the text.
         found: String,
-        /// What may.
+        /// The parameters that this mail allows.
         known: String,
     },
-    /// A brace without its other half.
+    /// An unmatched brace.
     #[error("a brace has no other half; parameters stand in braces, such as {{time}}")]
     LoneBrace,
 }
@@ -229,7 +229,7 @@ fn each_part<'a, E>(text: &'a str, mut take: impl FnMut(Part<'a>) -> Result<(), 
     take(Part::Text(rest))
 }
 
-/// The text with its values.
+/// Replaces the parameters in a text with their values.
 pub(super) fn filled(text: &str, values: &Parameters) -> String {
     let mut out = String::with_capacity(text.len());
     let done = each_part::<std::convert::Infallible>(text, |part| {
@@ -254,7 +254,7 @@ pub(super) fn one_line(text: &str) -> String {
 
 /// A text as HTML: its paragraphs and lines, everything else escaped.
 pub(super) fn as_html(language: &str, text: &str) -> String {
-    // Each paragraph runs as its own words do.
+    // With `dir="auto"`, each paragraph takes its direction from its own text.
     let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escaped(language));
     for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
         let lines: Vec<_> = paragraph.lines().map(escaped).collect();

@@ -24,16 +24,15 @@ fn built_in(template: MailTemplate, language: &Language) -> Option<(&'static str
     }
 }
 
-/// A mail's words.
+/// A rendered mail.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MailWords {
     /// The language that was found.
     pub language: Language,
     /// The subject: one line.
     pub subject: String,
-    /// The text.
     pub text: String,
-    /// The same as HTML.
+    /// The text as HTML.
     pub html: String,
 }
 

@@ -5,7 +5,7 @@ use crate::policy::scope::RoleScope;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// How a policy makes its users register and keep their passwords valid; nothing at first.
+/// How a policy makes its users register and keep their passwords valid. By default no rule is set.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct EnforcementRules {
@@ -13,7 +13,7 @@ pub struct EnforcementRules {
     /// are reminded on the days after the invitation that the rule names.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub registration: Option<ReminderRule>,
-    /// Users whose password expires are reminded on the days before that the rule names.
+    /// Reminds users the given numbers of days before their password expires.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub password_expiry: Option<ReminderRule>,
 }
@@ -32,7 +32,7 @@ pub struct ReminderRule {
 impl ReminderRule {
     /// The most reminders of one rule.
     pub const MOST: usize = 10;
-    /// The longest time of one, in days.
+    /// The largest value allowed in `days`.
     pub const LONGEST: u16 = 365;
 
     /// A rule without exceptions.
@@ -43,7 +43,6 @@ impl ReminderRule {
 }
 
 impl EnforcementRules {
-    /// Whether a policy says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()

@@ -16,15 +16,14 @@ use std::fmt;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct HelpdeskPolicy {
-    /// The groups that may help the users of this policy. Only the realm's operators, who help everybody, may
-    /// do so too.
+    /// The groups that may help the users of this policy, in addition to the realm-wide operators.
     pub groups: Vec<RoleScope>,
     /// The groups that may not help them, whatever else allows it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub denied: Vec<RoleScope>,
     /// The single tasks that may be done for these users.
     pub tasks: BTreeSet<HelpdeskTask>,
-    /// What may be done in one go.
+    /// Sequences of tasks that operators may run in one go.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub workflows: Vec<HelpdeskWorkflow>,
     /// Whether a password that an operator sets must be changed at next logon.
@@ -71,7 +70,7 @@ impl HelpdeskTask {
     const USUAL: [Self; 3] = [Self::UnlockProfile, Self::AssignPasscode, Self::EnforceUpdate];
 }
 
-/// As administrators read it.
+/// The name that administrators see.
 impl fmt::Display for HelpdeskTask {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
@@ -90,10 +89,8 @@ impl fmt::Display for HelpdeskTask {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MustChange {
-    /// In any case.
     #[default]
     Always,
-    /// As the operator says.
     OperatorChooses,
 }
 
@@ -123,7 +120,6 @@ pub enum CallerQuestions {
     Mandatory,
     /// Those that are for the helpdesk alone.
     Helpdesk,
-    /// Both.
     Both,
 }
 
@@ -131,17 +127,16 @@ pub enum CallerQuestions {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CallerCheck {
-    /// The site: the operator types the whole answer.
+    /// The operator types the whole answer, and the site compares it.
     #[default]
     OperatorTypes,
-    /// The operator, who sees the answer.
+    /// The operator sees the stored answer and compares it.
     OperatorSees,
-    /// The site: the operator types so many characters of the answer, at places that it draws.
+    /// The operator types this many characters of the answer. The site picks their positions and compares them.
     Characters(u32),
 }
 
 impl CallerQuestions {
-    /// Whether a policy says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
@@ -162,13 +157,12 @@ impl CallerCheck {
     /// The most characters of one answer that a caller has to name.
     pub const MOST_CHARACTERS: u32 = 8;
 
-    /// Whether a policy says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Whether the answers have to be kept for it.
+    /// Whether this check needs the answers themselves, not only their hashes.
     #[must_use]
     pub fn needs_kept_answers(self) -> bool {
         self != Self::OperatorTypes
@@ -176,11 +170,11 @@ impl CallerCheck {
 }
 
 impl Verification {
-    /// The shortest that it may hold.
+    /// The minimum of `valid_for`.
     pub const SHORTEST: Span = Span::minutes(1);
-    /// The longest: as long as an operator stays signed in.
+    /// The maximum of `valid_for`: the length of an operator's session.
     pub const LONGEST: Span = Span::hours(1);
-    /// What a form proposes.
+    /// The default in the form.
     pub const PROPOSED: Self = Self::typing(1, Span::minutes(15));
 
     /// This number of mandatory questions, whose answers the operator types.
@@ -204,7 +198,6 @@ impl Default for HelpdeskPolicy {
 }
 
 impl HelpdeskPolicy {
-    /// Whether a policy says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()

@@ -16,19 +16,19 @@ use serde::{Deserialize, Serialize};
 pub enum PasswordRule {
     /// Bounds on the number of characters.
     Length(LengthRule),
-    /// How many kinds of character, and no part of the user's names.
+    /// Requires several kinds of character, and can refuse the user's names.
     Complexity(ComplexityRule),
-    /// How often the same character.
+    /// Limits repeated characters.
     Repetition(RepetitionRule),
-    /// How many characters in their own order.
+    /// Limits sequences such as `abc`.
     Sequence(SequenceRule),
-    /// How much that reads the same from behind.
+    /// Limits palindromes.
     Symmetry(SymmetryRule),
-    /// No word of a list.
+    /// Refuses the words of a list.
     Dictionary(DictionaryRule),
-    /// Nothing that the directory says of the user.
+    /// Refuses the user's account details.
     Properties(PropertiesRule),
-    /// No password that is known from a breach.
+    /// Refuses passwords known from breaches.
     Breached(BreachedRule),
 }
 
@@ -41,13 +41,13 @@ pub struct BreachedRule {}
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LengthRule {
-    /// Fewest; at least 1.
+    /// At least 1.
     pub min: u32,
-    /// Most; at most 256.
+    /// At most 256.
     pub max: u32,
 }
 
-/// Kinds of character: upper case, lower case, letters of scripts that have no case, digits, others (MS-SAMR 3.1.1.7.2).
+/// Kinds of character: upper case, lower case, letters of scripts without case, digits, others (MS-SAMR 3.1.1.7.2).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ComplexityRule {
@@ -57,7 +57,7 @@ pub struct ComplexityRule {
     pub forbid_names: bool,
 }
 
-/// The user of the password, as far as rules need to know.
+/// The account details that the rules need.
 #[derive(Debug, Clone, Default)]
 pub struct PasswordOwner {
     /// sAMAccountName.
@@ -86,62 +86,38 @@ impl From<UserRecord> for PasswordOwner {
 pub enum Violation {
     /// Too few characters.
     #[error("Use at least {min} characters.")]
-    TooShort {
-        /// The fewest allowed.
-        min: u32,
-    },
+    TooShort { min: u32 },
     /// Too many characters.
     #[error("Use at most {max} characters.")]
-    TooLong {
-        /// The most allowed.
-        max: u32,
-    },
+    TooLong { max: u32 },
     /// Too few kinds of character.
     #[error("Mix at least {min_kinds} of: capital letters, small letters, digits, other characters.")]
-    TooFewKinds {
-        /// How many kinds are required.
-        min_kinds: u8,
-    },
+    TooFewKinds { min_kinds: u8 },
     /// Holds the account name or part of the display name.
     #[error("Leave out your name and your logon name.")]
     HoldsName,
     /// The same character too often in a row.
     #[error("Use the same character at most {most} times in a row.")]
-    RepeatedInARow {
-        /// The most allowed.
-        most: u32,
-    },
+    RepeatedInARow { most: u32 },
     /// The same character too often.
     #[error("Use the same character at most {most} times.")]
-    RepeatedAnywhere {
-        /// The most allowed.
-        most: u32,
-    },
-    /// Too many characters in their own order.
+    RepeatedAnywhere { most: u32 },
+    /// A sequence such as `abc` is too long.
     #[error("Use at most {most} letters or digits in their order, such as abc or 321.")]
-    Sequence {
-        /// The most allowed.
-        most: u32,
-    },
-    /// It reads the same from behind.
+    Sequence { most: u32 },
+    /// The whole password is a palindrome.
     #[error("Choose one that does not read the same from behind.")]
     Palindrome,
     /// Its end is its beginning in reverse.
     #[error("At most {most} characters at the beginning may stand at the end in reverse.")]
-    MirroredEnds {
-        /// The most allowed.
-        most: u32,
-    },
-    /// A part of it reads the same from behind.
+    MirroredEnds { most: u32 },
+    /// Contains a palindrome that is too long.
     #[error("At most {most} characters in a row may read the same from behind.")]
-    PalindromeInside {
-        /// The most allowed.
-        most: u32,
-    },
+    PalindromeInside { most: u32 },
     /// Holds a word of the dictionary.
     #[error("Choose one without a common word.")]
     HoldsWord,
-    /// Holds something that the directory says of the user.
+    /// Contains one of the user's account details.
     #[error("Leave out what your account says of you.")]
     HoldsProperty,
     /// Known from a breach.
@@ -150,8 +126,7 @@ pub enum Violation {
 }
 
 impl PasswordRule {
-    /// The violation of this rule, if any. A rule that needs a list of the node's is checked by the code that
-    /// has the list.
+    /// Returns the violations of this rule. The caller checks for breached passwords, since that needs the node's list.
     #[must_use]
     pub fn check(&self, password: &Password, owner: &PasswordOwner) -> Vec<Violation> {
         match self {
@@ -211,13 +186,13 @@ impl ComplexityRule {
     }
 }
 
-/// Where the domain divides a display name (MS-SAMR 3.1.1.7.2).
+/// The delimiters at which Active Directory splits a display name (MS-SAMR 3.1.1.7.2).
 const BETWEEN_NAMES: [char; 7] = [',', '.', '-', '_', ' ', '#', '\t'];
 
 impl PasswordOwner {
     /// The whole account name, and the parts of the display name, of three characters or more, in lower case.
     pub fn names(&self) -> impl Iterator<Item = String> + '_ {
-        // A user without a display name is shown by the account name, of which no part counts.
+        // A missing display name falls back to the account name, which must not be split into parts.
         let has_display_name = self.display_name != self.account;
         let parts = has_display_name.then(|| self.display_name.split(BETWEEN_NAMES)).into_iter().flatten();
         std::iter::once(self.account.as_str())
@@ -227,8 +202,8 @@ impl PasswordOwner {
     }
 }
 
-/// All rules a new password must meet: the policy's own and the domain's. Of lengths and kinds the stricter hold, of the others
-/// all.
+/// Merges the policy's rules with the domain's. For length and complexity the stricter value wins. All other rules
+/// apply as they are.
 #[must_use]
 pub fn effective_rules(own: &[PasswordRule], domain: Option<&DomainPasswordRules>) -> Vec<PasswordRule> {
     let mut length = LengthRule { min: 1, max: 256 };

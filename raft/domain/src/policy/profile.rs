@@ -14,7 +14,7 @@ use std::str::FromStr;
 
 /// Which requirements a profile was made under: the first bytes of SHA-256 over what a policy asks of a profile.
 ///
-/// No secret: what it is made from is shown to everyone who registers.
+/// It is not secret: every user who registers sees the requirements.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct RequirementsDigest([u8; Self::BYTES]);
@@ -26,8 +26,9 @@ impl RequirementsDigest {
     /// For a profile that the helpdesk wants replaced. No policy has this digest either.
     pub const OUTDATED: Self = Self([0xff; Self::BYTES]);
 
-    /// Of a policy: its mandatory questions by id, how many optional and own ones, and the least lengths. Their order and
-    /// texts do not count. Where answers are kept for the helpdesk, its questions and whether mandatory ones are kept too.
+    /// Hashes the ids of the mandatory questions, the numbers of optional and user-defined ones, and the minimum
+    /// lengths. The questions' order and texts are ignored. If answers are kept for the helpdesk, it also hashes the
+    /// helpdesk questions and `keep_mandatory_answers`.
     #[must_use]
     pub fn of(policy: &QaPolicy) -> Self {
         let mut mandatory: Vec<_> =
@@ -43,7 +44,7 @@ impl RequirementsDigest {
         ] {
             hasher.update(number.to_be_bytes());
         }
-        // Whatever is left belongs to the ids, all of one length.
+        // The ids have a fixed length, so they need no separator.
         mandatory.iter().for_each(|id| hasher.update(id));
         if policy.keeps_any_answers() {
             hasher.update(b"passquorum helpdesk");
@@ -65,7 +66,6 @@ impl fmt::Display for RequirementsDigest {
     }
 }
 
-/// This is no requirements digest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a requirements digest is 16 lowercase hex digits")]
 pub struct NoDigest;
@@ -114,7 +114,6 @@ impl From<Blob> for ProfileValue {
 /// An attribute of one user, and how many times it was written.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Place {
-    /// Its name.
     pub attribute: String,
     /// Its version; `None` if the directory does not report it.
     pub version: Option<u32>,
@@ -125,20 +124,20 @@ pub struct Place {
 pub struct HeldProfile {
     /// The value, if there is one.
     pub value: Option<ProfileValue>,
-    /// Its place.
+    /// The attribute that the value was read from.
     pub at: Place,
-    /// Where the next one is written.
+    /// The attribute that the next value is written to.
     pub next: Place,
 }
 
 impl HeldProfile {
-    /// What a directory with one attribute holds.
+    /// A profile that is read from and written to the same attribute.
     #[must_use]
     pub fn in_one(value: Option<ProfileValue>, place: Place) -> Self {
         Self { value, at: place.clone(), next: place }
     }
 
-    /// The stamp of what is written over this.
+    /// The stamp for the next value to be written.
     #[must_use]
     pub fn stamp(&self) -> Stamp {
         let replaces = self.value.is_some() && self.at == self.next;
@@ -157,7 +156,7 @@ pub struct Stamp {
     attribute: String,
     /// The version before; `None` if the directory did not report it.
     before: Option<u32>,
-    /// By how much writing it raised the version at most.
+    /// The maximum by which the write raised the version.
     steps: u32,
 }
 
@@ -171,7 +170,6 @@ impl Stamp {
         raised && self.attribute == at.attribute.to_lowercase()
     }
 
-    /// Whether it says a version.
     #[must_use]
     pub fn has_version(&self) -> bool {
         self.before.is_some()
@@ -251,7 +249,8 @@ mod tests {
     }
 
     proptest! {
-        /// One attribute, written over and over, each time by as much as the directory pleases.
+        /// Writes one attribute repeatedly. A replacement raises its version by one or by two, depending on the
+        /// directory.
         #[test]
         fn an_earlier_value_never_fits_again_and_the_present_one_does(
             replacing in 1..=2_u32,
@@ -274,7 +273,7 @@ mod tests {
                     write(&mut held, None);
                 }
             }
-            // Another hand puts one of the earlier ones back.
+            // Another program restores an earlier value.
             let last = stamps.pop();
             let earlier = &stamps[back.index(stamps.len())];
             write(&mut held, Some(Blob::from(&b"x"[..]).into()));

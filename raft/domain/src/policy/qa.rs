@@ -30,7 +30,7 @@ pub enum QuestionKind {
     Mandatory,
     /// The user picks some of these.
     Optional,
-    /// Everyone answers it, for the helpdesk alone, which may be shown the answer.
+    /// Every user answers it, but only the helpdesk asks it. Operators may see the answer.
     Helpdesk,
 }
 
@@ -38,9 +38,7 @@ pub enum QuestionKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Question {
-    /// Its id.
     pub id: QuestionId,
-    /// Its purpose.
     pub kind: QuestionKind,
     /// Its text; 1 to 300 characters.
     pub text: String,
@@ -51,7 +49,7 @@ pub struct Question {
 }
 
 impl Question {
-    /// One in one language.
+    /// A question without translations.
     pub fn new(id: QuestionId, kind: QuestionKind, text: impl Into<String>) -> Self {
         Self { id, kind, text: text.into(), texts: Translations::default() }
     }
@@ -76,7 +74,6 @@ impl Question {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QaPolicy {
-    /// The questions.
     pub questions: Vec<Question>,
     /// How many optional questions a user picks.
     pub optional_to_register: u32,
@@ -113,9 +110,8 @@ impl QaPolicy {
         self.questions.iter().find(|question| question.id == id)
     }
 
-    /// The words in which a question of a profile is asked. They are the current ones of the list, so they do
-    /// not reveal when, or whether, a user has answered. A question that was removed from the list has its
-    /// own words.
+    /// The text to show for a profile's question. It is the list's current text, so it does not reveal when, or
+    /// whether, the user answered. A question that was removed from the list uses the text stored in the profile.
     #[must_use]
     pub fn text_of<'a>(&'a self, question: &'a AskedQuestion, language: Option<&Language>) -> &'a str {
         match question.origin {
@@ -200,23 +196,20 @@ impl QaPolicy {
 /// A question and answer as the user gives them at registration.
 #[derive(Debug, Clone)]
 pub struct NewAnswer {
-    /// Which question.
     pub question: AskedQuestion,
-    /// The answer.
     pub answer: Answer,
 }
 
 /// A question in a profile. The text is kept, so that a question removed from the list can still be asked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AskedQuestion {
-    /// Its origin.
     pub origin: QuestionOrigin,
     /// Its text when it was answered.
     pub text: String,
 }
 
 impl AskedQuestion {
-    /// Whether two answers of one registration are to the same question: of the list by its id, of one's own by its words.
+    /// Compares listed questions by id, and user-defined ones by text.
     fn is_same(&self, other: &Self) -> bool {
         self.origin == other.origin
             && (self.origin != QuestionOrigin::UserDefined || passquorum_text::same(&self.text, &other.text))
@@ -237,62 +230,31 @@ pub enum QuestionOrigin {
 pub enum ProfileProblem {
     /// A mandatory question is not answered.
     #[error("The question \u{201c}{text}\u{201d} must be answered.")]
-    MissingMandatory {
-        /// Its text.
-        text: String,
-    },
+    MissingMandatory { text: String },
     /// The wrong number of optional questions.
     #[error("Choose {wanted} of the optional questions.")]
-    OptionalCount {
-        /// The required number.
-        wanted: u32,
-    },
+    OptionalCount { wanted: u32 },
     /// The wrong number of own questions.
     #[error("Write {wanted} questions of your own.")]
-    UserDefinedCount {
-        /// The required number.
-        wanted: u32,
-    },
+    UserDefinedCount { wanted: u32 },
     /// A question that the list does not have.
     #[error("Question {} is not on the list any more.", index + 1)]
-    UnknownQuestion {
-        /// Which answer.
-        index: usize,
-    },
+    UnknownQuestion { index: usize },
     /// The same question twice.
     #[error("Question {} is answered twice.", index + 1)]
-    RepeatedQuestion {
-        /// Which answer.
-        index: usize,
-    },
+    RepeatedQuestion { index: usize },
     /// The user's own question is too short or too long.
     #[error("Your own question {} needs {min} to 300 characters.", index + 1)]
-    QuestionLength {
-        /// Which answer.
-        index: usize,
-        /// Fewest characters.
-        min: u32,
-    },
+    QuestionLength { index: usize, min: u32 },
     /// The answer is too short.
     #[error("Answer {} needs at least {min} characters.", index + 1)]
-    AnswerTooShort {
-        /// Which answer.
-        index: usize,
-        /// Fewest characters.
-        min: u32,
-    },
+    AnswerTooShort { index: usize, min: u32 },
     /// The same answer as another one.
     #[error("Answer {} is the same as another one.", index + 1)]
-    SameAnswer {
-        /// Which answer.
-        index: usize,
-    },
+    SameAnswer { index: usize },
     /// The question contains the answer.
     #[error("Answer {} stands in its question.", index + 1)]
-    AnswerInQuestion {
-        /// Which answer.
-        index: usize,
-    },
+    AnswerInQuestion { index: usize },
 }
 
 impl QaPolicy {
@@ -389,9 +351,7 @@ pub struct QaProfile {
 /// One question of a profile.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProfileEntry {
-    /// The question.
     pub question: AskedQuestion,
-    /// The answer's hash.
     pub answer: AnswerHash,
     /// The answer itself, where the helpdesk may be shown it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -423,7 +383,7 @@ impl QaProfile {
         asked.iter().zip(answers).map(check).collect()
     }
 
-    /// The place of the answer to a question of the list.
+    /// The index of the entry for a listed question.
     #[must_use]
     pub fn place_of(&self, id: QuestionId) -> Option<usize> {
         self.entries.iter().position(|entry| entry.question.origin == QuestionOrigin::Listed(id))

@@ -9,7 +9,6 @@ use std::fmt;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct UserScope {
-    /// The domain connection.
     pub connection: ConnectionId,
     /// Members of any of these groups are served.
     #[serde(default)]
@@ -47,7 +46,7 @@ impl Belonging {
 }
 
 impl UserScope {
-    /// A scope that names nobody.
+    /// An empty scope.
     #[must_use]
     pub fn of(connection: ConnectionId) -> Self {
         let [allowed_groups, allowed_ous, denied_groups, denied_ous] = Default::default();
@@ -60,7 +59,7 @@ impl UserScope {
         self.groups().chain(self.ous()).next().is_none()
     }
 
-    /// Whether it has a user.
+    /// Whether the user is in scope.
     #[must_use]
     pub fn includes(&self, user: &Belonging) -> bool {
         matches!(self.decide(user), ScopeDecision::Allowed(_))
@@ -96,17 +95,18 @@ impl UserScope {
     }
 }
 
-/// Whether a scope has a user, and why.
+/// Whether a user is in scope, and why.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ScopeDecision {
-    /// It has, by this part.
+    /// This part admits the user.
     Allowed(ScopePart),
     /// This part keeps the user out, whatever else allows them.
     Denied(ScopePart),
     /// No part of it applies to the user.
     NotNamed,
-    /// It would have the user, but for this part, which denies and is not there: it may be about them under another name.
+    /// The user would be allowed, but this denied group or OU was not found. It may have been renamed and still contain
+    /// the user.
     Undecided(ScopePart),
 }
 
@@ -133,9 +133,7 @@ impl fmt::Display for ScopePart {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RoleScope {
-    /// The domain connection.
     pub connection: ConnectionId,
-    /// The group.
     pub group: DistinguishedName,
 }
 

@@ -47,18 +47,16 @@ pub enum WorkflowKind {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Workflow {
-    /// Its id.
     pub id: WorkflowId,
-    /// Which one.
     pub kind: WorkflowKind,
     /// The name that users see; at most 100 characters.
     pub name: String,
-    /// The same in other languages.
+    /// Translations of `name`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub names: Translations,
     /// A description for users; at most 500 characters.
     pub description: String,
-    /// The same in other languages.
+    /// Translations of `description`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub descriptions: Translations,
     /// Whether it can be started.
@@ -69,7 +67,6 @@ pub struct Workflow {
     /// Who gets a notice about the result by mail. By default the policy decides.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub notices: Option<Notices>,
-    /// The steps.
     pub activities: Vec<Activity>,
 }
 
@@ -100,19 +97,19 @@ pub enum WorkflowProblem {
     /// A proof of work or a pause out of its bounds.
     #[error("the CAPTCHA of activity {0} needs a difficulty of 8 to 22 bits and a pause of at most a minute")]
     CaptchaBounds(usize),
-    /// No choice, or the same twice.
+    /// Fewer than two methods are offered, or one is offered twice.
     #[error("activity {0} needs at least two different methods to choose from")]
     NoChoice(usize),
     /// A code that is too short or too long, or valid for too long.
     #[error("the code of activity {0} needs 6 to 10 digits and a life of 1 to 30 minutes")]
     MailCodeBounds(usize),
-    /// Nothing to choose.
+    /// The activity offers no notification to turn off.
     #[error("activity {0} offers nothing that the user could turn off")]
     NothingToTurnOff(usize),
     /// A custom step that is not valid.
     #[error("activity {0} cannot be used: {1}")]
     Custom(usize, CustomProblem),
-    /// Nothing around a built-in activity, or too long a script.
+    /// The additions around a built-in activity have neither script nor command, or the script is too long.
     #[error(
         "what stands around activity {0} needs a command, or a script of at most {most} characters",
         most = CustomActivity::LONGEST_SCRIPT

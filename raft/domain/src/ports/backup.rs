@@ -13,7 +13,7 @@ pub enum BackupError {
     /// Another backup is under way on this node, or the realm key is being changed.
     #[error("{0}")]
     NotNow(&'static str),
-    /// The realm key is not here.
+    /// This node cannot use the realm key.
     #[error(transparent)]
     Vault(#[from] VaultError),
     /// The audit record was not committed.
@@ -22,13 +22,12 @@ pub enum BackupError {
     /// The state cannot be known to be current.
     #[error(transparent)]
     Read(#[from] ReadError),
-    /// Something failed that should not.
+    /// An internal error.
     #[error("the backup broke off: {0}")]
     Broken(String),
 }
 
 impl BackupError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -52,7 +51,7 @@ pub trait Backups: Send + Sync {
         recipient: &str,
     ) -> Result<Box<dyn BackupFile>, BackupError>;
 
-    /// The configuration with its access accounts' passwords, for another realm. Audited too.
+    /// Exports the configuration, with the access accounts' passwords, for another realm. The export is audited.
     async fn configuration(
         &self,
         actor: crate::state::audit::Actor,

@@ -2,18 +2,18 @@
 
 use crate::authentication::secret::Password;
 
-/// A list of them that this node has.
+/// This node's list of breached passwords.
 pub trait BreachList: Send + Sync {
-    /// Whether a password is on it. Reads a disk.
+    /// Whether the password is on the list. Reads from disk.
     ///
     /// # Errors
-    /// [`BreachListError`] where that cannot be told: never taken for a no.
+    /// The list cannot be read. The caller must never treat that as "not breached".
     fn holds(&self, password: &Password) -> Result<bool, BreachListError>;
 
-    /// How many passwords are on it.
+    /// Returns the number of passwords on the list.
     ///
     /// # Errors
-    /// Why it cannot be asked.
+    /// The list cannot be read.
     fn check(&self) -> Result<u64, BreachListError>;
 }
 
@@ -22,7 +22,7 @@ pub trait BreachList: Send + Sync {
 #[error("the list of breached passwords cannot be used: {0}")]
 pub struct BreachListError(pub String);
 
-/// What a node has that names no list.
+/// Used when the node's settings name no list. Every call fails.
 #[derive(Debug, Clone, Copy)]
 pub struct NoBreachList;
 

@@ -11,7 +11,6 @@ use std::str::FromStr;
 #[serde(try_from = "String", into = "String")]
 pub struct Fingerprint(pub [u8; 32]);
 
-/// A text that is no [`Fingerprint`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use the 64 hexadecimal digits that `passquorum status` shows as the realm's authority")]
 pub struct NotAFingerprint;
@@ -25,7 +24,7 @@ impl fmt::Display for Fingerprint {
 impl FromStr for Fingerprint {
     type Err = NotAFingerprint;
 
-    /// Other programs write colons between the bytes, and capitals.
+    /// Also accepts colons and upper case, as other programs print them.
     fn from_str(text: &str) -> Result<Self, NotAFingerprint> {
         let digits = text.trim().chars().filter(|c| *c != ':').map(|c| c.to_digit(16).ok_or(NotAFingerprint));
         let digits = digits.collect::<Result<Vec<_>, _>>()?;
@@ -57,7 +56,7 @@ impl From<Fingerprint> for String {
 /// The realm whose authority signed a bundle.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Signer {
-    /// What its certificate says; anybody can write anything there.
+    /// The name in the certificate. It proves nothing, since the signer chooses it.
     pub name: String,
     /// The fingerprint of its certificate.
     pub fingerprint: Fingerprint,
@@ -72,21 +71,19 @@ impl fmt::Display for Signer {
 /// Workflows as they were signed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bundle {
-    /// The signer.
     pub signer: Signer,
-    /// What they signed.
     pub contents: BundledWorkflows,
 }
 
 /// A bundle was not accepted, or not created.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BundleError {
-    /// Its end is missing, or it never was one.
+    /// The file is truncated, or is not a bundle.
     #[error(
         "it ends without the signature of a realm: it was cut short, or is no file of `passquorum workflows export`"
     )]
     Unsigned,
-    /// The signature is not one over these bytes for this purpose.
+    /// The signature does not match the content, or was made for another purpose.
     #[error(
         "its signature does not fit: the file was changed after it was signed, were it by the ends of its lines alone"
     )]

@@ -13,7 +13,7 @@ use crate::types::time::Timestamp;
 use crate::types::utc;
 use serde::{Deserialize, Serialize};
 
-/// What the points of a domain lie in, below the domain itself.
+/// The container of a domain's points, relative to the domain's DN.
 pub const CONTAINER: &str = "CN=One Identity,CN=System";
 /// The most characters of one keyword (`rangeUpper` of the attribute).
 pub const MAX_KEYWORD: usize = 256;
@@ -27,9 +27,7 @@ const NODE: &str = "passquorum.node";
 /// What the point of one node should show.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Point {
-    /// The realm.
     pub realm: RealmId,
-    /// The node.
     pub node: NodeId,
     /// Where its Self-Service site is, under the path that the replaced product had.
     pub url: String,
@@ -53,8 +51,8 @@ impl Point {
         format!("passquorum-{realm}-")
     }
 
-    /// Its keywords, in order. The version is this program's own: it is not known how a client of the
-    /// replaced product treats another one's.
+    /// The keywords, in order. They carry this program's own version, since we do not know how a legacy client treats
+    /// another product's version.
     #[must_use]
     pub fn keywords(&self, stamp: Timestamp) -> Vec<String> {
         let mut keywords = self.lasting();
@@ -79,7 +77,6 @@ impl Point {
 /// A service connection point that was found in the directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FoundPoint {
-    /// Its DN.
     pub dn: DistinguishedName,
     /// Its common name.
     pub name: String,
@@ -87,9 +84,9 @@ pub struct FoundPoint {
     pub keywords: Vec<String>,
     /// Its `serviceBindingInformation`, which is the URL again.
     pub bindings: Vec<String>,
-    /// The value in the place of this realm's fence.
+    /// The raw value stored where this realm writes its fence.
     pub token: Option<Blob>,
-    /// The fence, if that value is one.
+    /// `token`, if it parses as a fence.
     pub fence: Option<Fence>,
 }
 
@@ -97,17 +94,11 @@ pub struct FoundPoint {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Owner {
-    /// This realm's, for one node.
-    Node {
-        /// The node.
-        node: NodeId,
-    },
-    /// Another realm's.
-    OtherRealm {
-        /// Which.
-        realm: RealmId,
-    },
-    /// Another program's.
+    /// A node of this realm.
+    Node { node: NodeId },
+    /// Another realm.
+    OtherRealm { realm: RealmId },
+    /// Another program.
     Foreign,
 }
 
@@ -139,7 +130,7 @@ impl FoundPoint {
         self.keywords.iter().find_map(|keyword| keyword.strip_prefix(name)?.strip_prefix('='))
     }
 
-    /// When it was last known to be true.
+    /// When the point was last confirmed.
     #[must_use]
     pub fn stamp(&self) -> Option<Timestamp> {
         utc::parse(self.keyword(TIME_STAMP)?)
@@ -164,7 +155,7 @@ impl FoundPoint {
         self.keyword(PRODUCT_VERSION)
     }
 
-    /// Whether it shows just this, at whatever time.
+    /// Whether it matches `point` exactly, ignoring the time stamp.
     pub(crate) fn shows(&self, point: &Point) -> bool {
         let lasting = point.lasting();
         let is_there = |keyword: &String| self.keywords.contains(keyword);

@@ -1,8 +1,8 @@
 //! The storage container port: the object in Active Directory that shows the realm to legacy clients.
 //!
-//! It is fenced. What is in it was written under a [`Fence`]; it is replaced only by compare-and-swap on the fence that
-//! was seen, in one step on one domain controller, and never by a lower fence. So a leader that was stopped, replaced
-//! and woken up again cannot overwrite what its successor wrote, however late its request arrives.
+//! Every write carries a [`Fence`]. A write is an atomic compare-and-swap on the fence that was last read, on one
+//! domain controller. The fence never decreases. So a deposed leader that wakes up cannot overwrite what its successor
+//! wrote, however late its request arrives.
 
 use super::{DirectoryError, DirectoryReason};
 use crate::types::blob::Blob;
@@ -28,7 +28,6 @@ impl fmt::Display for Fence {
     }
 }
 
-/// A text that is no fence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a fence is a term and a log index, such as 3.141")]
 pub struct NotAFence;
@@ -40,7 +39,7 @@ impl FromStr for Fence {
         let (term, index) = text.split_once('.').ok_or(NotAFence)?;
         let number = |digits: &str| digits.parse().map_err(|_| NotAFence);
         let fence = Self { term: number(term)?, index: number(index)? };
-        // Other notations of the same numbers are not ours, and could not be removed by their value.
+        // Accept the canonical form only. We never write another, and could not delete it by value.
         if fence.to_string() == text { Ok(fence) } else { Err(NotAFence) }
     }
 }
@@ -54,13 +53,13 @@ pub struct Held {
     pub document: Blob,
 }
 
-/// A cheap mark of an object's content: two marks are equal if nobody has changed the object in between. Read
-/// the mark before the object, and no change is missed.
+/// A cheap change marker: two marks are equal if the object did not change in between. Read the mark before the object,
+/// so that no change is missed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Mark(pub u64);
 
 impl Mark {
-    /// The mark of what can be hashed.
+    /// Hashes a value into a mark.
     #[must_use]
     pub fn of(what: &impl Hash) -> Self {
         let mut hasher = DefaultHasher::new();
@@ -78,21 +77,21 @@ pub enum ContainerError {
     /// The access account lacks a right.
     #[error("{0}; let the access account make the container and write it")]
     Denied(DirectoryError),
-    /// A newer leader, or this one later, has written.
+    /// The container has a higher fence, from a newer leader or a later write of this one.
     #[error("the container was written under fence {found}, and {own} is lower; nothing was written")]
     Stale {
-        /// What is there.
+        /// The fence in the directory.
         found: Fence,
-        /// What was to be written.
+        /// The fence of the refused write.
         own: Fence,
     },
     /// It has changed since it was read.
     #[error("the container was changed meanwhile; nothing was written")]
     Changed,
-    /// Another realm or program has it.
+    /// Another realm or program owns the container.
     #[error("{0}; name another container, or remove that one")]
     Foreign(DirectoryError),
-    /// It was sent and no answer came: it may have happened, or happen yet.
+    /// The write got no answer. It may have taken effect, or may still do so.
     #[error("{0}")]
     Unknown(DirectoryError),
     /// Refused for another reason.
@@ -125,7 +124,7 @@ pub trait Container: Send + Sync {
     /// Its content; `None` if it does not exist yet, or was emptied.
     async fn read(&self) -> Result<Option<Held>, ContainerError>;
 
-    /// Changes whenever what [`Container::read`] answers does.
+    /// Returns a mark that changes whenever the result of [`Container::read`] does.
     async fn mark(&self) -> Result<Mark, ContainerError> {
         let held = self.read().await?;
         let seen = held.as_ref().map(|held| (held.fence, held.document.as_bytes()));

@@ -33,11 +33,10 @@ pub enum Retry {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{operation} on {dc}: {reason}")]
 pub struct DirectoryError {
-    /// The domain controller, as far as one was chosen.
+    /// The domain controller, if one was chosen.
     pub dc: String,
     /// The operation, such as `reset password`.
     pub operation: &'static str,
-    /// Why not.
     pub reason: DirectoryReason,
     /// The directory's own code: the Win32 error of the message (`0x52D`), or the LDAP result code.
     pub ad_code: Option<u32>,
@@ -51,7 +50,7 @@ pub enum DirectoryReason {
     /// No connection, or it broke.
     #[error("it cannot be reached")]
     Unreachable,
-    /// It listens, and speaks no TLS that both sides know.
+    /// The controller accepts connections, but shares no TLS version or cipher suite with us.
     #[error(
         "it answers, but no encrypted connection (TLS) comes about: Windows Server 2012 R2 and older have no cipher suite in common \
          with this product unless their certificate is ECDSA"
@@ -90,7 +89,7 @@ pub enum DirectoryReason {
     /// The user's account has expired (701).
     #[error("the account has expired")]
     AccountExpired,
-    /// The domain demands no new password of this account (MS-SAMR 3.1.5.14.4).
+    /// The domain never forces this account to change its password (MS-SAMR 3.1.5.14.4).
     #[error(
         "the domain demands no change of this password: it never expires, or the account needs a smart card"
     )]
@@ -119,13 +118,12 @@ pub enum DirectoryReason {
 }
 
 impl DirectoryReason {
-    /// Whether a controller was not believed for its certificate.
+    /// Whether the controller's certificate was rejected.
     #[must_use]
     pub fn is_untrusted(self) -> bool {
         matches!(self, Self::UntrustedCertificate | Self::CertificateOfOther | Self::CertificateOutdated)
     }
 
-    /// The stable code.
     #[must_use]
     pub fn code(self) -> ErrorCode {
         match self {
@@ -145,7 +143,7 @@ impl DirectoryReason {
         }
     }
 
-    /// What an administrator does about it: more than the code says, where the code has several causes.
+    /// Advice for the administrator. It is more specific than the error code's if that code has several causes.
     #[must_use]
     pub fn remedy(self) -> &'static str {
         match self {
@@ -158,7 +156,7 @@ impl DirectoryReason {
     }
 }
 
-/// What a password check by bind says.
+/// The result of checking a password by a bind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PasswordCheck {
     /// It is right and the account may log on.
@@ -167,7 +165,7 @@ pub enum PasswordCheck {
     RightButMustChange,
     /// The name or the password is wrong (52e).
     Wrong,
-    /// The account is locked, disabled, expired or restricted, which the controller says before or after looking.
+    /// The account is locked, disabled, expired or restricted. The controller may or may not have checked the password.
     Barred(BarredReason),
 }
 
@@ -187,20 +185,17 @@ pub enum BarredReason {
 /// The result of looking a name up.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Found {
-    /// No user.
     Nobody,
-    /// One user.
     One(Box<UserRecord>),
-    /// More than one: never guessed.
+    /// Several users match. The caller must not guess between them.
     Several,
 }
 
-/// A user whom a search may mean.
+/// A user who matches a search.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Candidate {
-    /// The user.
     pub record: UserRecord,
-    /// The values of the requested attributes, as far as there are some.
+    /// The values of the requested attributes that are set.
     pub shown: Vec<String>,
 }
 
@@ -251,7 +246,7 @@ pub trait UserPages: Send {
     async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError>;
 }
 
-/// Pages that are all there.
+/// Pages that are already in memory.
 #[async_trait]
 impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
     async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
@@ -261,20 +256,20 @@ impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
 
 /// One domain. Calls on a [`UserRef`] go to its `dc` while that one can be reached.
 ///
-/// One conformance suite holds for every implementation.
+/// Every implementation must pass the same conformance suite.
 #[async_trait]
 pub trait Directory: Send + Sync {
     /// Looks a user up by sAMAccountName, userPrincipalName, mail or the value of an attribute.
     async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError>;
 
-    /// The same, and from the controller that the visitor's computer uses, if the connection allows it and
-    /// the controller belongs to the domain. Otherwise the controller's name is ignored, as in directories
-    /// without a choice of controllers.
+    /// Like [`Self::find`], but asks the controller that the visitor's computer uses. The connection must allow that,
+    /// and the controller must belong to the domain. Otherwise the hint is ignored, as it is in directories without a
+    /// choice of controllers.
     async fn find_near(&self, name: &LoginName, _: &ClientController) -> Result<Found, DirectoryError> {
         self.find(name).await
     }
 
-    /// Users whom a search may mean, with the values of these attributes; `most` of them if there are more.
+    /// Returns up to `most` matching users, with the values of the `shown` attributes.
     async fn search(
         &self,
         query: &PersonQuery,
@@ -285,8 +280,8 @@ pub trait Directory: Send + Sync {
     /// Reads a user again by `objectGUID`.
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError>;
 
-    /// Reads attributes of a user, the first value of each; those that are not set are left out. A directory that keeps no more
-    /// of a user than the record has those of the record.
+    /// Reads the first value of each attribute, omitting those that are not set. The default implementation knows only
+    /// the attributes of [`UserRecord`].
     async fn attributes(
         &self,
         user: &UserRef,
@@ -307,7 +302,7 @@ pub trait Directory: Send + Sync {
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError>;
 
-    /// Those of the names that nothing has in this directory.
+    /// Returns the names that match no object in this directory.
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError>;
 
     /// Tries a password by a bind as the user. A wrong one counts in the domain's own lockout.
@@ -339,8 +334,8 @@ pub trait Directory: Send + Sync {
     /// Enables a disabled account; does nothing if it is enabled.
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
-    /// Sets `pwdLastSet` to 0: the password must be changed at next logon. [`DirectoryReason::NeverDemanded`] where that would
-    /// mean nothing.
+    /// Sets `pwdLastSet` to 0: the password must be changed at next logon. Fails with
+    /// [`DirectoryReason::NeverDemanded`] if that would have no effect.
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
     /// The rules that the domain or a PSO sets for this user.
@@ -371,12 +366,12 @@ pub trait Directory: Send + Sync {
         Ok(None)
     }
 
-    /// What became of the changes that were pushed to other controllers; nothing where none are.
+    /// The results of pushing changes to other controllers; `None` if this directory does not push.
     fn pushes(&self) -> Option<PushReport> {
         None
     }
 
-    /// Does that with each controller, in order of preference, until one refuses the account.
+    /// Runs [`Self::check`] on each controller, in order of preference, until one refuses the account.
     async fn check_each(&self) -> Vec<ControllerCheck> {
         let (dc, outcome) = match self.check().await {
             Ok(()) => ("the directory".to_owned(), CheckOutcome::Serves),
@@ -386,28 +381,24 @@ pub trait Directory: Send + Sync {
     }
 }
 
-/// Whether one domain controller serves.
+/// A domain controller and the result of its check.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ControllerCheck {
-    /// Which.
     pub dc: String,
-    /// What was seen.
     pub outcome: CheckOutcome,
 }
 
-/// What a look at one domain controller saw.
+/// The result of checking one domain controller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CheckOutcome {
     /// It was reached and accepts the access account.
     Serves,
-    /// It does not serve.
     Fails(DirectoryError),
     /// It was skipped: another one had refused the access account, or there was no time left for this one.
     NotAsked,
 }
 
-/// How changes of users reach the controllers of the AD sites that they are pushed to, since this node opened
-/// the directory.
+/// The results of pushing changes to the controllers of the configured AD sites, since this node opened the directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PushReport {
     /// How the last push to each controller ended.

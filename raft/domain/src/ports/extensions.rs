@@ -21,7 +21,7 @@ pub enum Phase {
     PostLoad,
     /// After the form was checked, before anything is done.
     PreExecuting,
-    /// A command does it.
+    /// The command runs.
     Executing,
 }
 
@@ -41,7 +41,6 @@ impl Phase {
 /// What scripts and commands receive. It is not `Debug`, and is wiped: a command receives secrets.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ScriptInput {
-    /// Which.
     pub phase: Phase,
     /// The current time: neither scripts nor their engine have a clock. From feature level 6 on, since nodes
     /// of the previous release do not send it.
@@ -55,7 +54,7 @@ pub struct ScriptInput {
     pub user: BTreeMap<String, String>,
     /// What was entered.
     pub form: BTreeMap<Identifier, String>,
-    /// What the activities before it keep for the run.
+    /// The values that earlier activities of the run have stored.
     pub values: BTreeMap<Identifier, String>,
 }
 
@@ -65,7 +64,7 @@ impl Drop for ScriptInput {
     }
 }
 
-/// What they answer.
+/// What a script or command returns.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Answered {
@@ -74,7 +73,7 @@ pub struct Answered {
     /// Paragraphs that the page shows after the instruction. For [`Phase::PreLoad`] only, which comes before
     /// the page.
     pub show: Vec<String>,
-    /// What is to be kept for the activities that follow.
+    /// Values to store for later activities.
     pub set: BTreeMap<Identifier, String>,
 }
 
@@ -94,9 +93,8 @@ impl Answered {
 /// A line for administrators.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PrintedLine {
-    /// The line of the script that prints it, counted from 1; 0 of a command.
+    /// The script line that printed it, counted from 1; 0 for a command's output.
     pub line: usize,
-    /// Its text.
     pub text: String,
 }
 
@@ -116,9 +114,9 @@ impl fmt::Display for PrintedLine {
 pub struct Printed(VecDeque<PrintedLine>);
 
 impl Printed {
-    /// Lines that are kept at most.
+    /// The maximum number of lines.
     pub const LINES: usize = 30;
-    /// Characters of a line that are kept.
+    /// Lines are cut to this many characters.
     pub const LONGEST: usize = 200;
 
     /// Adds a text, line by line, and drops the oldest lines if there is no room.
@@ -132,13 +130,13 @@ impl Printed {
         }
     }
 
-    /// All of them, in order.
+    /// The lines, oldest first.
     pub fn lines(&self) -> impl Iterator<Item = &PrintedLine> {
         self.0.iter()
     }
 }
 
-/// A script that cannot be read: where, and why.
+/// An error in a script, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{}{message}", place(.line, .column))]
 pub struct ScriptFault {
@@ -154,13 +152,13 @@ fn place(line: &usize, column: &usize) -> String {
     if *line == 0 { String::new() } else { format!("line {line}, column {column}: ") }
 }
 
-/// There is no answer.
+/// Why a script or command returned no answer.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ExtensionError {
     /// The limit of concurrent runs is reached, or the node stops; nothing was started.
     #[error("as many scripts or commands run as may, or the node is stopping")]
     Busy,
-    /// The script is wrong, or came to a limit.
+    /// The script has an error or exceeded a limit.
     #[error("the script fails: {0}")]
     Script(#[from] ScriptFault),
     /// The script's process did not end normally.
@@ -178,7 +176,6 @@ pub enum ExtensionError {
 }
 
 impl ExtensionError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -191,12 +188,11 @@ impl ExtensionError {
     }
 }
 
-/// What came of one run.
+/// The result and the output of one run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ran {
     /// The answer, or the reason why there is none.
     pub answer: Result<Answered, ExtensionError>,
-    /// What it printed.
     pub printed: Printed,
 }
 
@@ -207,19 +203,19 @@ impl From<Result<Answered, ExtensionError>> for Ran {
     }
 }
 
-/// Runs scripts and commands. Whatever these do, they end, and the node continues.
+/// Runs scripts and commands. Every run ends, and none can stop the node.
 #[async_trait]
 pub trait Extensions: Send + Sync {
     /// Reads a script without running it; [`ExtensionError::Script`] says where it is wrong.
     async fn check(&self, script: &str) -> Result<(), ExtensionError>;
 
-    /// Has a script answer.
+    /// Runs a script.
     async fn script(&self, script: &str, told: &ScriptInput) -> Ran;
 
     /// Whether the settings of this node allow a command of this name.
     fn allows(&self, name: &Identifier) -> bool;
 
-    /// Has a command answer that the settings of this node allow by name.
+    /// Runs a command that this node's settings allow.
     async fn command(&self, name: &Identifier, told: &ScriptInput) -> Ran;
 }
 

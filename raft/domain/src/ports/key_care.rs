@@ -7,16 +7,16 @@ use crate::types::error_code::ErrorCode;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
 
-/// It was not done.
+/// Why an operation on certificates or keys failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum KeyCareError {
-    /// The realm's keys are not here.
+    /// This node cannot use the realm key.
     #[error(transparent)]
     Vault(#[from] VaultError),
-    /// No quorum, or unknown.
+    /// The proposal failed, or its outcome is unknown.
     #[error(transparent)]
     Propose(#[from] ProposeError),
-    /// The realm gave no certificate.
+    /// The realm issued no certificate.
     #[error(transparent)]
     Membership(#[from] MembershipError),
     /// The realm refused it.
@@ -25,13 +25,12 @@ pub enum KeyCareError {
     /// One more data key would be too many.
     #[error("{}", ErrorCode::TooManyKeys.meaning())]
     TooManyKeys,
-    /// What the realm gave cannot be used here.
+    /// This node cannot use what the realm returned.
     #[error("{0}")]
     Failed(String),
 }
 
 impl KeyCareError {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -45,10 +44,10 @@ impl KeyCareError {
     }
 }
 
-/// The verbs on certificates and keys, each in the name of an actor for the audit.
+/// Operations on certificates and keys. Each takes an actor for the audit.
 #[async_trait]
 pub trait KeyCare: Send + Sync {
-    /// Renews the certificate of this node; returns when the new one expires.
+    /// Renews this node's certificate and returns the new expiry time.
     async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyCareError>;
 
     /// Starts a rotation of the realm's data key; returns the new generation. The leader completes it.

@@ -33,7 +33,6 @@ pub struct LeaderRead {
     pub term: u64,
     /// The last log index that the state holds.
     pub index: u64,
-    /// The state.
     pub state: Arc<State>,
 }
 

@@ -13,7 +13,7 @@ use async_trait::async_trait;
 /// Points were not read or not written.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PointsError {
-    /// The directory said no, or nothing.
+    /// The directory refused the request or did not answer.
     #[error("service connection points: {0}{hint}", hint = hint(.0))]
     Directory(#[from] DirectoryError),
     /// A newer leader has written.
@@ -21,19 +21,16 @@ pub enum PointsError {
         "a service connection point was written under fence {found}, and {own} is lower; nothing was written"
     )]
     Stale {
-        /// What is there.
+        /// The fence in the directory.
         found: Fence,
-        /// What was to be written.
+        /// The fence of the refused write.
         own: Fence,
     },
     /// A keyword would be longer than the attribute allows.
     #[error(
         "the Self-Service URL of node {node} is too long for a service connection point; give it a shorter one"
     )]
-    TooLong {
-        /// The node of the point.
-        node: NodeId,
-    },
+    TooLong { node: NodeId },
 }
 
 fn hint(error: &DirectoryError) -> &'static str {
@@ -49,10 +46,10 @@ fn hint(error: &DirectoryError) -> &'static str {
 /// The service connection points of one domain.
 #[async_trait]
 pub trait ConnectionPoints: Send + Sync {
-    /// Changes whenever one of them does.
+    /// Returns a mark that changes whenever a point does.
     async fn mark(&self) -> Result<Mark, PointsError>;
 
-    /// All of them, whosever they are.
+    /// Lists all points, including those of other realms and programs.
     async fn list(&self) -> Result<Vec<FoundPoint>, PointsError>;
 
     /// Writes a point. It replaces the one that was seen, if that still has the same fence. A missing

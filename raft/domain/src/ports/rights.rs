@@ -5,12 +5,12 @@ use crate::types::ids::RealmId;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// Where to look.
+/// The objects on which to check the rights.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RightsAsked {
-    /// Users below these.
+    /// Check users below these containers.
     pub below: Vec<DistinguishedName>,
-    /// These users.
+    /// Check these individual users.
     pub users: Vec<LoginName>,
     /// Where service connection points are created and removed.
     pub containers: Vec<DistinguishedName>,
@@ -36,7 +36,7 @@ pub enum Right {
     Write(String),
     /// Have room for a profile in this attribute.
     KeepProfile(String),
-    /// Change users at all by way of the port that the connection names.
+    /// Change users through the connection's port.
     ChangeUsers,
     /// Read the fine-grained password policies.
     ReadPasswordSettings,
@@ -50,7 +50,8 @@ pub enum Right {
     WriteMirror,
     /// The extended right *Replication Synchronization* on the domain, to push changes.
     PushChanges,
-    /// The extended right *Read Only Replication Secret Synchronization* there, to push passwords to read-only controllers.
+    /// The extended right *Read Only Replication Secret Synchronization* on the domain, to push passwords to read-only
+    /// controllers.
     PushPasswords,
 }
 
@@ -74,7 +75,6 @@ impl fmt::Display for Right {
     }
 }
 
-/// Whether a right is there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RightStatus {
@@ -86,22 +86,20 @@ pub enum RightStatus {
     Unknown,
 }
 
-/// One right at one place.
+/// The result for one right on one object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RightCheck {
-    /// Which.
     pub right: Right,
-    /// Where.
     pub at: DistinguishedName,
-    /// Whether the account has the right: for rights on users, on all that were checked.
+    /// Whether the account has the right. A right on users must hold for every user that was checked.
     pub standing: RightStatus,
     /// For how many of the checked users it is missing.
     pub lacking: u32,
-    /// One of these, or the object itself.
+    /// One user for whom the right is missing, or the object itself.
     pub example: Option<DistinguishedName>,
 }
 
-/// What was seen of the account's rights.
+/// The result of checking the access account's rights.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RightsReport {
     /// The access account.
@@ -110,7 +108,6 @@ pub struct RightsReport {
     pub dc: String,
     /// How many users were checked, as a sample.
     pub users: u32,
-    /// Each right.
     pub checks: Vec<RightCheck>,
     /// Users whom the domain protects (`adminCount`): they inherit no rights, and should not.
     pub protected: Vec<DistinguishedName>,

@@ -1,4 +1,4 @@
-//! The end of an upgrade: which feature level each node supports, and the raise of the realm's level.
+//! Finishing an upgrade: finds the feature level that each node supports, and raises the realm's level.
 
 use super::MembershipError;
 use crate::state::audit::Actor;
@@ -12,14 +12,14 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", tag = "answer")]
 pub enum Support {
-    /// It said so.
+    /// The node reported its level.
     Known {
         /// The highest level.
         level: FeatureLevel,
         /// The program's version.
         version: String,
     },
-    /// It was not reached.
+    /// The node could not be reached.
     Silent,
 }
 
@@ -37,13 +37,9 @@ impl Support {
 /// What one node supports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeSupport {
-    /// The node.
     pub node: NodeId,
-    /// Its name.
     pub name: String,
-    /// Its role.
     pub role: Role,
-    /// What its program supports.
     pub supports: Support,
 }
 
@@ -52,7 +48,7 @@ pub struct NodeSupport {
 pub struct UpgradeStatus {
     /// The level that the realm runs at.
     pub level: FeatureLevel,
-    /// The highest level that the program of the node that answers supports.
+    /// The highest level that the answering node supports.
     pub supported: FeatureLevel,
     /// Every node that was not removed.
     pub nodes: Vec<NodeSupport>,
@@ -84,7 +80,7 @@ impl UpgradeStatus {
     }
 }
 
-/// The verbs on the feature level. May be called on any voter.
+/// Operations on the feature level. May be called on any voter.
 #[async_trait]
 pub trait Upgrades: Send + Sync {
     /// Queries the feature level that each node's program supports.

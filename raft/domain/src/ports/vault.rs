@@ -17,10 +17,8 @@ pub enum VaultError {
 
 /// The realm key's uses. The context binds a sealed value to its place.
 pub trait Vault: Send + Sync {
-    /// Seals.
     fn seal(&self, purpose: Purpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError>;
 
-    /// Opens.
     fn open(
         &self,
         purpose: Purpose,
@@ -28,6 +26,5 @@ pub trait Vault: Send + Sync {
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError>;
 
-    /// A keyed hash.
     fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError>;
 }

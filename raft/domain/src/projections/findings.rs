@@ -9,10 +9,10 @@ use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 
-/// Entries behind the leader's log at which a member counts as behind.
+/// A member counts as behind once it lacks this many of the leader's entries.
 pub const BEHIND: u64 = 100;
 
-/// How a member does.
+/// The health of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MemberStanding {
     /// It leads, with a majority behind it.
@@ -21,7 +21,7 @@ pub enum MemberStanding {
     Forsaken,
     /// It has nearly all of the leader's log.
     KeepsUp,
-    /// It lacks so many entries.
+    /// It lacks this many entries.
     Behind(u64),
     /// It did not answer the last query.
     Silent,
@@ -30,7 +30,6 @@ pub enum MemberStanding {
 }
 
 impl MemberStanding {
-    /// How one of the members does.
     #[must_use]
     pub fn of(member: &MemberStatus, status: &ClusterStatus) -> Self {
         match (member.answers, member.lag) {
@@ -43,7 +42,7 @@ impl MemberStanding {
         }
     }
 
-    /// In a word or two.
+    /// A short label for display.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
@@ -72,7 +71,6 @@ pub enum Severity {
 /// One problem.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
-    /// Its severity.
     pub severity: Severity,
     /// What is wrong.
     pub what: String,
@@ -86,7 +84,7 @@ impl Finding {
     }
 }
 
-/// Whether the certificate of every node has the name that it shares with others, so that load balancers may know nodes by it.
+/// Whether every node's certificate includes the shared name, which load balancers can use to verify nodes.
 #[must_use]
 pub fn has_shared_names(status: &ClusterStatus) -> bool {
     status.level >= FeatureLevel::SEVENTH
@@ -157,7 +155,7 @@ fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
             "It catches up by itself. If the number grows, look at its disk, its network and its log."
                 .to_owned(),
         ),
-        // As just after another node began to lead.
+        // This happens just after a change of leader, for example.
         MemberStanding::Unknown if status.quorum => Some(Finding::new(
             Severity::Note,
             format!("The state of {named} is not known yet."),
@@ -170,12 +168,12 @@ fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
     }
 }
 
-/// Whether a node is known by its token only: it has no vote yet, and nothing of the log as far as the leader knows.
+/// Whether a node was admitted but has not shown up: it has no vote and, as far as the leader knows, no log entries.
 fn has_not_come(member: &MemberStatus) -> bool {
     member.role == MemberRole::Learner && member.applied.is_none() && member.answers != Some(true)
 }
 
-/// What the realm can lose.
+/// A finding about how many voters may fail, if that needs attention.
 fn spare_voters(status: &ClusterStatus) -> Option<Finding> {
     let voters: Vec<_> = status.members.iter().filter(|member| member.role == MemberRole::Voter).collect();
     let silent = voters.iter().filter(|voter| voter.answers == Some(false)).count();

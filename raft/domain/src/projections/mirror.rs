@@ -15,15 +15,14 @@ use crate::types::blob::Blob;
 use crate::types::ids::{NodeId, PolicyId, RealmId, Revision};
 use serde::{Deserialize, Serialize};
 
-/// The form of the document; readers leave alone what they do not know.
+/// The version of the document format. Readers ignore what they do not know.
 const FORMAT: u32 = 1;
 
-/// What is shown.
+/// The published document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Projection {
-    /// The form of the document.
+    /// The version of the document format.
     pub format: u32,
-    /// The realm.
     pub realm: RealmId,
     /// The revision of its configuration.
     pub revision: Revision,
@@ -38,11 +37,8 @@ pub struct Projection {
 /// A node that serves sites.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServingNode {
-    /// Its id.
     pub id: NodeId,
-    /// Its name.
     pub name: String,
-    /// Its role.
     pub role: Role,
     /// Where browsers reach it.
     pub site_url: String,
@@ -51,9 +47,7 @@ pub struct ServingNode {
 /// The users of a policy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ServingPolicy {
-    /// Its id.
     pub id: PolicyId,
-    /// Its name.
     pub name: String,
     /// The users whom it serves, by domain.
     pub scope: Vec<ServedDomain>,
@@ -131,15 +125,13 @@ fn profile_attributes(connection: &DomainConnection) -> Vec<String> {
     std::iter::once(&connection.profile_attribute).chain(former).cloned().collect()
 }
 
-/// What is worth a word about a document's size.
+/// Above this size in bytes, operators are advised to shrink the document.
 const LARGE: usize = 64 * 1024;
 
 /// How large one part of the document is.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SectionSize {
-    /// Which.
     pub section: String,
-    /// Its bytes.
     pub bytes: usize,
 }
 
@@ -147,7 +139,7 @@ impl Projection {
     /// How large each part of the document is: the nodes, the scope of each policy, and the rest.
     #[must_use]
     pub fn sizes(&self) -> Vec<SectionSize> {
-        // What has a JSON form as a whole has one in parts.
+        // The whole document serialises, so its parts do too.
         let bytes = |json: Result<Vec<u8>, _>| json.map_or(0, |json: Vec<u8>| json.len());
         let whole = self.to_document().as_bytes().len();
         let mut sizes =
@@ -162,7 +154,7 @@ impl Projection {
     }
 }
 
-/// The advice for a document with such parts; `None` while it is small.
+/// Advice on shrinking a document with these sections; `None` if it is small enough.
 #[must_use]
 pub fn advice(sizes: &[SectionSize]) -> Option<String> {
     let whole: usize = sizes.iter().map(|size| size.bytes).sum();
@@ -176,8 +168,7 @@ pub fn advice(sizes: &[SectionSize]) -> Option<String> {
     ))
 }
 
-/// Whether a change of state can have changed the projection. This is cheap: it runs after every applied
-/// batch.
+/// Whether both states are certain to give the same projection. This must be cheap: it runs after every applied batch.
 #[must_use]
 pub fn shows_the_same(one: &State, other: &State) -> bool {
     let revision = |state: &State| state.config().map(|config| config.revision);

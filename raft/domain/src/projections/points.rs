@@ -18,10 +18,10 @@ use serde::{Deserialize, Serialize};
 pub const REFRESH: Span = Span::hours(1);
 /// Clients ignore older points: no node keeps them up to date.
 pub const FRESH_FOR: Span = Span::hours(24);
-/// A time stamp may be so far ahead of this node's clock; leaders' clocks differ.
+/// How far a time stamp may be ahead of this node's clock, since leaders' clocks differ.
 const AHEAD: Span = Span::minutes(10);
 
-/// The points that a state asks for: one for each active node, in order; none before there is a realm.
+/// The points that should exist: one for each active node, in order. Empty before there is a realm.
 #[must_use]
 pub fn wanted(state: &State) -> Vec<Point> {
     let Some(realm) = state.realm() else { return Vec::new() };
@@ -34,19 +34,16 @@ pub fn wanted(state: &State) -> Vec<Point> {
 pub struct ListedPoint {
     /// The alias of the domain connection.
     pub domain: String,
-    /// Its DN.
     pub dn: DistinguishedName,
-    /// Its owner.
     pub owner: Owner,
     /// The sites that it names.
     pub urls: Vec<String>,
-    /// Its time stamp, in whatever form it has.
+    /// The time stamp as written in the directory.
     pub stamp: Option<String>,
     /// Its age in seconds; `None` if the time stamp has no known form.
     pub age: Option<u64>,
     /// The program's version.
     pub version: Option<String>,
-    /// What it means for operators.
     pub verdict: Verdict,
 }
 
@@ -54,15 +51,15 @@ pub struct ListedPoint {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// This realm keeps it.
+    /// This realm keeps the point up to date.
     Kept,
-    /// This realm's, but not refreshed; clients ignore it.
+    /// The point belongs to this realm but was not refreshed, so clients ignore it.
     Stale,
-    /// This realm's, of a node that is no longer part of it; the leader removes it.
+    /// The point belongs to a node that has left this realm. The leader removes it.
     Left,
-    /// Not this realm's, and recent: another program keeps it.
+    /// Another realm or program keeps the point up to date.
     ForeignFresh,
-    /// Not this realm's, and old or of unknown age.
+    /// The point belongs to another realm or program, and is old or of unknown age.
     ForeignStale,
 }
 
@@ -95,7 +92,7 @@ impl ListedPoint {
 }
 
 impl Verdict {
-    /// In words, with what to do.
+    /// A description with advice for the operator.
     #[must_use]
     pub fn words(self) -> &'static str {
         match self {
@@ -112,21 +109,20 @@ impl Verdict {
     }
 }
 
-/// One thing to do.
+/// One step of a [`plan`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Step<'a> {
     /// Write a point, as a new one or in place of the one that was seen.
     Publish {
-        /// What is there.
+        /// The point now in the directory.
         seen: Option<&'a FoundPoint>,
-        /// What should be.
+        /// The point to write.
         point: Point,
-        /// Its time stamp.
         stamp: Timestamp,
     },
     /// Remove the point of a node that no longer serves.
     Withdraw(&'a FoundPoint),
-    /// Nothing, since the node's URL finds no room.
+    /// Skip the node: its URL is too long for a keyword.
     GiveUp(NodeId),
 }
 

@@ -1,17 +1,17 @@
-//! How many places each source holds at a time. Only sources that hold one are remembered.
+//! Limits concurrent use per source. Only sources that hold a slot are remembered.
 
 use super::Source;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-/// Places of which each source may hold so many.
+/// A fixed number of slots for each source.
 #[derive(Debug)]
 pub struct Places<S: Ord = Source> {
     most: usize,
     held: Mutex<BTreeMap<S, usize>>,
 }
 
-/// A place that is held until this is dropped.
+/// A slot, released on drop.
 #[derive(Debug)]
 pub struct Place<S: Ord = Source> {
     places: Arc<Places<S>>,
@@ -19,13 +19,13 @@ pub struct Place<S: Ord = Source> {
 }
 
 impl<S: Ord + Copy> Places<S> {
-    /// So many places for each source.
+    /// Allows each source `most` slots.
     #[must_use]
     pub fn of_each_source(most: usize) -> Arc<Self> {
         Arc::new(Self { most, held: Mutex::new(BTreeMap::new()) })
     }
 
-    /// Takes a place; `None` if the source holds all of its own.
+    /// Takes a slot; `None` if the source has reached its limit.
     #[must_use]
     pub fn take(self: &Arc<Self>, source: S) -> Option<Place<S>> {
         let mut held = self.held();

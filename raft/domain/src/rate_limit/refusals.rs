@@ -1,4 +1,4 @@
-//! How often each limit refused a request: for the metrics, and for a log that a flood must not fill.
+//! Counts the refusals of each limit for the metrics. Throttles their log lines, so that a flood cannot fill the log.
 
 use crate::ports::Clock;
 use crate::types::time::{Span, Timestamp};
@@ -18,7 +18,7 @@ pub enum Limit {
     Reads,
     /// Calls that wait for the stream to another node.
     PeerCalls,
-    /// Unknown peers of one source in their handshake, and handshakes of a source that failed.
+    /// Handshakes of one source: those in progress with unknown peers, and those that failed.
     PeerHandshakes,
     /// Connections to the sites, of all sources.
     Connections,
@@ -33,7 +33,6 @@ pub enum Limit {
 }
 
 impl Limit {
-    /// Every limit.
     pub const ALL: [Self; 9] = [
         Self::Proposals,
         Self::Reads,
@@ -83,7 +82,6 @@ struct Tally {
 }
 
 impl Refusals {
-    /// None so far.
     #[must_use]
     pub fn new(clock: Arc<dyn Clock>) -> Arc<Self> {
         Arc::new(Self { clock, tallies: Mutex::default() })
@@ -103,7 +101,7 @@ impl Refusals {
         Some(tally.count - std::mem::replace(&mut tally.told, tally.count))
     }
 
-    /// How many there were.
+    /// The total number of refusals by this limit.
     #[must_use]
     pub fn count(&self, limit: Limit) -> u64 {
         self.tallies().get(&limit).map_or(0, |tally| tally.count)

@@ -1,4 +1,4 @@
-//! What each source did wrong within a window of time. A source that exceeds its limit is refused until the window
+//! Counts each source's failures within a time window. A source that reaches its limit is refused until the window
 //! ends.
 
 use super::Source;
@@ -6,10 +6,10 @@ use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-/// Sources that are remembered at most. While so many are within their windows, others are not counted.
+/// The maximum number of tracked sources. While this many have an open window, new sources are not counted.
 const SOURCES: usize = 4096;
 
-/// Counts by source, each within a window that starts with the source's first.
+/// Failure counts per source. A source's window starts with its first failure.
 #[derive(Debug)]
 pub struct Window<S: Ord = Source> {
     most: u32,
@@ -24,13 +24,13 @@ struct Count {
 }
 
 impl<S: Ord + Copy> Window<S> {
-    /// Allows each source this many within this time.
+    /// Allows each source `most` failures within `length`.
     #[must_use]
     pub const fn new(most: u32, length: Span) -> Self {
         Self { most, length, counts: Mutex::new(BTreeMap::new()) }
     }
 
-    /// Counts one against a source.
+    /// Counts a failure.
     pub fn count(&self, source: S, now: Timestamp) {
         let mut counts = self.counts();
         if counts.len() >= SOURCES && !counts.contains_key(&source) {
@@ -52,7 +52,7 @@ impl<S: Ord + Copy> Window<S> {
         self.refuses_over(self.most, source, now)
     }
 
-    /// The same where what a source may is not always the same.
+    /// Like [`Self::refuses`], with a limit given by the caller.
     #[must_use]
     pub fn refuses_over(&self, most: u32, source: S, now: Timestamp) -> Option<Span> {
         let counts = self.counts();

@@ -36,7 +36,7 @@ use crate::types::time::Timestamp;
 /// How many audit records stay in the state.
 pub const AUDIT_WINDOW: u64 = 10_000;
 
-/// Problems that a remembered refusal names at most, so that its size does not grow with the change's.
+/// The maximum number of problems in a stored refusal, so that its size does not grow with the change.
 const MAX_PROBLEMS: usize = 100;
 
 /// The result of applying one command.
@@ -48,7 +48,7 @@ pub struct Applied {
     pub touched: Vec<CellKey>,
 }
 
-/// A state under change: notes what is touched, and writes the audit.
+/// The state while a command is applied. Tracks the touched cells and writes the audit.
 pub(crate) struct Change<'a> {
     state: &'a mut State,
     touched: Vec<CellKey>,
@@ -158,13 +158,13 @@ impl Change<'_> {
         }
     }
 
-    /// Whether an operator of the Helpdesk site does it.
+    /// Whether the actor is a helpdesk operator.
     fn is_by_helpdesk(&self) -> bool {
         matches!(self.actor, Actor::Helpdesk(_))
     }
 
-    /// Whether a refusal only repeats what the attempt that locked has recorded. Strangers can cause such
-    /// refusals, and the records could push out all others.
+    /// Whether the audit already shows this refusal's cause: the attempt that set the lock. Anonymous visitors can
+    /// cause any number of such refusals, whose records would push all others out.
     fn is_told_already(&self, rejection: &Rejection) -> bool {
         matches!((&self.actor, rejection), (Actor::Anonymous, Rejection::Locked { .. }))
     }

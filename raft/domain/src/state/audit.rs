@@ -96,9 +96,9 @@ pub enum AuditEvent {
     NodeLeaving(NodeId),
     /// A join token was created for a node that replaces another one.
     ReplacementTokenCreated(JoinTokenId, NodeId),
-    /// Peers reach a node elsewhere from now on.
+    /// A node's cluster address changed.
     NodeMoved(NodeId),
-    /// Where browsers reach a node was changed.
+    /// A node's site URL changed.
     SiteUrlChanged(NodeId),
     /// A backup was started; the detail has its recipient.
     BackupBegun,
@@ -106,19 +106,17 @@ pub enum AuditEvent {
     ConfigExported,
     /// A new cluster began with a backup.
     RealmRestored {
-        /// Its epoch.
         epoch: u32,
         /// The log index of the backup.
         index: u64,
     },
     /// A new cluster began with what one node still had after the others were lost.
     RealmRecovered {
-        /// Its epoch.
         epoch: u32,
         /// The log index that the node had.
         index: u64,
     },
-    /// A node got a certificate that ends then.
+    /// A node got a certificate with this expiry time.
     NodeCertified(NodeId, Timestamp),
     /// A new data key was given to the key-holding nodes.
     KeyRotationBegun(u32),
@@ -129,26 +127,21 @@ pub enum AuditEvent {
     /// The realm runs at this feature level from now on.
     LevelRaised(FeatureLevel),
     /// A drill was started on the live realm.
-    DrillBegun {
-        /// Which.
-        drill: DrillName,
-    },
-    /// A drill on the living realm has ended.
+    DrillBegun { drill: DrillName },
+    /// A drill on the live realm ended.
     DrillEnded {
-        /// Which.
         drill: DrillName,
         /// Whether the realm recovered as it should.
         ok: bool,
     },
     /// A task over many profiles was started; the detail has the users.
     ProfilesBegun(ProfileTask),
-    /// A task over many profiles went to its end.
+    /// A task over many profiles ended.
     ProfilesEnded {
-        /// Which.
         task: ProfileTask,
         /// Profiles that were changed.
         changed: u64,
-        /// Profiles that it could do nothing about.
+        /// Profiles that could not be processed.
         failed: u64,
     },
     /// A task is about to change this person's profile.
@@ -167,7 +160,6 @@ pub enum AuditEvent {
     /// A task is about to change these users' profiles. This is one record for all of them, since a task may
     /// cover more users than the window has records.
     ProfilesTaken {
-        /// Which.
         task: ProfileTask,
         /// The users, by keyed hash of the `objectGUID`.
         people: Vec<KeyedHash>,
@@ -180,14 +172,11 @@ pub enum AuditEvent {
     MailClosed(MailId, MailResult),
     /// An operator has verified a caller.
     CallerVerified {
-        /// Until when that holds for this operator.
+        /// When the verification expires for this operator.
         until: Timestamp,
     },
     /// An operator is about to see answers of a user.
-    AnswersShown {
-        /// How many.
-        answers: u32,
-    },
+    AnswersShown { answers: u32 },
     /// A code was created, and sent by mail if the visitor is a user.
     MailCodeSent {
         /// When it expires.
@@ -201,20 +190,14 @@ pub enum AuditEvent {
     WorkflowRehearsed(PolicyId),
     /// A signed-in user requested something that their roles do not permit.
     AccessRefused(Site),
-    /// A daily task was to run at once.
+    /// An operator requested an immediate run of a daily task.
     DailyTaskAsked(DailyTask),
-    /// A daily task wrote to these people: one record for all of one step.
-    PeopleReminded {
-        /// Which.
-        task: DailyTask,
-        /// The users.
-        people: Vec<KeyedHash>,
-    },
-    /// A daily task came to its end.
+    /// A daily task mailed these users. There is one record per step.
+    PeopleReminded { task: DailyTask, people: Vec<KeyedHash> },
+    /// A daily task ended.
     DailyTaskEnded {
-        /// Which.
         task: DailyTask,
-        /// To how many it wrote, or how many it counted.
+        /// How many users it mailed or counted.
         people: u64,
     },
     /// A visitor searched for users by name.
@@ -244,8 +227,7 @@ pub enum ProfileTask {
 }
 
 impl AuditEvent {
-    /// The level from which on it may be written. Of the events that the first release did not know each says here which one it
-    /// needs.
+    /// The lowest feature level that allows this event. Every event added after the first release must be listed here.
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
@@ -261,11 +243,8 @@ impl AuditEvent {
 /// A site of the product.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Site {
-    /// Self-Service.
     SelfService,
-    /// Helpdesk.
     Helpdesk,
-    /// Admin.
     Admin,
 }
 
@@ -277,15 +256,13 @@ pub type ChainHash = [u8; 32];
 pub struct AuditRecord {
     /// Counts from 1 without a gap.
     pub seq: u64,
-    /// When, by the node that proposed it.
+    /// The time on the proposing node's clock.
     pub at: Timestamp,
-    /// The actor.
     pub actor: Actor,
-    /// What.
     pub event: AuditEvent,
     /// The user whom it concerns, by keyed hash of the `objectGUID`.
     pub subject: Option<KeyedHash>,
-    /// More, for key holders: names, addresses.
+    /// Details that only key holders can read, such as names and addresses.
     pub detail: Option<Sealed>,
     /// Hash of the record before; zeros for the first.
     pub previous: ChainHash,
@@ -313,14 +290,14 @@ impl AuditRecord {
         hasher.update(self.seq.to_be_bytes());
         hasher.update(self.at.0.to_be_bytes());
         let body = (&self.actor, &self.event, &self.subject, &self.detail);
-        // JSON of these types cannot fail: no map keys but strings, no floats; an empty body would break the chain
-        // check, not hide a record.
+        // Serialisation cannot fail: all map keys are strings, and there are no floats. If it did, the empty body would
+        // break the chain check, not hide a record.
         hasher.update(serde_json::to_vec(&body).unwrap_or_default());
         hasher.finalize().into()
     }
 }
 
-/// Checks a run of records; answers the sequence number of the first that does not fit.
+/// Verifies consecutive records. The error is the sequence number of the first one that breaks the chain.
 pub fn verify_chain<'a>(records: impl IntoIterator<Item = &'a AuditRecord>) -> Result<(), u64> {
     let mut before: Option<&AuditRecord> = None;
     for record in records {

@@ -29,55 +29,46 @@ use std::collections::BTreeSet;
 /// Names one cell.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum CellKey {
-    /// The realm.
     Realm,
-    /// The configuration.
     Config,
-    /// The totals.
     Totals,
     /// A node.
     Instance(NodeId),
     /// A node's key wrap.
     Wrap(NodeId),
-    /// A join token.
     JoinToken(JoinTokenId),
-    /// An API token.
     ApiToken(ApiTokenId),
-    /// A counter.
     Counter(AttemptTarget),
-    /// A ticket.
     Ticket(TicketId),
-    /// A label.
     Label(LabelKey),
     /// An audit record.
     Audit(u64),
     /// A remembered request.
     Request(RequestId),
-    /// The node that the node of a join token replaces.
+    /// The node to be replaced by the holder of a join token.
     Replacement(JoinTokenId),
     /// A kept revision of the configuration.
     Revision(Revision),
     /// The generations of the data key.
     Keys,
-    /// When a node's newest certificate ends.
+    /// When a node's newest certificate expires.
     Certificate(NodeId),
     /// The feature level, once it was raised.
     Level,
     /// A user's passcode.
     Passcode(KeyedHash),
-    /// A mail.
     Mail(MailId),
     /// The codes that a user was sent.
     MailCode(KeyedHash),
     /// The notices that a user has turned off.
     TurnedOff(KeyedHash),
-    /// What is known of a daily task.
+    /// The record of a daily task.
     Task(DailyTask),
     /// How many users there were when they were last counted.
     Statistics,
-    /// How far a webhook is.
+    /// A webhook's delivery progress.
     Webhook(WebhookId),
-    /// A session that ended before its time.
+    /// A session that ended early.
     EndedSession(SessionId),
     /// The origin of a join token.
     JoinTokenRecord(JoinTokenId),
@@ -85,41 +76,34 @@ pub enum CellKey {
     ApiTokenRecord(ApiTokenId),
 }
 
-/// The content of one cell; with its key it can be put back.
+/// The content of one cell. [`State::restore_cell`] loads it together with its key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Cell {
-    /// The realm.
     Realm(Realm),
     /// The configuration at level 1. It is still read, so that such a realm can be refused with a clear
     /// message.
     Config(std::sync::Arc<RealmConfig>),
-    /// The totals.
     Totals(Totals),
     /// A node.
     Instance(Instance),
     /// A node's key wrap.
     Wrap(KeyWrap),
-    /// A join token.
     JoinToken(JoinToken),
-    /// An API token.
     ApiToken(ApiToken),
-    /// A counter.
     Counter(Counter),
-    /// A ticket.
     Ticket(Ticket),
-    /// A label.
     Label(Label),
     /// An audit record.
     Audit(AuditRecord),
     /// A remembered request.
     Request(Remembered),
-    /// The node that the node of a join token replaces.
+    /// The node to be replaced by the holder of a join token.
     Replacement(NodeId),
     /// A kept revision of the configuration at level 1.
     Revision(KeptRevision),
     /// The generations of the data key.
     Keys(RealmKeys),
-    /// When a node's newest certificate ends.
+    /// When a node's newest certificate expires.
     Certificate(Timestamp),
     /// The feature level, once it was raised.
     Level(FeatureLevel),
@@ -129,23 +113,22 @@ pub enum Cell {
     RevisionDocument(Document<KeptRevision>),
     /// A user's passcode.
     Passcode(Passcode),
-    /// A mail.
     Mail(QueuedMail),
     /// The codes that a user was sent.
     MailCode(MailCode),
     /// The notices that a user has turned off.
     TurnedOff(BTreeSet<NotificationEvent>),
-    /// What is known of a daily task.
+    /// The record of a daily task.
     Task(Document<TaskRecord>),
     /// How many users there were when they were last counted.
     Statistics(Document<std::sync::Arc<UserStatistics>>),
-    /// How far a webhook is.
+    /// A webhook's delivery progress.
     Webhook(Document<WebhookProgress>),
-    /// When a session that ended before its time would have ended by itself.
+    /// The original expiry time of a session that ended early.
     EndedSession(Timestamp),
     /// The origin of a token.
     TokenRecord(Document<TokenRecord>),
-    /// A mail of which more is known than its compact form has a place for.
+    /// A mail with fields that the compact form lacks.
     MailDocument(Document<QueuedMail>),
 }
 
@@ -155,7 +138,6 @@ pub enum Cell {
     "the cell {key:?} holds something else than its name says; take the data directory aside and join anew"
 )]
 pub struct MismatchedCell {
-    /// Which.
     pub key: CellKey,
 }
 
@@ -290,7 +272,7 @@ impl State {
     }
 }
 
-/// A mail in the form that programs of every level read, unless something later is known of it.
+/// Uses the compact form, which programs of every level read, unless the mail has results of attempts.
 fn mail_cell(mail: QueuedMail) -> Cell {
     if mail.tries.is_none() { Cell::Mail(mail) } else { Cell::MailDocument(Document(mail)) }
 }

@@ -30,15 +30,13 @@ use std::collections::BTreeSet;
 /// One entry of the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Command {
-    /// Names the proposal; a retry carries the same.
+    /// Identifies the proposal. A retry uses the same id.
     pub request: RequestId,
     /// The proposing node's clock.
     pub at: Timestamp,
-    /// The actor.
     pub actor: Actor,
-    /// More for the audit record, sealed.
+    /// Sealed details for the audit record.
     pub detail: Option<Sealed>,
-    /// The action.
     pub action: Action,
 }
 
@@ -47,7 +45,7 @@ pub struct Command {
 pub enum Action {
     /// Creates the realm: the first command of a cluster, accepted once.
     CreateRealm(Box<CreateRealm>),
-    /// Keeps a join token.
+    /// Stores a join token.
     CreateJoinToken(JoinToken),
     /// Uses a join token up and registers the node that brought it.
     AdmitNode(Box<AdmitNode>),
@@ -55,7 +53,7 @@ pub enum Action {
     SetNodeRole(NodeId, Role),
     /// Marks a node as removed and drops its key wrap.
     RemoveNode(NodeId),
-    /// Keeps an API token.
+    /// Stores an API token.
     CreateApiToken(ApiToken),
     /// Drops an API token.
     RevokeApiToken(ApiTokenId),
@@ -64,7 +62,6 @@ pub enum Action {
     ChangeConfig {
         /// The revision that the editor saw.
         base: Revision,
-        /// The change.
         change: ConfigChange,
     },
     /// Counts an attempt, before it is checked.
@@ -73,12 +70,12 @@ pub enum Action {
         attempt: AttemptId,
         /// The target that it counts against.
         target: AttemptTarget,
-        /// The policy whose lockout settings apply; `None` for the realm's limit on sources.
+        /// The policy whose lockout settings apply. With `None`, a source gets the realm's limit and a user the default
+        /// settings.
         policy: Option<PolicyId>,
     },
     /// Reports how a counted attempt ended.
     DecideAttempt {
-        /// The attempt.
         attempt: AttemptId,
         /// The target that it counted against.
         target: AttemptTarget,
@@ -93,46 +90,32 @@ pub enum Action {
         ticket: TicketId,
         /// The user.
         subject: KeyedHash,
-        /// What for.
         kind: TicketKind,
         /// The node that does the work.
         node: NodeId,
         /// How long the work may take; at most [`Action::MAX_TICKET_LIFE`].
         life: Span,
     },
-    /// Commits how it ended.
-    CloseTicket {
-        /// Which.
-        ticket: TicketId,
-        /// How.
-        result: TicketResult,
-    },
-    /// Closes overdue tickets as unknown, and forgets what is past its time. Proposed by the leader at intervals.
+    /// Commits the result of the directory change.
+    CloseTicket { ticket: TicketId, result: TicketResult },
+    /// Closes overdue tickets as unknown, and drops expired entries. The leader proposes it at intervals.
     Sweep,
     /// Writes a label.
     PutLabel {
-        /// Which.
         key: LabelKey,
         /// At most [`crate::state::label::Label::MAX`] bytes.
         value: Blob,
-        /// When.
         condition: LabelCondition,
     },
     /// Removes a label.
-    RemoveLabel {
-        /// Which.
-        key: LabelKey,
-        /// When.
-        condition: LabelCondition,
-    },
+    RemoveLabel { key: LabelKey, condition: LabelCondition },
     /// Writes an audit record and nothing else.
     Record {
-        /// What happened.
         event: AuditEvent,
         /// The user whom it concerns.
         subject: Option<KeyedHash>,
     },
-    /// Decides that a node will be removed, before any step of that. Any leader completes it.
+    /// Commits the decision to remove a node, before the removal starts. Any leader can complete it.
     BeginRemoval(NodeId),
     /// Stores a join token for a node that replaces another one. The other node is removed once the new one
     /// does its work.
@@ -142,11 +125,10 @@ pub enum Action {
         /// The replaced node.
         replaces: NodeId,
     },
-    /// Says where peers reach a node from now on.
+    /// Changes a node's cluster address.
     MoveNode(NodeId, HostPort),
     /// Records where browsers reach a node, if the present value is still the one that the editor saw.
     SetSiteUrl {
-        /// The node.
         node: NodeId,
         /// What the editor saw.
         seen: String,
@@ -155,30 +137,23 @@ pub enum Action {
     },
     /// Records that a node gets a certificate, before it is signed.
     CertifyNode {
-        /// The node.
         node: NodeId,
-        /// When it ends.
+        /// When the certificate expires.
         until: Timestamp,
     },
     /// Gives every remaining node that holds keys a new data key, which is not used yet.
     BeginRotation(NewWraps),
     /// Confirms that a node has a new data key. Once all have it, the realm seals under it.
-    ConfirmKey {
-        /// The node.
-        node: NodeId,
-        /// Which.
-        generation: u32,
-    },
+    ConfirmKey { node: NodeId, generation: u32 },
     /// Replaces a value by the same one sealed under another key, in all its places.
     Reseal {
         /// The former sealed value.
         old: Sealed,
-        /// The same under the key of now.
+        /// The value sealed under the current key.
         new: Sealed,
     },
     /// Removes an older data key from the wraps for good; refused while the state needs it.
     RetireKey {
-        /// Which.
         generation: u32,
         /// The keys that are left.
         wraps: NewWraps,
@@ -186,9 +161,7 @@ pub enum Action {
     /// Raises the realm to the next feature level. The proposing node has queried the nodes in `asked`, and
     /// each supports the level. Refused if the realm has others.
     RaiseLevel {
-        /// The level of now.
         from: FeatureLevel,
-        /// The next.
         to: FeatureLevel,
         /// The nodes that were queried.
         asked: Vec<NodeId>,
@@ -197,7 +170,6 @@ pub enum Action {
     EditConfig {
         /// The revision that the editor saw.
         base: Revision,
-        /// The change.
         change: Document<ConfigChange>,
     },
     /// Assigns a passcode to a user, which replaces any earlier one (helpdesk).
@@ -209,7 +181,7 @@ pub enum Action {
         /// How long it is valid; at most [`crate::authentication::passcode::Passcode::MOST_LIFE`].
         life: Span,
     },
-    /// Removes a user's passcode, if this is it.
+    /// Spends a user's passcode if `secret` matches.
     SpendPasscode {
         /// The user.
         subject: KeyedHash,
@@ -229,22 +201,16 @@ pub enum Action {
     },
     /// Claims a mail, before a server is contacted; refused while another node has claimed it.
     ClaimMail {
-        /// Which.
         id: MailId,
-        /// The node, and until when.
+        /// The leader's term and the end of the claim.
         claim: MailClaim,
     },
     /// Commits how a mail ended.
-    CloseMail {
-        /// Which.
-        id: MailId,
-        /// How.
-        result: MailResult,
-    },
+    CloseMail { id: MailId, result: MailResult },
     /// Replaces any code of the user by a new one, and sends it by mail; refused if there were too many
     /// lately.
     SendMailCode(Box<NewMailCode>),
-    /// Removes a user's code, if this is it.
+    /// Spends a user's code if `secret` matches.
     SpendMailCode {
         /// The user.
         subject: KeyedHash,
@@ -255,47 +221,34 @@ pub enum Action {
     TurnOffNotifications {
         /// The user.
         subject: KeyedHash,
-        /// All of it.
+        /// The complete set, which replaces the stored one.
         events: BTreeSet<NotificationEvent>,
     },
     /// A step of a daily task.
-    DailyTask {
-        /// Which.
-        task: DailyTask,
-        /// What is done.
-        step: TaskStep,
-    },
-    /// Moves a webhook on in the audit, or keeps why it does not move. Leaves no record there itself.
+    DailyTask { task: DailyTask, step: TaskStep },
+    /// Advances a webhook's position in the audit, or records why delivery failed. Writes no audit record.
     MoveWebhook {
-        /// Which.
         webhook: WebhookId,
-        /// Its place as the proposing node saw it.
+        /// The position that the proposing node saw.
         from: u64,
-        /// What became of the records behind that.
+        /// The result for the records after that position.
         step: WebhookStep,
     },
-    /// Ends a session before its time. One that has ended already stays so.
+    /// Ends a session early. Does nothing if it has ended already.
     EndSession {
-        /// Which.
         session: SessionId,
-        /// On which site.
         site: Site,
         /// The user, if known.
         subject: Option<KeyedHash>,
-        /// When it would end by itself; at most [`SessionId::LONGEST`] from now.
+        /// The session's original expiry time; at most [`SessionId::LONGEST`] from now.
         until: Timestamp,
     },
     /// Drops a join token that no node has used.
     RevokeJoinToken(JoinTokenId),
     /// Notes that an API token is used. Leaves no record in the audit.
     NoteTokenUse(ApiTokenId),
-    /// Commits that an attempt at a mail came to nothing, and why.
-    PutOffMail {
-        /// Which.
-        id: MailId,
-        /// Why.
-        trouble: MailTrouble,
-    },
+    /// Records that a delivery attempt failed, and why.
+    PutOffMail { id: MailId, trouble: MailTrouble },
     /// Releases a mail that was set aside, or whose next attempt is far off.
     ReleaseMail(MailId),
 }
@@ -310,7 +263,7 @@ impl Action {
         Self::EditConfig { base, change: Document(change) }
     }
 
-    /// The revision that the editor saw, of a change of the configuration.
+    /// The base revision, if this action changes the configuration.
     #[must_use]
     pub fn edited_revision(&self) -> Option<Revision> {
         match self {
@@ -319,8 +272,8 @@ impl Action {
         }
     }
 
-    /// Whether it changes how a node stands, or where, or what all nodes have to support. Only a leader does that, in step
-    /// with Raft's membership.
+    /// Whether it changes a node's role, status or address, or the feature level. Only the leader proposes these
+    /// actions, in step with Raft's membership.
     #[must_use]
     pub fn is_leaders_own(&self) -> bool {
         matches!(
@@ -340,8 +293,8 @@ impl Action {
         !matches!(self, Self::MoveWebhook { .. } | Self::NoteTokenUse(_))
     }
 
-    /// The level from which on it may be proposed. Of the actions that the first release did not know each says here which one it
-    /// needs.
+    /// The lowest feature level that allows this action. Every action added after the first release must be listed
+    /// here.
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
@@ -349,7 +302,7 @@ impl Action {
             Self::ChangeConfig { change, .. } | Self::EditConfig { change: Document(change), .. } => {
                 change.needs()
             }
-            // The leader asks every node instead.
+            // This cannot require the new level. Instead, the leader asks every node whether it supports it.
             Self::RaiseLevel { from, .. } => *from,
             Self::MoveWebhook { step, .. } => step.needs(),
             Self::EndSession { .. }
@@ -362,7 +315,7 @@ impl Action {
     }
 }
 
-/// What every key-holding node that stays gets in place of its wrap.
+/// Replacement wraps for all remaining key holders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewWraps {
     /// The newest generation that the proposing node saw; refused if there is a newer one.
@@ -374,7 +327,6 @@ pub struct NewWraps {
 /// A new realm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateRealm {
-    /// Its id.
     pub realm: RealmId,
     /// PEM certificate of the realm's authority.
     pub authority: String,
@@ -409,8 +361,7 @@ pub struct AdmitNode {
     pub token: JoinTokenId,
     /// Keyed hash of the secret it brought.
     pub secret: KeyedHash,
-    /// The node.
     pub node: NewNode,
-    /// The realm key for it; absent for a role that holds none.
+    /// The realm key, wrapped for the node; `None` if its role holds no keys.
     pub wrap: Option<KeyWrap>,
 }

@@ -18,31 +18,28 @@ pub const MOST_REVISIONS: usize = 100;
 /// How many bytes all kept revisions may have together, as JSON.
 pub const MOST_BYTES: u64 = 8 * 1024 * 1024;
 
-/// A revision of the configuration with where it came from.
+/// A stored revision of the configuration, with its origin.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptRevision {
-    /// Its contents.
     pub config: Arc<RealmConfig>,
     /// Bytes of its contents as JSON.
     pub size: u64,
-    /// How it came to be; `None` when that was before revisions were kept.
+    /// `None` if the revision is older than the history.
     pub origin: Option<Origin>,
 }
 
-/// How a revision came to be.
+/// Who made a revision, and when.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Origin {
-    /// When.
     pub at: Timestamp,
-    /// The actor.
     pub actor: Actor,
-    /// More, for key holders: names, what was changed, a comment.
+    /// Details that only key holders can read: names, what was changed, a comment.
     pub detail: Option<Sealed>,
 }
 
 impl KeptRevision {
     pub(crate) fn new(config: Arc<RealmConfig>, origin: Option<Origin>) -> Self {
-        // A configuration has string keys only, so that it always has a JSON form.
+        // Serialisation cannot fail: all map keys are strings.
         let size = serde_json::to_vec(&config).map_or(MOST_BYTES, |json| json.len() as u64);
         Self { config, size, origin }
     }

@@ -1,5 +1,5 @@
-//! Tasks that the leader does once a day, or on some days, for many users: which there are, what a run covers, and
-//! how far it is.
+//! Tasks that the leader runs for many users, daily or on chosen days: their kinds, what a run covers, and its
+//! progress.
 //!
 //! Invariants: when a user is due for a mail follows from the directory and the rule alone. The runs of a task
 //! follow one another without a gap, and each covers the time from the end of the last run to its own end. So a
@@ -21,7 +21,6 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 
-/// A task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum DailyTask {
@@ -47,7 +46,6 @@ impl DailyTask {
         }
     }
 
-    /// Its kind.
     #[must_use]
     pub fn kind(self) -> TaskKind {
         match self {
@@ -58,7 +56,7 @@ impl DailyTask {
         }
     }
 
-    /// The same in a word.
+    /// The name of the task's kind.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.kind().name()
@@ -106,7 +104,7 @@ impl DailyTask {
     }
 }
 
-/// What is known of a task.
+/// The stored state of a task.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct TaskRecord {
     /// When an operator requested it, if it has not started since.
@@ -128,20 +126,17 @@ impl TaskRecord {
 pub struct TaskRun {
     /// What it covers.
     pub plan: TaskPlan,
-    /// When it began.
     pub begun_at: Timestamp,
     /// All users up to this one are done.
     pub place: Option<KeyedHash>,
-    /// What became of them.
+    /// The results so far.
     pub counted: TaskCount,
-    /// Why it cannot go on now: a stable code.
+    /// The error code that blocks the run, if any.
     pub trouble: Option<String>,
-    /// When it came to its end.
     pub ended_at: Option<Timestamp>,
 }
 
 impl TaskRun {
-    /// A run that starts.
     #[must_use]
     pub fn begun(plan: TaskPlan, at: Timestamp) -> Self {
         Self { plan, begun_at: at, place: None, counted: TaskCount::default(), trouble: None, ended_at: None }
@@ -153,9 +148,9 @@ impl TaskRun {
 pub struct TaskPlan {
     /// Counts the runs of the task from 1.
     pub number: u64,
-    /// It covers what became due after this.
+    /// The start of the covered period, exclusive.
     pub after: Timestamp,
-    /// And up to this.
+    /// The end of the covered period, inclusive.
     pub until: Timestamp,
     /// The policies whose users are invited, and since when.
     pub rounds: BTreeMap<PolicyId, Round>,
@@ -164,29 +159,27 @@ pub struct TaskPlan {
 /// Since when a policy invites its users.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Round {
-    /// Users who had not registered by then were invited then.
+    /// The invitation time for users who had not registered by then.
     pub since: Timestamp,
     /// The policy's requirements for a profile when they were last seen to change.
     pub requirements: RequirementsDigest,
-    /// Users whose profile did not satisfy these were invited then.
+    /// When the requirements changed. This is the invitation time for users whose profile does not meet them.
     pub changed: Timestamp,
 }
 
 /// Why a user has to act on their profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Lack {
-    /// They have none.
+    /// The user has no profile.
     Profile,
-    /// It does not satisfy the policy.
+    /// The profile does not satisfy the policy.
     Update,
 }
 
 /// The mail that a user gets about a missing or outdated profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Call {
-    /// For the first time.
     Invitation,
-    /// Again.
     Reminder,
 }
 
@@ -202,7 +195,6 @@ pub struct TaskCount {
 }
 
 impl TaskCount {
-    /// Both together.
     #[must_use]
     pub fn plus(self, other: Self) -> Self {
         Self {
@@ -214,7 +206,7 @@ impl TaskCount {
 }
 
 impl Round {
-    /// When a user is invited whose account was created then.
+    /// The invitation time for an account created at `created`.
     #[must_use]
     pub fn invites_at(&self, lack: Lack, created: Timestamp) -> Timestamp {
         let began = match lack {
@@ -226,18 +218,17 @@ impl Round {
 }
 
 impl TaskPlan {
-    /// The shortest age of an account that is processed: until then a controller may not know it, or its
-    /// clock may be behind.
+    /// Younger accounts are left to the next run: a controller may not know them yet, or its clock may be behind.
     pub const SETTLING: Span = Span::hours(1);
-    /// No run covers moments further ahead: the next one comes within a week.
+    /// How far into the future a run can reach. The next run always comes within a week.
     const MOST_AHEAD: Span = Span::hours(8 * 24);
 
-    /// What the next run is for. There is none that invites people while the clock is not beyond the end of the last one, so that nobody
-    /// is invited twice. But a last one that was for moments too far ahead began by a wrong clock, which may be years away: then the task
-    /// begins anew, as if it had never run.
+    /// Plans the next run. For registration it returns `None` until the clock has passed the end of the last run, so
+    /// that no user is invited twice. A last run that reaches too far ahead was planned by a wrong clock, possibly
+    /// years off. The task then starts over as if it had never run.
     ///
-    /// That a password expires is told by the last run that comes as many days before as a rule names: whoever is due before the next
-    /// run hears of it in this one. So one that is asked for between the two may be for nobody.
+    /// Expiry reminders go out early rather than late: a run covers all that fall due before the next scheduled run. So
+    /// an extra run in between may have no user to remind.
     #[must_use]
     pub fn next(task: DailyTask, last: Option<&Self>, now: Timestamp, config: &RealmConfig) -> Option<Self> {
         let number = last.map_or(1, |last| last.number.saturating_add(1));
@@ -271,7 +262,7 @@ impl TaskPlan {
         Some(Self { number, after, until, rounds })
     }
 
-    /// Whether this moment is one of this run's.
+    /// Whether the run covers this moment.
     fn has(&self, at: Timestamp) -> bool {
         self.after < at && at <= self.until
     }
@@ -288,7 +279,7 @@ impl TaskPlan {
         }
     }
 
-    /// Whether a user is reminded whose password expires at this moment.
+    /// Whether this run reminds a user whose password expires at `expires`.
     #[must_use]
     pub fn reminds_of(&self, rule: &ReminderRule, expires: Timestamp) -> bool {
         rule.days.iter().any(|days| self.has(expires.minus(days_of(*days))))
@@ -309,19 +300,13 @@ pub enum TaskStep {
     /// The run advances past some users; refused if its place is not the one that the proposing node saw.
     Advance(Box<TaskAdvance>),
     /// The run cannot go on now; a stable code says why.
-    Hold {
-        /// The run.
-        run: u64,
-        /// Why.
-        code: String,
-    },
+    Hold { run: u64, code: String },
     /// The run ends.
     End {
-        /// The run.
         run: u64,
         /// The results since the last step.
         counted: TaskCount,
-        /// What was counted, where the task is to count.
+        /// The result of the statistics task; `None` for other tasks.
         statistics: Option<Document<UserStatistics>>,
     },
 }
@@ -329,11 +314,10 @@ pub enum TaskStep {
 /// How a run advances.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TaskAdvance {
-    /// The run.
     pub run: u64,
-    /// The place that the proposing node saw.
+    /// The position that the proposing node saw.
     pub from: Option<KeyedHash>,
-    /// Its place from now on.
+    /// The new position.
     pub to: KeyedHash,
     /// The results for the users in between.
     pub counted: TaskCount,
@@ -342,9 +326,9 @@ pub struct TaskAdvance {
 }
 
 impl TaskAdvance {
-    /// Mails of one step.
+    /// The maximum number of mails in one step.
     pub const MOST: usize = 16;
-    /// The most waiting mails at which a task queues more. The rest of the outbox is for users who act now.
+    /// A task may fill the outbox up to this many waiting mails. The rest is reserved for interactive use.
     pub const ROOM: usize = 400;
 }
 
@@ -362,13 +346,12 @@ pub struct TaskMail {
 /// How many users there were when they were last counted.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct UserStatistics {
-    /// When.
     pub counted_at: Timestamp,
     /// Users who were counted.
     pub users: u64,
     /// Users whom no policy serves.
     pub unserved: u64,
-    /// Those of each policy, in their order.
+    /// The counts per policy, in the order of the policies.
     pub policies: Vec<PolicyStatistics>,
     /// The domains that are missing in whole or in part.
     pub left_out: Vec<ConnectionId>,
@@ -377,7 +360,6 @@ pub struct UserStatistics {
 /// The users of one policy.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PolicyStatistics {
-    /// Which.
     pub policy: PolicyId,
     /// Users whom it serves.
     pub users: u64,

@@ -8,7 +8,6 @@ use std::fmt;
 #[serde(try_from = "String", into = "String")]
 pub struct DrillName(String);
 
-/// No name of a drill.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use 1 to {} small letters, digits and hyphens for the name of a drill", DrillName::MAX)]
 pub struct InvalidDrillName;
@@ -17,7 +16,6 @@ impl DrillName {
     /// The longest name.
     pub const MAX: usize = 40;
 
-    /// The name as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0

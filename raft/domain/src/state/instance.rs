@@ -48,17 +48,17 @@ impl fmt::Display for Role {
     }
 }
 
-/// How a node stands in the realm. Raft's membership follows it: whoever leads finishes what is not done yet.
+/// A node's status in the realm. Raft's membership follows it: the current leader completes any pending change.
 ///
-/// Data that was stored before a removal was decided first holds `Option<Timestamp>` here, the time of the removal. The
-/// first two variants read the same, so the order of the variants is fixed and new ones go to the end.
+/// Data from before two-step removal has an `Option<Timestamp>` here, the time of the removal. The first two variants
+/// have the same encoding. So keep the order, and append new variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InstanceStatus {
-    /// It belongs to the realm, and a voter among them is to vote.
+    /// The node belongs to the realm. If its role is voter, it should have a vote.
     Active,
-    /// It was removed then. Its id stays known, so that it is never used again.
+    /// The node was removed at this time. Its id is kept, so that it is never reused.
     Removed(Timestamp),
-    /// Its removal was decided then. It will lose its vote, and then its place. It never gets a vote again.
+    /// The removal was decided at this time. The node loses its vote, then its membership. It never votes again.
     Leaving(Timestamp),
 }
 
@@ -69,7 +69,6 @@ pub struct Instance {
     pub id: NodeId,
     /// What the operator called it; at most 100 characters.
     pub name: String,
-    /// Its role.
     pub role: Role,
     /// `host:port` where peers reach it over mutual TLS.
     pub cluster_address: String,
@@ -79,7 +78,6 @@ pub struct Instance {
     pub wrap_key: [u8; 32],
     /// When it was admitted.
     pub joined_at: Timestamp,
-    /// Its standing.
     pub standing: InstanceStatus,
 }
 

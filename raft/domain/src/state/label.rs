@@ -15,13 +15,11 @@ pub struct LabelKey(String);
 pub struct LabelKeyError;
 
 impl LabelKey {
-    /// Takes a key.
     pub fn parse(text: &str) -> Result<Self, LabelKeyError> {
         let fits = (1..=256).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic());
         if fits { Ok(Self(text.to_owned())) } else { Err(LabelKeyError) }
     }
 
-    /// The key as text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -76,10 +74,9 @@ impl Label {
     }
 }
 
-/// When a label write is to happen.
+/// The precondition of a label write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LabelCondition {
-    /// Always.
     Always,
     /// Only when the label is absent (`If-None-Match: *`).
     Absent,
@@ -88,7 +85,7 @@ pub enum LabelCondition {
 }
 
 impl LabelCondition {
-    /// Whether the condition holds for what is there.
+    /// Whether the condition holds for the present label.
     #[must_use]
     pub fn holds(self, present: Option<&Label>) -> bool {
         match self {

@@ -22,7 +22,7 @@ pub enum Effect {
     Config(Revision),
     /// An attempt was counted, or refused for a lock.
     Attempt(AttemptVerdict),
-    /// A label has this revision now (for a removal: the revision it had).
+    /// The new label revision. A removal raises it too.
     Label(u64),
 }
 
@@ -41,7 +41,7 @@ pub enum Rejection {
         /// The present revision.
         current: Revision,
     },
-    /// The change would not be valid, in words.
+    /// The change is invalid. Holds the problems as messages.
     #[error("the configuration would not be valid ({} problems)", .0.len())]
     InvalidConfig(Vec<Problem>),
     /// The token is unknown, expired or used.
@@ -71,18 +71,18 @@ pub enum Rejection {
     /// The command's own time is too far in the past to tell whether it was applied before.
     #[error("the request is too old to be told from a repetition")]
     TooOld,
-    /// The realm's keys or their holders are not what the command was made for.
+    /// The realm's keys or their holders changed after the command was prepared.
     #[error("the realm's keys or the nodes that hold them changed meanwhile")]
     KeysChanged,
-    /// The key is not to be retired yet.
+    /// The key cannot be retired yet.
     #[error(
         "{values} values in the realm's state are still sealed under this key, or it was in use until lately"
     )]
     KeyInUse {
-        /// How many values.
+        /// How many values are still sealed under it.
         values: u64,
     },
-    /// As many mails wait as may.
+    /// The outbox has reached its limit.
     #[error("as many mails wait to be sent as may; look whether the mail servers can be reached")]
     OutboxFull,
     /// The change would not be valid. Up to feature level 6 this is [`Rejection::InvalidConfig`].
@@ -91,7 +91,6 @@ pub enum Rejection {
 }
 
 impl Rejection {
-    /// The stable code.
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {

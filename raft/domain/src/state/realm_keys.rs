@@ -23,7 +23,7 @@ use std::sync::Arc;
 pub struct RealmKeys {
     /// New values are sealed under this one.
     pub sealing: u32,
-    /// Since when.
+    /// When `sealing` came into use.
     pub since: Timestamp,
     /// The next one, until every holder has it.
     pub next: Option<NextKey>,
@@ -36,7 +36,6 @@ pub struct RealmKeys {
 /// A data key that is being distributed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NextKey {
-    /// Which.
     pub generation: u32,
     /// When it was distributed.
     pub since: Timestamp,
@@ -47,9 +46,8 @@ pub struct NextKey {
 /// A data key that seals nothing new.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OlderKey {
-    /// Which.
     pub generation: u32,
-    /// Until when it sealed.
+    /// When the realm stopped sealing under it.
     pub until: Timestamp,
 }
 
@@ -58,7 +56,7 @@ pub struct OlderKey {
 pub struct Uses {
     /// Values that are sealed again after a rotation.
     pub to_reseal: u64,
-    /// Details of audit records, which the chain of the audit keeps as they are.
+    /// Details of audit records. They cannot be resealed, since the hash chain covers them.
     pub audit: u64,
 }
 
@@ -68,7 +66,7 @@ impl RealmKeys {
     pub const PATIENCE: Span = Span::minutes(2);
     /// A key stays at least this long after it sealed last, since sessions and requests under way may still need it.
     pub const KEEP: Span = Span::hours(24);
-    /// Older keys that are kept at most; one more rotation is refused until one is retired.
+    /// The maximum number of older keys. At this limit, rotation is refused until one is retired.
     pub const MOST_OLDER: usize = 64;
 
     /// The keys of a new realm.
@@ -107,11 +105,8 @@ impl RealmKeys {
 /// A sealed value of the state, and its binding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealedValue<'a> {
-    /// What for.
     pub purpose: Purpose,
-    /// Its context.
     pub context: Vec<u8>,
-    /// The value.
     pub sealed: &'a Sealed,
 }
 
@@ -172,7 +167,7 @@ impl State {
         uses
     }
 
-    /// Nodes that hold the data key and stay: those that a new one is for.
+    /// The active nodes that hold the data key. A new key is wrapped for these.
     #[must_use]
     pub fn staying_key_holders(&self) -> BTreeSet<NodeId> {
         let stays = |id: &NodeId| self.instances.get(id).is_some_and(|instance| instance.is_active());

@@ -31,8 +31,8 @@ pub enum TicketKind {
 }
 
 impl TicketKind {
-    /// Whether this kind and another one exclude each other for the same user. A workflow of the helpdesk
-    /// continues around the tickets of its tasks.
+    /// Whether tickets of these kinds exclude each other for one user. A helpdesk workflow's ticket stays open while
+    /// its tasks open their own.
     pub(crate) fn excludes(self, other: Self) -> bool {
         (self == Self::HelpdeskWorkflow) == (other == Self::HelpdeskWorkflow)
     }
@@ -41,7 +41,7 @@ impl TicketKind {
 /// How the directory call ended.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TicketResult {
-    /// The domain controller said yes.
+    /// The domain controller made the change.
     Done,
     /// The domain controller refused, or was not contacted. The code is one of [`crate::types::error_code`].
     Failed {
@@ -58,15 +58,9 @@ pub enum TicketState {
     /// Opened; the directory call may be under way.
     Open,
     /// Closed at that time.
-    Closed {
-        /// How it ended.
-        result: TicketResult,
-        /// When.
-        at: Timestamp,
-    },
+    Closed { result: TicketResult, at: Timestamp },
 }
 
-/// A ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ticket {
     /// Its id; minted when the user's session began, so a replayed session cannot open a second one.
@@ -77,11 +71,9 @@ pub struct Ticket {
     pub kind: TicketKind,
     /// The node that does the work.
     pub node: NodeId,
-    /// When it was opened.
     pub opened_at: Timestamp,
     /// Past this, an open ticket is closed as unknown by the leader's sweep.
     pub expires_at: Timestamp,
-    /// Its state.
     pub state: TicketState,
 }
 

@@ -29,7 +29,6 @@ pub struct TokenRecord {
     /// Who created it; unknown for tokens that are older than this record.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub made_by: Option<Actor>,
-    /// When.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub made_at: Option<Timestamp>,
     /// When an API token was last used, to within [`TokenRecord::USE_NOTED_EVERY`].
@@ -38,7 +37,7 @@ pub struct TokenRecord {
 }
 
 impl TokenRecord {
-    /// A use is noted when the last noted one is older than this: so a busy token costs a write now and then.
+    /// The minimum time between two recorded uses, so that a busy token causes few writes.
     pub const USE_NOTED_EVERY: Span = Span::minutes(10);
 
     /// Whether a use at this time is to be noted.
@@ -73,7 +72,6 @@ pub enum ApiScope {
 }
 
 impl ApiScope {
-    /// Every scope.
     pub const ALL: [Self; 8] = [
         Self::Read,
         Self::Labels,
@@ -102,13 +100,13 @@ impl ApiScope {
 }
 
 impl ApiToken {
-    /// Whether a token may be called so.
+    /// Whether this is a valid token name.
     #[must_use]
     pub fn takes_name(name: &str) -> bool {
         (1..=100).contains(&name.chars().count()) && !name.chars().any(char::is_control)
     }
 
-    /// The actor, for the audit.
+    /// The token's name, scopes and expiry, for the audit.
     #[must_use]
     pub fn described(&self) -> String {
         let scopes: Vec<_> = self.scopes.iter().map(|scope| scope.name()).collect();

@@ -1,7 +1,7 @@
-//! How far a webhook is in the audit, and which records it gets next.
+//! A webhook's position in the audit, and the records that it gets next.
 //!
-//! Invariants: a webhook's place only moves forward, and only from the place that the command names. These commands
-//! leave no audit record, or each would cause the next.
+//! Invariants: a webhook's position only moves forward, and only from the position that the command names. These
+//! commands write no audit record, since each record would cause another delivery.
 
 use super::State;
 use crate::state::audit::AuditRecord;
@@ -11,15 +11,15 @@ use crate::types::time::{Span, Timestamp};
 use crate::webhook::{EventGroup, Webhook};
 use serde::{Deserialize, Serialize};
 
-/// How far a webhook is.
+/// A webhook's delivery progress.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct WebhookProgress {
     /// The number of the last record that is done: the webhook accepted it, did not want it, or missed it.
     pub place: u64,
-    /// When it last took something.
+    /// When the receiver last accepted a batch.
     #[serde(default)]
     pub delivered_at: Option<Timestamp>,
-    /// What went wrong last.
+    /// The latest failure.
     #[serde(default)]
     pub failure: Option<WebhookFailure>,
     /// Batches that were started since the last one with a known result, from feature level 7 on.
@@ -30,19 +30,18 @@ pub struct WebhookProgress {
 /// Batches without a known result: a batch may have crashed the node that sent it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unfinished {
-    /// How many.
     pub batches: u32,
     /// When the last one was started.
     pub last: Timestamp,
 }
 
 impl WebhookProgress {
-    /// After so many unfinished batches a webhook is left alone for a while.
+    /// After this many unfinished batches, delivery pauses.
     pub const MOST_UNFINISHED: u32 = 2;
-    /// How long. The webhook receives the audit in order, so skipping a batch would help neither side.
+    /// The length of that pause. The webhook receives the audit in order, so skipping a batch would help neither side.
     pub const REST: Span = Span::minutes(15);
 
-    /// Whether it must not receive anything now.
+    /// Whether delivery is paused.
     #[must_use]
     pub fn is_set_aside(&self, at: Timestamp) -> bool {
         self.unfinished.is_some_and(|unfinished| {
@@ -57,21 +56,20 @@ impl WebhookProgress {
     }
 }
 
-/// A time in which a webhook took nothing.
+/// A period in which deliveries to a webhook failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookFailure {
-    /// Why, the last time.
+    /// The latest cause.
     pub fault: WebhookFault,
-    /// Since when.
     pub since: Timestamp,
-    /// When it took something again.
+    /// When delivery succeeded again.
     pub over_at: Option<Timestamp>,
 }
 
 /// The status of a receiver that is gone for good (RFC 9110, 15.5.11).
 const GONE: u16 = 410;
 
-/// Why a webhook accepted nothing. Its response is not kept.
+/// Why a delivery failed. The receiver's response is not stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
 pub enum WebhookFault {
@@ -87,7 +85,7 @@ pub enum WebhookFault {
     /// No HTTP.
     #[error("it breaks off, or does not speak HTTP")]
     Broken,
-    /// Another status than one of success.
+    /// The HTTP status does not indicate success.
     #[error("it answers {0}{gone}", gone = if *.0 == GONE { ": it is gone for good, so remove this webhook" } else { "" })]
     Answered(u16),
     /// Its secret cannot be opened, or its authorities cannot be used.
@@ -100,27 +98,27 @@ pub enum WebhookFault {
     SetAside,
 }
 
-/// What became of a webhook's next records.
+/// A step in the delivery of a webhook's next records.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WebhookStep {
-    /// It took what there was for it up to this record.
+    /// The receiver accepted its records up to `to`.
     Delivered {
-        /// Its new place.
+        /// The new position.
         to: u64,
     },
-    /// There was nothing for it up to this record.
+    /// The webhook selects none of the records up to `to`.
     Skipped {
-        /// Its new place.
+        /// The new position.
         to: u64,
     },
-    /// It did not accept them.
+    /// The delivery failed.
     Failed(WebhookFault),
-    /// They are sent to it now.
+    /// The leader is starting a delivery.
     TakenUp,
 }
 
 impl WebhookStep {
-    /// The feature level from which on it may be proposed.
+    /// The lowest feature level that allows this step.
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
@@ -134,18 +132,18 @@ impl WebhookStep {
 /// as the window has them.
 #[derive(Debug, PartialEq, Eq)]
 pub struct WebhookBatch<'s> {
-    /// The webhook's place, before the stretch.
+    /// The webhook's position. The range starts after it.
     pub after: u64,
-    /// The last record of the stretch.
+    /// The last record of the range.
     pub to: u64,
-    /// How many records of the stretch the window does not hold any more.
+    /// How many records of the range have already left the audit window.
     pub missed: u64,
-    /// Those that it wants, oldest first.
+    /// The records that the webhook selects, oldest first.
     pub records: Vec<&'s AuditRecord>,
 }
 
 impl WebhookBatch<'_> {
-    /// The most records.
+    /// The maximum number of records in a batch.
     pub const MOST: usize = 100;
 
     /// Whether there is nothing to send.
@@ -155,12 +153,10 @@ impl WebhookBatch<'_> {
     }
 }
 
-/// A configured webhook and how it does.
+/// A configured webhook with its delivery status.
 #[derive(Debug, PartialEq, Eq)]
 pub struct WebhookStanding<'s> {
-    /// The webhook.
     pub webhook: &'s Webhook,
-    /// How far it is.
     pub progress: &'s WebhookProgress,
     /// How many records wait for it.
     pub waiting: usize,
@@ -172,13 +168,13 @@ fn wants(webhook: &Webhook, record: &AuditRecord) -> bool {
 }
 
 impl State {
-    /// How far a webhook is.
+    /// A webhook's delivery progress.
     #[must_use]
     pub fn webhook(&self, id: WebhookId) -> Option<&WebhookProgress> {
         self.webhooks.get(&id)
     }
 
-    /// The webhooks in the order of the configuration, and how they do.
+    /// The webhooks with their delivery status, in configuration order.
     pub fn webhooks(&self) -> impl Iterator<Item = WebhookStanding<'_>> {
         let webhooks = self.config.iter().flat_map(|config| &config.general.webhooks);
         webhooks.filter_map(move |webhook| {

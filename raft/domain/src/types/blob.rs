@@ -12,7 +12,6 @@ use std::sync::Arc;
 pub struct Blob(Arc<[u8]>);
 
 impl Blob {
-    /// The bytes.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0

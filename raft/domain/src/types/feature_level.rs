@@ -22,9 +22,9 @@ impl FeatureLevel {
     /// The level of every new state. While a realm is created it rises from here, one by one. It serves no
     /// users before it has reached [`Self::SIXTH`].
     pub const START: Self = Self(1);
-    /// The lowest that a realm runs at: that of the first release, 94daba4.
+    /// The lowest level that a realm runs at: that of the first release, 94daba4.
     pub const SIXTH: Self = Self(6);
-    /// Sessions that end before their time; a register of tokens; attempts at a mail of which nothing came; refusals without words.
+    /// Adds sessions that end early, token records, results of failed mail attempts, and refusals stored as codes.
     pub const SEVENTH: Self = Self(7);
     /// The highest level that this program supports.
     pub const CURRENT: Self = Self::SEVENTH;
@@ -35,14 +35,13 @@ impl FeatureLevel {
         Self(self.0.saturating_add(1))
     }
 
-    /// The number.
     #[must_use]
     pub fn number(self) -> u32 {
         self.0
     }
 }
 
-/// A realm is of a program from before the first release.
+/// The realm's feature level is older than the first release.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "{code}: the realm is at feature level {0}, and this program reads level {lowest} and later; nothing was changed; start its \

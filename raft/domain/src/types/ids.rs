@@ -53,7 +53,7 @@ uuid_id! {
 }
 
 impl MailId {
-    /// The id of a mail that a daily task writes: a UUID of version 8 with these bytes. Those of other mails are random.
+    /// The id of a daily task's mail: a version 8 UUID with these bytes. Other mails have random ids.
     #[must_use]
     pub fn of_a_task(bytes: [u8; 16]) -> Self {
         Self(uuid::Builder::from_custom_bytes(bytes).into_uuid())
@@ -106,8 +106,8 @@ pub enum RequestId {
 }
 
 impl RequestId {
-    /// A node's own request of a time. The time leads in it, so that requests of one time lie together in the state and
-    /// are forgotten together; a state with many of them is changed in one place only.
+    /// The id of a node's own request. It begins with the time, so requests of similar age are adjacent in the state
+    /// and expire together. Updates then stay local even in a large map.
     #[must_use]
     pub fn internal(at: Timestamp, random: Uuid) -> Self {
         let [_, _, _, _, _, _, tail @ ..] = random.into_bytes();

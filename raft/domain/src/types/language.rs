@@ -9,31 +9,27 @@ use std::str::FromStr;
 #[serde(try_from = "String", into = "String")]
 pub struct Language(String);
 
-/// A text is no language tag.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a language tag; use one such as en, de or pt-br")]
 pub struct NotALanguage;
 
 impl Language {
-    /// English, which every text is there in.
+    /// English. Every text exists in it.
     #[must_use]
     pub fn english() -> Self {
         Self("en".to_owned())
     }
 
-    /// German.
     #[must_use]
     pub fn german() -> Self {
         Self("de".to_owned())
     }
 
-    /// Arabic.
     #[must_use]
     pub fn arabic() -> Self {
         Self("ar".to_owned())
     }
 
-    /// The tag.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -53,7 +49,7 @@ impl Language {
             let (tag, weight) = item.split_once(';').map_or((item, 1000), |(tag, parameter)| {
                 let value =
                     parameter.trim().strip_prefix("q=").and_then(|value| value.trim().parse::<f32>().ok());
-                // Between 0 and 1000, so that nothing is cut off.
+                // The value is between 0 and 1000, so the cast cannot overflow.
                 (tag, value.map_or(0, |value| (value.clamp(0.0, 1.0) * 1000.0) as u32))
             });
             tag.parse::<Self>().ok().filter(|_| weight > 0).map(|language| (language, weight))

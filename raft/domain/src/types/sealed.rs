@@ -6,7 +6,7 @@ use std::fmt;
 
 /// Bytes sealed (authenticated encryption) under a realm key before they were proposed; only key holders open them.
 ///
-/// They begin with [`Sealed::FORMAT`] and the generation of the key (4 bytes, big endian), for everyone to read.
+/// They begin with a clear-text header: [`Sealed::FORMAT`] and the key's generation (4 bytes, big endian).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Sealed(pub Blob);
 
@@ -14,7 +14,7 @@ impl Sealed {
     /// The first byte.
     pub const FORMAT: u8 = 1;
 
-    /// The first bytes of what is sealed under a generation of the realm's data key.
+    /// The header of a value sealed under this generation of the data key.
     #[must_use]
     pub fn header(generation: u32) -> [u8; 5] {
         let [a, b, c, d] = generation.to_be_bytes();

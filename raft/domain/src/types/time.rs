@@ -57,7 +57,6 @@ impl Span {
 /// The units of written spans.
 const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 
-/// A text is no span.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a length of time; use a number with its unit: 90s, 15m, 24h or 30d")]
 pub struct NotASpan;

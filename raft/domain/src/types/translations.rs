@@ -11,13 +11,13 @@ use std::collections::BTreeMap;
 pub struct Translations<T = String>(pub BTreeMap<Language, T>);
 
 impl<T> Translations<T> {
-    /// Whether the text is there in one language only.
+    /// Whether the text has no translations.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The translation for readers of a language: in that one, else in the same without its region.
+    /// The translation into this language, falling back to the language without its region.
     #[must_use]
     pub fn find(&self, language: Option<&Language>) -> Option<&T> {
         language.and_then(|language| self.0.get(language).or_else(|| self.0.get(&language.general())))
@@ -25,11 +25,10 @@ impl<T> Translations<T> {
 }
 
 impl Translations {
-    /// The most of one text.
+    /// The maximum number of translations of one text.
     pub const MOST: usize = 50;
 
-    /// The text for readers of a language: in that one, else in the same without its region, else the
-    /// original.
+    /// Like [`Self::find`], falling back to the original text.
     #[must_use]
     pub fn of<'a>(&'a self, written: &'a str, language: Option<&Language>) -> &'a str {
         self.find(language).map_or(written, String::as_str)

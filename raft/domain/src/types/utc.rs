@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 const DAY: i64 = 86_400;
 
-/// Writes an instant; what is less than a second is dropped. The year 9999 is the last.
+/// Formats an instant, dropping fractions of a second. Saturates at the end of the year 9999.
 #[must_use]
 pub fn format(at: Timestamp) -> String {
     let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX).min(253_402_300_799);
@@ -15,7 +15,7 @@ pub fn format(at: Timestamp) -> String {
     format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z")
 }
 
-/// Reads [`format()`] back, and nothing else.
+/// Parses exactly what [`format()`] writes.
 #[must_use]
 pub fn parse(text: &str) -> Option<Timestamp> {
     let number = |range: std::ops::Range<usize>| {
@@ -27,7 +27,7 @@ pub fn parse(text: &str) -> Option<Timestamp> {
     let days = days(year, month, day);
     let seconds = days.checked_mul(DAY)?.checked_add(hour * 3600 + minute * 60 + second)?;
     let at = Timestamp(u64::try_from(seconds).ok()?.checked_mul(1000)?);
-    // Whatever is out of its range, or in another form, reads differently.
+    // The round trip rejects out-of-range fields and other notations.
     (format(at) == text).then_some(at)
 }
 

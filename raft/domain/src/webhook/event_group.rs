@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-/// A group of events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum EventGroup {
@@ -22,7 +21,6 @@ pub enum EventGroup {
 }
 
 impl EventGroup {
-    /// All of them.
     pub const ALL: [Self; 6] =
         [Self::SignIns, Self::Accounts, Self::Lockouts, Self::Configuration, Self::Nodes, Self::Everything];
 

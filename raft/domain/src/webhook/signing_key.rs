@@ -7,7 +7,7 @@ use zeroize::Zeroizing;
 /// `whsec_` and the bytes in base64, as libraries for Standard Webhooks expect it. Never printed.
 pub struct SigningKey(Zeroizing<Vec<u8>>);
 
-/// A text is no signing key. The text is not repeated.
+/// The text is not a valid signing key. The message does not quote it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "use whsec_ and 24 to 64 random bytes in base64, as `echo whsec_$(openssl rand -base64 32)` makes one"
@@ -25,7 +25,6 @@ impl SigningKey {
         if (24..=64).contains(&bytes.len()) { Ok(Self(bytes)) } else { Err(NotASigningKey) }
     }
 
-    /// Its bytes.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0

@@ -13,7 +13,6 @@ const LONGEST: usize = 1000;
 #[serde(try_from = "String", into = "String")]
 pub struct WebhookUrl(String);
 
-/// A text is no such URL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error(
     "use https://HOST or https://HOST:PORT, maybe with a path and a query, but without a user; http:// only to the node's own \
@@ -22,7 +21,6 @@ pub struct WebhookUrl(String);
 pub struct NotAWebhookUrl;
 
 impl WebhookUrl {
-    /// The URL.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -34,7 +32,7 @@ impl WebhookUrl {
         self.0.starts_with("https://")
     }
 
-    /// Host and port as they are written: what a request names as its host.
+    /// Host and port as written, for the `Host` header.
     #[must_use]
     pub fn authority(&self) -> &str {
         self.split().0
@@ -49,7 +47,6 @@ impl WebhookUrl {
         host.trim_matches(['[', ']'])
     }
 
-    /// The port.
     #[must_use]
     pub fn port(&self) -> u16 {
         let usual = if self.is_secure() { 443 } else { 80 };
@@ -58,7 +55,7 @@ impl WebhookUrl {
         port.and_then(|(_, port)| port.parse().ok()).unwrap_or(usual)
     }
 
-    /// Path and query, with the slash that every request has.
+    /// Path and query, always with a leading slash.
     #[must_use]
     pub fn path(&self) -> String {
         let rest = self.split().1;

@@ -1,4 +1,4 @@
-//! Clocks that run ahead and are set right: a request is applied once all the same, and nobody is held up for long.
+//! Clocks that run ahead and are corrected: each request is still applied once, and no caller is blocked for long.
 
 use crate::commands::{START, command, count, create_realm, open_ticket, user};
 use passquorum_domain::authentication::mail_code::NewMailCode;
@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use uuid::Uuid;
 
 const MINUTE: u64 = 60_000;
-/// For longer than this no node repeats a request.
+/// The longest time for which a node retries a request.
 const PATIENCE: u64 = 10_000;
 
 fn realm() -> State {
@@ -23,7 +23,7 @@ fn realm() -> State {
     state
 }
 
-/// A write that has another answer each time that it is applied.
+/// A write that returns a different outcome each time it is applied.
 fn write(number: u128, at: u64) -> Command {
     let key = LabelKey::parse("label").unwrap();
     let action = Action::PutLabel { key, value: Blob::from(&b""[..]), condition: LabelCondition::Always };
@@ -53,7 +53,7 @@ fn clocks_that_ran_ahead_and_were_set_right_hold_nobody_up_for_long() {
         number += 1;
         command(number, at, Action::Sweep)
     };
-    // So many that the second half has the first one forgotten.
+    // Enough requests for the second half to evict the first.
     for at in [ahead; 20].into_iter().chain([ahead + 121_000; 20]) {
         state.apply(sweep(at)).outcome.unwrap();
     }
@@ -113,8 +113,8 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
-    /// All clocks leap ahead by some minutes and back, any number of times, for moments or for hours. The leader takes what is up to a
-    /// minute from its clock, as in a cluster.
+    /// All clocks jump some minutes ahead and back, any number of times, briefly or for hours. As in a cluster, the
+    /// leader accepts commands within a minute of its clock.
     #[test]
     fn whenever_clocks_leap_a_request_is_applied_once_and_new_ones_are_taken_soon(
         ahead in 1_u64..600,

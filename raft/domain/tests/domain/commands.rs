@@ -1,4 +1,4 @@
-//! Commands drawn from small pools of names, so that they meet one another.
+//! Generates commands from small pools of names, so that they often collide.
 
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::mail_code::NewMailCode;

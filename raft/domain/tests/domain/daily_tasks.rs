@@ -1,4 +1,4 @@
-//! Daily tasks in the replicated state: one run at a time, people passed once with their mails, whoever proposes it.
+//! Daily tasks in the replicated state: one run at a time, and one mail per user, whichever node proposes the steps.
 
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::config::{
@@ -51,7 +51,7 @@ impl World {
         self.step(TaskStep::Begin(Document(plan)))
     }
 
-    /// From one person past others, with a mail to each.
+    /// Advances the run past the users in `to`, with a mail to each.
     fn pass(&mut self, run: u64, from: Option<u8>, to: &[u8]) -> Outcome {
         let mail = |number: &u8| TaskMail {
             subject: user(*number),

@@ -1,4 +1,4 @@
-//! The helpdesk in the replicated state: what a policy may say of it, and whom a lock keeps from what.
+//! The helpdesk in the replicated state: which settings are valid, and which actions a lock blocks.
 
 use crate::commands::{START, close_ticket, command, create_realm, open_ticket, user};
 use passquorum_domain::authentication::lockout::{AttemptTarget, LockoutSettings};

@@ -1,4 +1,4 @@
-//! The kept revisions of the configuration: which there are, in which form, and what of an older realm.
+//! The configuration history: which revisions are kept, in which format, and how older realms are handled.
 
 use crate::commands::{START, command, commands, create_realm};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};

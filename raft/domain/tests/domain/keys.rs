@@ -48,7 +48,7 @@ impl World {
         self.state.apply(command).outcome
     }
 
-    /// Lets a node in with a wrap of a generation.
+    /// Admits a node with a wrap of this generation.
     fn admit(&mut self, token: u128, role: Role, generation: Option<u32>) -> Outcome {
         let id = JoinTokenId(Uuid::from_u128(token));
         let join = JoinToken { id, secret: user(9), role, expires_at: Timestamp(u64::MAX), used_by: None };
@@ -117,7 +117,7 @@ fn begin(seen: u32, nodes: &[NodeId]) -> Action {
     Action::BeginRotation(wraps(seen, nodes, seen + 1))
 }
 
-/// A sealed value, told from others by its last byte.
+/// A sealed value, identified by its last byte.
 fn sealed(generation: u32, what: u8) -> Sealed {
     Sealed(Blob::from([Sealed::header(generation).as_slice(), &[what]].concat()))
 }

@@ -1,4 +1,4 @@
-//! The feature level: it rises by one, once everyone was asked, and a state that did not rise says nothing of it.
+//! The feature level rises by one, after every node was asked. A level that was never raised is not stored.
 
 use crate::commands::{START, command, create_realm, node, user, wrap};
 use passquorum_domain::config::{ConfigChange, Fault, GeneralSettings, InvalidField, Problem, RealmConfig};
@@ -65,7 +65,7 @@ fn it_rises_by_one_from_what_it_is_once_every_node_was_asked() {
     assert_eq!(state.cell(&CellKey::Level), Some(Cell::Level(second)));
     assert!(state.cell_keys().any(|key| key == CellKey::Level));
     assert_eq!(state.audit().next_back().unwrap().event, AuditEvent::LevelRaised(second));
-    // Programs of different releases apply alike: whether one supports a level is not for `apply` to say.
+    // All releases must apply entries alike, so `apply` does not check whether this program supports the level.
     assert_eq!(act(&mut state, 24, raise(second, third, &[1])), Ok(Effect::Done));
 }
 

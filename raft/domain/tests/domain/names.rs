@@ -1,10 +1,10 @@
-//! Distinguished names: whoever is below an object is below it however the object's name is typed, and nobody else is.
+//! Distinguished names: whether one object is below another does not depend on how their names are typed.
 
 use passquorum_domain::directory::DistinguishedName;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-/// One part: its type, and its value as it is meant.
+/// One RDN: its type and its unescaped value.
 type Part = (String, String);
 
 fn part() -> impl Strategy<Value = Part> {
@@ -13,7 +13,7 @@ fn part() -> impl Strategy<Value = Part> {
     (kind, vec(word, 1..3)).prop_map(|(kind, words)| (kind.to_owned(), words.join(" ")))
 }
 
-/// How somebody types each part: cases, blanks before and after, and which way each special character is escaped.
+/// A way to type a DN: its case, the surrounding spaces, and how each special character is escaped.
 fn way() -> impl Strategy<Value = (bool, usize, Vec<bool>)> {
     (any::<bool>(), 0_usize..3, vec(any::<bool>(), 16))
 }

@@ -1,4 +1,4 @@
-//! The outbox: what is taken, who may send, how a mail ends, and what a rotation of keys does with it.
+//! The outbox: which mails it accepts, which node may send, how a mail is closed, and the effect of key rotation.
 
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::mail::{MailClaim, MailResult, MailState, MailTries, MailTrouble, QueuedMail};
@@ -59,7 +59,7 @@ impl World {
         self
     }
 
-    /// A leader that takes a mail, and is not heard of again.
+    /// A leader claims a mail and crashes.
     fn die_over(&mut self, number: u128) {
         self.claim(number, 20).unwrap();
         self.at += Span::seconds(20).0;

@@ -1,4 +1,4 @@
-//! What is shown of a state.
+//! The projection that the mirror publishes of a state.
 
 use crate::commands::{START, command, commands, create_realm};
 use passquorum_domain::config::{ConfigChange, RealmConfig};

@@ -1,4 +1,4 @@
-//! How nodes stand: a removal is decided, then done, and what was stored before there was a decision reads as it did.
+//! Node status: a removal is first decided, then completed. Data from before two-step removal is still read correctly.
 
 use crate::commands::{START, command, create_realm, node, user, wrap};
 use passquorum_domain::state::State;
@@ -113,7 +113,7 @@ fn a_replacement_takes_the_role_of_who_goes_and_is_forgotten_with_it() {
     assert_eq!(world.state.replacements().count(), 0);
 }
 
-/// An instance as it was stored before a removal was decided first.
+/// An instance as it was stored before two-step removal.
 #[derive(Serialize, Deserialize)]
 struct Before {
     id: NodeId,

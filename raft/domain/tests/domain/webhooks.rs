@@ -1,4 +1,4 @@
-//! Webhooks: where one begins, what comes next for it, how its place moves, and what is left when the window has moved past it.
+//! Webhooks: the starting position, the next batch, progress, and records that have left the audit window.
 
 use crate::commands::{START, command, create_realm};
 use crate::properties::{cells, restored, stored};
@@ -95,7 +95,7 @@ fn a_new_webhook_begins_with_the_change_that_made_it_and_one_that_is_gone_leaves
     let first = world.state.next_for(&one, None).unwrap();
     assert!(matches!(first.records[..], [record] if matches!(record.event, AuditEvent::ConfigChanged(_))));
     world.record(SIGNED_IN, 3);
-    // Another name and another address are the same webhook.
+    // A webhook keeps its identity when its name and address change.
     let moved = Webhook { name: "Other".into(), url: "https://other".parse().unwrap(), ..one.clone() };
     let later = world.last();
     world.configure(vec![moved, two.clone()]);
@@ -174,7 +174,7 @@ fn what_the_window_has_dropped_is_counted() {
     world.record(SIGNED_IN, 3);
     world.record(AuditEvent::BackupBegun, AUDIT_WINDOW);
     let batch = world.state.next_for(&siem, None).unwrap();
-    // The change that made it, and the three.
+    // It missed the change that created it, and the three records after that.
     assert_eq!((batch.missed, batch.records.len(), batch.after), (4, 0, place));
     assert!(!batch.is_empty(), "that something is missing is told though nothing else is");
     let until = place + 2;

@@ -1,14 +1,13 @@
-//! Colours that can be read: each is held against the grounds of the pages (WCAG 2.2, 1.4.3), and those that go with it come from
-//! it.
+//! Accent colours: checks their contrast with the page backgrounds (WCAG 2.2, 1.4.3) and derives matching shades.
 //!
-//! `apply` refuses by this, so that every machine has to come to the same bits: there are additions, multiplications and divisions
-//! here, which IEEE 754 rounds in one way, and no power function, which each has its own of.
+//! `apply` uses this check, so every machine must compute the same bits. The code therefore only adds, multiplies and
+//! divides, for which IEEE 754 defines the rounding. It avoids `powf`, whose result varies by platform.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-/// The contrast that text needs with its ground.
+/// The minimum contrast ratio between text and its background.
 const NEEDED: f64 = 4.5;
 
 /// A colour, as `#0f5c63`.
@@ -16,12 +15,11 @@ const NEEDED: f64 = 4.5;
 #[serde(try_from = "String", into = "String")]
 pub struct Colour([u8; 3]);
 
-/// A text is no colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("write a colour as # and six digits, such as #0f5c63")]
 pub struct NotAColour;
 
-/// A colour cannot be read.
+/// A colour has too little contrast with a background.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error(
     "{colour} has a contrast of {ratio} to 1 with the ground {ground}, and text needs {needed} to 1; take a {way} one",
@@ -46,7 +44,7 @@ pub struct Accent {
     pub dark: Option<Colour>,
 }
 
-/// How a browser shows the pages.
+/// The browser's colour scheme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
     /// Dark on light.
@@ -56,13 +54,12 @@ pub enum Mode {
 }
 
 impl Accent {
-    /// Whether a configuration says nothing of it.
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
     }
 
-    /// Those that are set.
+    /// The configured colours, each with its mode.
     pub fn colours(&self) -> impl Iterator<Item = (Mode, Colour)> + use<> {
         [(Mode::Light, self.light), (Mode::Dark, self.dark)]
             .into_iter()
@@ -71,7 +68,7 @@ impl Accent {
 }
 
 impl Mode {
-    /// As style sheets call it.
+    /// The name in CSS.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -90,7 +87,7 @@ impl Mode {
         .map(Colour::of)
     }
 
-    /// The colours of text and of what is said softly, as the style sheet has them.
+    /// The style sheet's colours for normal and muted text.
     #[must_use]
     pub fn inks(self) -> [Colour; 2] {
         match self {
@@ -100,7 +97,7 @@ impl Mode {
         .map(Colour::of)
     }
 
-    /// What is written on a button of this colour.
+    /// The text colour of a button in the accent colour.
     #[must_use]
     pub fn on_accent(self) -> Colour {
         let [page, card, ..] = self.grounds();
@@ -110,21 +107,21 @@ impl Mode {
         }
     }
 
-    /// The same colour under the pointer: nearer to that of text.
+    /// The hover colour: the accent, shifted towards the text colour.
     #[must_use]
     pub fn strong(self, accent: Colour) -> Colour {
         let [text, _] = self.inks();
         accent.mixed(text, 4)
     }
 
-    /// A ground with a touch of the colour.
+    /// The card background, tinted with the accent.
     #[must_use]
     pub fn tint(self, accent: Colour) -> Colour {
         let [_, card, ..] = self.grounds();
         card.mixed(accent, 10)
     }
 
-    /// Whether it is legible on every background.
+    /// Checks that the accent is legible on every background.
     pub(super) fn check(self, accent: Colour) -> Result<(), LowContrast> {
         let grounds = self.grounds().into_iter().chain([self.tint(accent)]);
         let ratios = grounds.map(|ground| (accent.contrast(ground), ground));
@@ -133,7 +130,7 @@ impl Mode {
             Some((ratio, ground)) if ratio < NEEDED => Err(LowContrast {
                 colour: accent,
                 ground,
-                // Never rounded up to what would do.
+                // Round down, so that a failing ratio never looks sufficient.
                 ratio: format!("{:.2}", (ratio * 100.0).floor() / 100.0),
                 too_light: self == Self::Light,
             }),
@@ -148,7 +145,7 @@ impl Colour {
         Self([red, green, blue])
     }
 
-    /// This colour with one part in so many of another.
+    /// Mixes in `1 / parts` of another colour.
     fn mixed(self, other: Self, parts: u16) -> Self {
         let Self([red, green, blue]) = self;
         let Self([other_red, other_green, other_blue]) = other;
@@ -173,7 +170,7 @@ impl Colour {
     }
 }
 
-/// The light of one channel.
+/// Converts an sRGB channel to linear light.
 fn linear(channel: u8) -> f64 {
     let value = f64::from(channel) / 255.0;
     if value <= 0.04045 {

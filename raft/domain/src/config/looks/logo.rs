@@ -1,4 +1,4 @@
-//! A picture that browsers show and never run: told by its content, small, and named by its hash.
+//! The logo: a small picture without active content. Its format is detected from its bytes, and its hash is its name.
 
 use crate::types::blob::Blob;
 use serde::{Deserialize, Serialize};
@@ -13,14 +13,11 @@ pub struct Logo {
     hash: String,
 }
 
-/// The kinds that browsers show.
+/// The supported image formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Picture {
-    /// PNG.
     Png,
-    /// JPEG.
     Jpeg,
-    /// SVG.
     Svg,
 }
 
@@ -33,7 +30,7 @@ pub enum LogoFault {
     /// It is of no known kind.
     #[error("use a PNG, a JPEG or an SVG picture; this is none, whatever its name says")]
     Unknown,
-    /// An SVG with more in it than a picture.
+    /// An SVG with active content, such as a script.
     #[error("this SVG picture has `{0}` in it; save it without scripts, foreign parts and a document type")]
     Active(String),
 }
@@ -42,25 +39,24 @@ pub enum LogoFault {
 const ACTIVE: [&str; 7] = ["script", "foreignobject", "iframe", "embed", "object", "handler", "listener"];
 
 impl Logo {
-    /// The most bytes: each kept revision of the configuration has it too, and a hundred of them have 8 MiB.
+    /// Each stored revision of the configuration includes the logo, and a hundred revisions share 8 MiB.
     pub const MOST_BYTES: usize = 24 * 1024;
 
-    /// The picture.
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         self.picture.as_bytes()
     }
 
-    /// Names its content.
+    /// The first 16 bytes of the picture's SHA-256, in hex.
     #[must_use]
     pub fn hash(&self) -> &str {
         &self.hash
     }
 
-    /// Which kind it is, by its content.
+    /// Detects the format from the content.
     ///
     /// # Errors
-    /// Why it is not taken.
+    /// The picture is too large, has an unknown format, or has active content.
     pub fn kind(&self) -> Result<Picture, LogoFault> {
         let bytes = self.as_bytes();
         if bytes.len() > Self::MOST_BYTES {
@@ -76,8 +72,8 @@ impl Logo {
     }
 }
 
-/// Whether a text is an SVG picture that only draws. Whatever could open an element counts, in comments too, so that no reader of
-/// XML can see one that was not looked at here.
+/// Checks that a text is an SVG without active content. Every `<` counts as a tag, even in a comment, so no XML parser
+/// can find an element that this check missed.
 fn passive(text: &str) -> Result<(), LogoFault> {
     let is_end = |c: char| c.is_whitespace() || matches!(c, '>' | '/' | '<');
     let mut is_svg = false;
@@ -105,14 +101,13 @@ fn attributes(tag: &str) -> impl Iterator<Item = &str> {
     named.split('=').filter_map(move |before| before.trim_end().rsplit(is_end).next())
 }
 
-/// Whether an attribute is such as `onload`.
+/// Whether an attribute is an event handler, such as `onload`.
 fn is_event(name: &str) -> bool {
     let on = name.get(..2).is_some_and(|on| on.eq_ignore_ascii_case("on"));
     on && name.len() > 2 && name.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
 impl Picture {
-    /// Its media type.
     #[must_use]
     pub fn media_type(self) -> &'static str {
         match self {

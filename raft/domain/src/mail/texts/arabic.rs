@@ -4,7 +4,7 @@ use crate::mail::MailTemplate;
 use crate::types::language::Language;
 
 pub(super) fn language() -> Language {
-    // A plain tag is one.
+    // This tag is valid, so parsing cannot fail.
     "ar".parse().unwrap_or_default()
 }
 

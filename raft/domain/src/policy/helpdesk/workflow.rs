@@ -1,7 +1,6 @@
 //! Workflows of the helpdesk: several tasks that an operator does for a user in one go.
 //!
-//! Invariant: a [`TaskOrder`] has each task at most once, and none before another one that would undo it or be
-//! undone.
+//! Invariant: a [`TaskOrder`] has each task at most once, in an order in which no task defeats another.
 
 use super::HelpdeskTask;
 use crate::policy::workflow::{CustomActivity, Identifier};
@@ -14,22 +13,20 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HelpdeskWorkflow {
-    /// Its id.
     pub id: WorkflowId,
     /// The name that operators see; at most 100 characters.
     pub name: String,
-    /// The same in other languages.
+    /// Translations of `name`.
     #[serde(default, skip_serializing_if = "Translations::is_empty")]
     pub names: Translations,
     /// Its purpose; at most 500 characters.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub description: String,
-    /// The same in other languages.
+    /// Translations of `description`.
     #[serde(default, skip_serializing_if = "Translations::is_empty")]
     pub descriptions: Translations,
     /// Whether operators may use it.
     pub enabled: bool,
-    /// What is done.
     pub tasks: TaskOrder,
     /// A form that operators fill in before anything is done, and the check of it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -37,10 +34,10 @@ pub struct HelpdeskWorkflow {
 }
 
 impl HelpdeskWorkflow {
-    /// The most that a policy may have.
+    /// The maximum number of helpdesk workflows in a policy.
     pub const MOST: usize = 20;
 
-    /// The command of the nodes that runs before anything is done.
+    /// The node command that runs before the tasks.
     #[must_use]
     pub fn command(&self) -> Option<&Identifier> {
         self.first.as_ref()?.command.as_ref()
@@ -52,13 +49,12 @@ impl HelpdeskWorkflow {
 #[serde(try_from = "Vec<HelpdeskTask>", into = "Vec<HelpdeskTask>")]
 pub struct TaskOrder(Vec<HelpdeskTask>);
 
-/// Why tasks are no [`TaskOrder`].
+/// Why a list of tasks is not a valid [`TaskOrder`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum OrderProblem {
     /// No task.
     #[error("name at least one task")]
     Empty,
-    /// The same task again.
     #[error("{0} stands there twice")]
     Twice(HelpdeskTask),
     /// A task before another one that has to come first.
@@ -68,12 +64,11 @@ pub enum OrderProblem {
         later: HelpdeskTask,
         /// The task that has to come first.
         first: HelpdeskTask,
-        /// The reason.
         why: &'static str,
     },
 }
 
-/// Which task follows which, if a workflow has both.
+/// Ordering constraints: the earlier task, the later task, and the reason.
 const RULES: [(HelpdeskTask, HelpdeskTask, &str); 3] = [
     (HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange, "a new password takes the mark off again"),
     (
@@ -89,12 +84,10 @@ const RULES: [(HelpdeskTask, HelpdeskTask, &str); 3] = [
 ];
 
 impl TaskOrder {
-    /// The tasks, the first one first.
     pub fn iter(&self) -> impl Iterator<Item = HelpdeskTask> {
         self.0.iter().copied()
     }
 
-    /// Whether a task is among them.
     #[must_use]
     pub fn contains(&self, task: HelpdeskTask) -> bool {
         self.0.contains(&task)

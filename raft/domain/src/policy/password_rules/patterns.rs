@@ -16,7 +16,7 @@ pub struct RepetitionRule {
     /// Anywhere: 2 allows `ABCA` and refuses `ABACA`.
     #[serde(default)]
     pub anywhere: Option<u32>,
-    /// Whether `a` and `A` are two characters.
+    /// Whether `a` and `A` count as different characters.
     #[serde(default)]
     pub case_sensitive: bool,
 }
@@ -25,14 +25,14 @@ pub struct RepetitionRule {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SequenceRule {
-    /// How many; at least 2.
+    /// The longest allowed sequence; at least 2.
     pub longest: u32,
-    /// Whether `a` and `B` do not follow one another.
+    /// If set, `aB` is not a sequence.
     #[serde(default)]
     pub case_sensitive: bool,
 }
 
-/// How much of a password may read the same from behind.
+/// Limits on palindromes in a password.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SymmetryRule {
@@ -45,7 +45,7 @@ pub struct SymmetryRule {
     /// The longest palindrome that it may contain: 4 allows `pass4554word`.
     #[serde(default)]
     pub part: Option<u32>,
-    /// Whether `a` and `A` are two characters.
+    /// Whether `a` and `A` count as different characters.
     #[serde(default)]
     pub case_sensitive: bool,
 }
@@ -53,7 +53,7 @@ pub struct SymmetryRule {
 /// The characters as a rule compares them.
 fn characters(password: &Password, case_sensitive: bool) -> Zeroizing<Vec<char>> {
     let text = password.expose();
-    // Room for all of them from the start, so that no copy is left behind.
+    // Allocate once: a reallocation would leave an unwiped copy of the password.
     let mut characters = Zeroizing::new(Vec::with_capacity(text.len()));
     if case_sensitive {
         characters.extend(text.chars());
@@ -124,7 +124,7 @@ impl SymmetryRule {
     }
 }
 
-/// The length of the longest part that reads the same from behind.
+/// The length of the longest substring that is a palindrome.
 fn longest_palindrome(characters: &[char]) -> usize {
     let around = |middle: usize, odd: usize| {
         let (before, after) = characters.split_at(middle);

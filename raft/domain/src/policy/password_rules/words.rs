@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use zeroize::Zeroizing;
 
-/// Words that are refused, however they are written.
+/// Words that are refused, ignoring case.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DictionaryRule {
@@ -16,17 +16,17 @@ pub struct DictionaryRule {
     pub anywhere: bool,
 }
 
-/// What the directory says of a user that their password must not hold.
+/// Account details that the user's password must not contain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PropertiesRule {
-    /// Which. Each is split at whatever is no letter and no digit: `Peter_US` is `Peter` and `US`.
+    /// Each value is split at characters other than letters and digits: `Peter_US` gives `Peter` and `US`.
     pub properties: BTreeSet<UserProperty>,
-    /// How many characters a part has at least, to count.
+    /// Parts with fewer characters than this are ignored.
     pub shortest: u32,
 }
 
-/// Something that the directory says of a user.
+/// A detail of the user's account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum UserProperty {
@@ -41,7 +41,6 @@ pub enum UserProperty {
 }
 
 impl UserProperty {
-    /// All of them.
     pub const ALL: [Self; 4] = [Self::AccountName, Self::DisplayName, Self::PrincipalName, Self::Mail];
 }
 
@@ -50,7 +49,7 @@ impl DictionaryRule {
     /// of breached passwords.
     pub const MOST: usize = 5000;
 
-    /// The same without the words, for a page.
+    /// A copy without the word list, for display on a page.
     #[must_use]
     pub fn without_words(&self) -> Self {
         Self { words: BTreeSet::new(), anywhere: self.anywhere }

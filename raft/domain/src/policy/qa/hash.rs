@@ -1,4 +1,4 @@
-//! The hash by which a profile keeps an answer, and how a typed answer is compared with it.
+//! Hashes the answers in a profile, and verifies typed answers.
 
 use crate::authentication::secret::Answer;
 use crate::types::feature_level::FeatureLevel;
@@ -6,7 +6,7 @@ use argon2::{Algorithm, Argon2, Params, Version};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-/// Argon2id could not run: its parameters or the memory for it.
+/// Argon2id failed because of invalid parameters or lack of memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("an answer could not be hashed (Argon2id)")]
 pub struct HashError;
@@ -28,21 +28,20 @@ impl HashCost {
 
 /// Argon2id hash of a normalised answer.
 ///
-/// It does not say how the answer was normalised, since nothing depends on that: what somebody types is tried as answers are compared
-/// now, and as they were below the seventh feature level where that makes a difference. So the work that it takes is told by what was
-/// typed alone, and is the same for an old profile, a new one and nobody's.
+/// The hash does not record which normalisation was used. Verification tries the current one, and also the one from
+/// before feature level 7 if its result differs. So the time taken depends only on the typed text. It is the same for
+/// an old profile, a new profile and an unknown user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerHash {
-    /// Memory in KiB.
     memory_kib: u32,
-    /// Passes.
     passes: u32,
     salt: [u8; 16],
     hash: [u8; 32],
 }
 
 impl AnswerHash {
-    /// Hashes an answer. Below the seventh level programs of the release before read it, which compare in the former way.
+    /// Hashes an answer. Below feature level 7 it uses the old normalisation, since nodes of the previous release must
+    /// be able to verify it.
     pub fn new(
         answer: &Answer,
         level: FeatureLevel,
@@ -55,7 +54,7 @@ impl AnswerHash {
         Ok(Self { memory_kib, passes, salt, hash: derive(&compared, &salt, memory_kib, passes)? })
     }
 
-    /// Compares in constant time, also with regard to which way of comparing fits.
+    /// Compares in constant time. The time does not reveal which normalisation matched either.
     pub fn verify(&self, answer: &Answer) -> Result<bool, HashError> {
         let mut is_right = subtle::Choice::from(0);
         for compared in ways_to_compare(answer) {

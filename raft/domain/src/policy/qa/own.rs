@@ -12,8 +12,8 @@ impl AskedQuestion {
     }
 }
 
-/// Marks and controls of the direction, separators and other letters without a shape. What joins letters, or keeps them apart, stays:
-/// Persian, languages of India and pictures are written with it.
+/// Whether a character is invisible: direction marks and controls, separators and the like. Zero-width joiners and
+/// non-joiners are allowed, since Persian, Indic scripts and emoji need them.
 fn is_hidden(letter: char) -> bool {
     matches!(
         letter,

@@ -86,7 +86,7 @@ fn what_operators_may_see_proves_nothing_to_the_sites_unless_the_policy_says_so(
         profile.entries.iter().map(|entry| policy.is_for_visitors(entry)).collect::<Vec<_>>()
     };
     assert_eq!(visitors(&policy, &profile), [true, true, false]);
-    // A helpdesk question that became another, or left the list, was shown to operators.
+    // Operators may have seen the answer to a helpdesk question, even if it was later reclassified or removed.
     for kind in [Some(QuestionKind::Mandatory), Some(QuestionKind::Optional), None] {
         let mut later = policy.clone();
         match kind {

@@ -36,9 +36,9 @@ pub enum Activity {
     AuthenticateWithPasscode(PasscodeAuthentication),
     /// Read a text and accept it.
     AcceptAgreement(AcceptAgreement),
-    /// Lead back to the first step when a later one fails.
+    /// Return to the first step when a later one fails.
     RestartOnError(RestartOnError),
-    /// Show that one is no robot.
+    /// Prove that the visitor is human.
     Captcha(Captcha),
     /// Prove the user's identity in one of several ways, which the user chooses.
     AuthenticationMethods(AuthenticationMethods),
@@ -48,7 +48,7 @@ pub enum Activity {
     SubscribeToNotifications(SubscribeToNotifications),
     /// A step that an administrator made.
     Custom(Box<CustomActivity>),
-    /// Keep a mail address of one's own, once a code that went there came back.
+    /// Register a private mail address, confirmed by a code sent to it.
     RegisterPrivateAddress(RegisterPrivateAddress),
 }
 
@@ -121,10 +121,10 @@ pub struct EnableAccount {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AcceptAgreement {
-    /// What is to be accepted: paragraphs, with an empty line between them; at most [`AcceptAgreement::MOST`] characters.
-    /// An [`AgreementParameter`] in it is replaced when the text is shown.
+    /// The text to accept; at most [`AcceptAgreement::MOST`] characters. An empty line separates paragraphs. An
+    /// [`AgreementParameter`] in it is replaced when the text is shown.
     pub text: String,
-    /// The same in other languages.
+    /// Translations of `text`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub texts: Translations,
 }
@@ -133,7 +133,7 @@ impl AcceptAgreement {
     /// The longest text, in characters.
     pub const MOST: usize = 20_000;
 
-    /// One in one language.
+    /// An agreement without translations.
     pub fn new(text: impl Into<String>) -> Self {
         Self { text: text.into(), texts: Translations::default() }
     }
@@ -144,7 +144,7 @@ impl AcceptAgreement {
         self.texts.of(&self.text, language)
     }
 
-    /// That text with a value for each parameter. A value that looks like a parameter is not replaced again.
+    /// Returns the text with its parameters replaced. A value that looks like a parameter is not replaced again.
     #[must_use]
     pub fn filled(
         &self,
@@ -182,16 +182,14 @@ pub enum AgreementParameter {
     DisplayName,
     /// The name of the task.
     WorkflowName,
-    /// The organisation.
     OrganisationName,
 }
 
 impl AgreementParameter {
-    /// All of them.
     pub const ALL: [Self; 4] =
         [Self::AccountName, Self::DisplayName, Self::WorkflowName, Self::OrganisationName];
 
-    /// Its form in a text.
+    /// The placeholder as written in a text.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -244,7 +242,7 @@ impl Activity {
         self.acts() || matches!(self, Self::Custom(_))
     }
 
-    /// Whether it may send mail to go on, so that the realm needs a server for that.
+    /// Whether the activity may have to send mail, and so needs a mail server.
     #[must_use]
     pub fn needs_mail(&self) -> bool {
         match self {

@@ -21,7 +21,7 @@ pub struct Around {
     /// The user's attributes that the script and the command receive.
     #[serde(default)]
     pub reads: BTreeSet<UserAttribute>,
-    /// A command that the settings of a node allow by this name.
+    /// The name of a command that the node's settings allow.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<Identifier>,
 }
@@ -49,7 +49,7 @@ impl Activity {
         }
     }
 
-    /// The place for that; none in an activity that may not have it.
+    /// The `around` field; `None` if this kind of activity has none.
     pub fn place_around(&mut self) -> Option<&mut Option<Box<Around>>> {
         match self {
             Self::EditProfile(EditProfile { around, .. })
@@ -63,7 +63,7 @@ impl Activity {
         }
     }
 
-    /// The command of a node that it has run.
+    /// The node command that the activity runs.
     #[must_use]
     pub fn command(&self) -> Option<&Identifier> {
         match self {

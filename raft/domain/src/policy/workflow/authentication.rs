@@ -21,7 +21,7 @@ pub struct QuestionAuthentication {
     /// The kinds of question that it may ask; empty for any.
     #[serde(default, with = "document::only", skip_serializing_if = "BTreeSet::is_empty")]
     pub from: BTreeSet<QuestionSort>,
-    /// What happens when the profile has fewer than are to be drawn.
+    /// What happens when the profile has too few questions for the draw.
     #[serde(default, with = "document::only", skip_serializing_if = "TooFew::is_default")]
     pub too_few: TooFew,
     /// Say which answers were wrong. An attacker can then guess them one by one.
@@ -32,7 +32,6 @@ pub struct QuestionAuthentication {
 /// Which of the profile's questions are asked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AskedQuestions {
-    /// All of them.
     All,
     /// This many, drawn for each session.
     Random(u32),
@@ -95,12 +94,12 @@ pub struct PasscodeAuthentication {}
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CodeAddress {
-    /// The one that the directory has, in the `mail` attribute.
+    /// The `mail` attribute in the directory.
     #[default]
     Directory,
-    /// The private one that they registered.
+    /// The private address that the user registered.
     Private,
-    /// The private one; the directory's where they have none.
+    /// The private address if the user has one, else the directory's.
     PrivateOrDirectory,
 }
 
@@ -127,9 +126,9 @@ pub struct MailCodeAuthentication {
 impl MailCodeAuthentication {
     /// How many digits a code may have.
     pub const DIGITS: std::ops::RangeInclusive<u8> = 6..=10;
-    /// The shortest life of a code.
+    /// The minimum lifetime of a code.
     pub const SHORTEST: Span = Span::minutes(1);
-    /// The longest.
+    /// The maximum lifetime of a code.
     pub const LONGEST: Span = Span::minutes(30);
 
     pub(super) fn is_valid(self) -> bool {
@@ -147,7 +146,7 @@ impl Default for MailCodeAuthentication {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AuthenticationMethods {
-    /// What is offered, in this order; the first one is chosen at first. At least two, each at most once.
+    /// The methods in display order; the first is preselected. At least two, without duplicates.
     pub offered: Vec<AuthenticationMethod>,
 }
 
@@ -175,7 +174,7 @@ impl AuthenticationMethod {
 }
 
 impl AuthenticationMethods {
-    /// Whether there is a choice.
+    /// Whether there are at least two methods and no duplicates.
     pub(super) fn is_valid(&self) -> bool {
         let kinds: HashSet<_> = self.offered.iter().map(std::mem::discriminant).collect();
         self.offered.len() > 1 && kinds.len() == self.offered.len()

@@ -1,4 +1,4 @@
-//! A CAPTCHA without a third party: work for the browser, or a question and a pause for its user.
+//! A CAPTCHA without a third party: a proof of work for the browser, or a question and a delay for the user.
 
 use crate::types::time::Span;
 use serde::{Deserialize, Serialize};
@@ -9,7 +9,7 @@ use sha2::{Digest as _, Sha256};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Captcha {
-    /// How many leading zero bits the browser has to find; [`Captcha::DIFFICULTY`]. Each more doubles the work.
+    /// How many leading zero bits the browser has to find; [`Captcha::DIFFICULTY`]. Each extra bit doubles the work.
     pub difficulty: u8,
     /// The shortest wait for users who answer the question instead; at most [`Captcha::LONGEST`].
     pub pause: Span,

@@ -1,6 +1,6 @@
-//! *Custom activity*: a step that an administrator made of a form, a script, and a command of the node that
-//! receives the input. It comes after a proof of identity and never is one. In a workflow of the helpdesk it can
-//! also come first, for the operator.
+//! *Custom activity*: a step that an administrator builds from a form, a script, and a node command that receives the
+//! input. It must follow a proof of identity and never counts as one. In a helpdesk workflow it can also come first,
+//! for the operator.
 
 mod control;
 
@@ -15,18 +15,18 @@ use std::collections::BTreeSet;
 use std::fmt;
 use uuid::Uuid;
 
-/// What a field, a kept value or a command is called: a small letter, then small letters, digits and underscores.
+/// The name of a field, a stored value or a command: a lower-case letter, then lower-case letters, digits and
+/// underscores.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Identifier(String);
 
-/// A name that is no [`Identifier`].
+/// The text is not a valid [`Identifier`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use a small letter, then up to 31 small letters, digits and underscores")]
 pub struct NoIdentifier;
 
 impl Identifier {
-    /// The name.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -144,13 +144,13 @@ impl fmt::Display for UserAttribute {
 pub struct CustomActivity {
     /// Its heading; 1 to 100 characters.
     pub name: String,
-    /// The same in other languages.
+    /// Translations of `name`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub names: Translations,
     /// Instructions for users: paragraphs, with an empty line between them; at most
     /// [`CustomActivity::LONGEST_TEXT`] characters.
     pub instruction: String,
-    /// The same in other languages.
+    /// Translations of `instruction`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub instructions: Translations,
     /// Its form; at most [`CustomActivity::MOST_CONTROLS`].
@@ -162,7 +162,7 @@ pub struct CustomActivity {
     /// Functions by phase, in Rhai; at most [`CustomActivity::LONGEST_SCRIPT`] characters. Empty for none.
     #[serde(default)]
     pub script: String,
-    /// A command that the settings of a node allow by this name.
+    /// The name of a command that the node's settings allow.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub command: Option<Identifier>,
 }
@@ -170,25 +170,22 @@ pub struct CustomActivity {
 /// What is wrong with a custom activity. Fields are counted from 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum CustomProblem {
-    /// No name, or too long a one.
+    /// The name is empty, too long, or has a control character.
     #[error("it needs a name of 1 to 100 characters, none of them control characters")]
     Name,
-    /// Too long.
     #[error("its instruction has at most {} characters", CustomActivity::LONGEST_TEXT)]
     Instruction,
-    /// Too long.
     #[error("its script has at most {} characters", CustomActivity::LONGEST_SCRIPT)]
     Script,
-    /// Too many.
     #[error("its form has at most {} fields", CustomActivity::MOST_CONTROLS)]
     Controls,
     /// Two fields of one name.
     #[error("field {0} has the name of an earlier one")]
     Repeated(usize),
-    /// No label, or too long a one.
+    /// A label is empty, too long, or has a control character.
     #[error("field {0} needs a label of 1 to 300 characters, none of them control characters")]
     Label(usize),
-    /// What may be entered.
+    /// A field's length bounds or options are invalid.
     #[error("field {0} {1}")]
     Bounds(usize, ControlProblem),
     /// A secret that no command would receive.
@@ -224,7 +221,7 @@ impl CustomActivity {
     /// A digest of the whole activity: another activity has the same one only if it is equal.
     #[must_use]
     pub fn digest(&self) -> Uuid {
-        // It has string keys only, so that it always has a JSON form.
+        // Serialisation cannot fail: all map keys are strings.
         let json = serde_json::to_vec(self).unwrap_or_default();
         let mut bytes = [0; 16];
         bytes.iter_mut().zip(Sha256::digest(json)).for_each(|(to, from)| *to = from);

@@ -21,7 +21,7 @@ pub enum NotificationEvent {
     Failure,
     /// The helpdesk did something.
     Helpdesk,
-    /// They are invited to register, or reminded of something.
+    /// The user is invited to register, or gets a reminder.
     Reminders,
 }
 
@@ -65,7 +65,6 @@ pub struct SubscribeToNotifications {
 }
 
 impl SubscribeToNotifications {
-    /// One that offers these.
     pub fn of(offered: impl IntoIterator<Item = NotificationEvent>) -> Self {
         Self { offered: offered.into_iter().collect(), around: None }
     }

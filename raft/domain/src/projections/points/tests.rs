@@ -1,4 +1,4 @@
-//! What is done about which point, and the form that clients read.
+//! Tests of the plan for each kind of point, and of the format that clients read.
 
 use super::*;
 use crate::ports::connection_point::CONTAINER;
@@ -96,7 +96,7 @@ fn the_point_of_a_node_that_left_is_withdrawn_and_no_stranger_is_touched() {
         fence: None,
         ..written(&point(9), NOW, OWN)
     };
-    // Our keywords under another name are a copy that somebody made.
+    // A point with our keywords but another name is a copy, and not ours.
     let copy = FoundPoint { name: "copy".to_owned(), ..written(&point(1), NOW, OWN) };
     let zeros = FoundPoint { name: point(3).name().replace("-3", "-03"), ..copy.clone() };
     assert_eq!(other_realm.owner(OURS), Owner::OtherRealm { realm: OTHER });

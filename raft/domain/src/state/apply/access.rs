@@ -35,7 +35,7 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// A removed node needs no replacement any more. Tokens for one still admit a node.
+    /// A removed node no longer needs replacing. Its replacement tokens still admit a node.
     pub(super) fn forget_replacements_of(&mut self, node: NodeId) {
         let of_node = self.state.replacements.iter().filter(|(_, replaces)| **replaces == node);
         for token in of_node.map(|(token, _)| *token).collect::<Vec<_>>() {

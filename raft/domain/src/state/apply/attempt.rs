@@ -22,7 +22,6 @@ impl State {
         self.counters.get(&target).and_then(|counter| counter.locked_at(at))
     }
 
-    /// One counter.
     #[must_use]
     pub fn counter(&self, target: AttemptTarget) -> Option<&Counter> {
         self.counters.get(&target)
@@ -47,7 +46,7 @@ impl Change<'_> {
         let mut counter = self.state.counters.get(&target).cloned().unwrap_or_default();
         let verdict = match target {
             AttemptTarget::User(_) => counter.count_apart(attempt, self.at, &settings),
-            // Those of a source are never decided.
+            // Attempts of a source are never decided.
             AttemptTarget::Source(_) => counter.count(attempt, self.at, &settings),
         };
         match verdict {
@@ -69,8 +68,8 @@ impl Change<'_> {
     ) -> Outcome {
         let at = self.at;
         let counter = self.state.counters.get_mut(&target).ok_or(Rejection::NotFound)?;
-        // A user who knows one answer, or the password, must not use it to clear the way for guesses at the
-        // others.
+        // Success clears only this attempt. Otherwise an attacker who knows one answer, or the password, could reset
+        // the counter and keep guessing the others.
         let known = if right { counter.take_back(attempt) } else { counter.fail_at(attempt, at) };
         let is_clean = right && counter.failures == 0;
         if !known {

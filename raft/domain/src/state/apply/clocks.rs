@@ -1,6 +1,5 @@
-//! Corrects times that were recorded by clocks that ran ahead, once they are right again. Otherwise a lock, a pause
-//! between two codes by mail, or a ticket that could not be closed would last until that time comes, which may be
-//! years away.
+//! Corrects times recorded by fast clocks, once the clocks are right again. Otherwise a lock, the pause between two
+//! mailed codes, or an unclosed ticket could last for years.
 
 use crate::state::command::Action;
 use crate::state::ticket::{Ticket, TicketState};

@@ -28,13 +28,14 @@ impl Change<'_> {
         Ok(Effect::Config(revision))
     }
 
-    /// The lowest number for a new configuration. What a backup did not have any more was numbered on from it, too, and runs and
-    /// trees go by these numbers. A later epoch's number is the time in seconds at which it began, and so above all of them.
+    /// The lowest number for a new revision. After a restore, the numbers of revisions made since the backup must not
+    /// be reused: runs and configuration trees refer to them. A later epoch's number is its start time in seconds, so
+    /// it is higher than all of them.
     fn first_revision(&self) -> Revision {
         Revision(self.state.realm.as_ref().map_or(0, |realm| realm.epoch.into()))
     }
 
-    /// Puts a configuration in force, and drops what is over the bounds of the history.
+    /// Puts a configuration in force, and trims the history to its limits.
     pub(super) fn put_in_force(&mut self, config: RealmConfig) {
         self.place_webhooks(&config);
         let config = Arc::new(config);

@@ -1,4 +1,4 @@
-//! Daily tasks: requested, started once, advanced past some users together with the mails to them, and ended.
+//! Applies the steps of daily tasks: request, start, advance and end. An advance also queues the users' mails.
 
 use super::Change;
 use crate::config::RealmConfig;
@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 const NOT_AS_SEEN: Rejection = Rejection::ConditionFailed { current: None };
 
 impl State {
-    /// What is known of a task, if it ever ran or was to.
+    /// The task's record, if it was ever started or requested.
     #[must_use]
     pub fn task(&self, task: DailyTask) -> Option<&TaskRecord> {
         self.tasks.get(&task)
@@ -48,8 +48,8 @@ impl State {
         begun.filter(is_here).chain(wanted).filter(can_be_done).collect()
     }
 
-    /// When a task starts by itself the next time, if at all. This may be late if it last started while
-    /// clocks ran ahead, unless an operator requests it.
+    /// The task's next scheduled start, if any. It may be far off if the last run started while clocks ran ahead. An
+    /// operator can still request a run.
     #[must_use]
     pub fn next_run(&self, task: DailyTask, now: Timestamp) -> Option<Timestamp> {
         let config = self.config.as_ref()?;
@@ -64,8 +64,8 @@ impl State {
             || self.begins_after(task, config).is_none_or(|after| times.has_come(after, now))
     }
 
-    /// The moment after which a task starts at its next time: its last start, or the last change of the
-    /// configuration if it never ran. A task that removes profiles waits after every later change too.
+    /// The task's next scheduled start comes after this time: its last start, or the last configuration change if it
+    /// never ran. A task that removes profiles also waits after every later change.
     fn begins_after(&self, task: DailyTask, config: &RealmConfig) -> Option<Timestamp> {
         let begun = self.tasks.get(&task).and_then(|record| record.run.as_ref()).map(|run| run.begun_at);
         let origin = self.revisions.get(&config.revision).and_then(|kept| kept.origin.as_ref());
@@ -124,7 +124,7 @@ impl Change<'_> {
         if run.place != advance.from || Some(advance.to) <= run.place {
             return Err(NOT_AS_SEEN);
         }
-        // Nothing is queued of a step that cannot be queued as a whole.
+        // Queue all of the step's mails or none.
         self.have_room_for(&advance.mails)?;
         let mut people: Vec<KeyedHash> = Vec::with_capacity(advance.mails.len());
         for TaskMail { subject, content, not_after } in advance.mails {
@@ -191,7 +191,7 @@ impl Change<'_> {
         self.touch(CellKey::Task(task));
     }
 
-    /// Forgets the tasks of domains that are not the realm's any more.
+    /// Forgets the tasks of connections that were removed.
     fn forget_tasks(&mut self) {
         let Some(config) = self.state.config.clone() else { return };
         let is_gone = |task: &DailyTask| task.connection().is_some_and(|id| config.connection(id).is_none());

@@ -1,6 +1,5 @@
-//! A new epoch: what happens to a state when its cluster is lost and one node starts again with it. This is no
-//! command, since there is no cluster to agree on it. It is done once to a state at rest, before the first node
-//! starts.
+//! A new epoch: one node restarts the realm from the state of a lost cluster. This is not a command, since there is no
+//! cluster to agree on it. It is applied once, offline, before the first node starts.
 
 use super::Change;
 use crate::state::audit::{Actor, AuditEvent};
@@ -14,13 +13,11 @@ use crate::types::time::Timestamp;
 /// The node that starts the epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Founder {
-    /// A new node with a backup; it gets an id that no node had.
+    /// A new node restored from a backup. It gets an unused id.
     Restored {
-        /// The node.
         node: NewNode,
-        /// The realm key for it.
+        /// The realm key, wrapped for this node.
         wrap: KeyWrap,
-        /// What becomes of the tokens of the operators' API.
         api_tokens: ApiTokens,
     },
     /// A voter that still has its disk; it keeps its id and its wrap.
@@ -44,7 +41,6 @@ pub struct NewEpoch {
     pub epoch: u32,
     /// The node that starts it.
     pub founder: Founder,
-    /// When.
     pub at: Timestamp,
     /// The log index of the state.
     pub index: u64,
@@ -56,10 +52,10 @@ pub enum EpochError {
     /// There is no realm in the state.
     #[error("there is no realm in it")]
     NoRealm,
-    /// The number is not a higher one.
+    /// The new epoch is not higher than the current one.
     #[error("its epoch is {0} already; set this host's clock right")]
     NotHigher(u32),
-    /// The node is no voter that belongs to the realm.
+    /// The node is not an active voter of the realm.
     #[error("node {0} is no voter of the realm; take the data directory of one that is")]
     NoVoter(NodeId),
 }
@@ -90,8 +86,8 @@ impl State {
             }
         };
         realm.epoch = epoch;
-        // The clocks of the lost cluster may have run ahead. No node is left that could repeat a request
-        // which it forgot.
+        // The lost cluster's clocks may have run ahead. Going back is safe: no node is left to repeat a forgotten
+        // request.
         self.go_on_from(at, at);
         let actor = Actor::LocalOperator(node);
         let mut change = Change { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
@@ -110,7 +106,7 @@ impl State {
     /// Notes the certificate that the founder of an epoch was given, before the epoch's first node starts.
     ///
     /// # Errors
-    /// When it is no node of the realm.
+    /// The node does not belong to the realm.
     pub fn certify_founder(
         &mut self,
         node: NodeId,
@@ -129,7 +125,7 @@ impl Change<'_> {
         let others = self.state.instances.values().filter(|instance| !instance.is_removed());
         let others: Vec<NodeId> = others.map(|instance| instance.id).filter(|id| *id != founder).collect();
         for id in others {
-            // It was there and not removed a moment ago.
+            // Cannot fail: the node was just listed as not removed.
             let _ = self.remove_node(id);
         }
         self.state.join_tokens.clear();
@@ -143,7 +139,7 @@ impl Change<'_> {
     fn revoke_api_tokens(&mut self) {
         let tokens: Vec<_> = self.state.api_tokens.keys().copied().collect();
         for token in tokens {
-            // It was there a moment ago.
+            // Cannot fail: the token was just listed.
             let _ = self.revoke_api_token(token);
         }
     }

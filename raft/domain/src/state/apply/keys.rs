@@ -1,4 +1,4 @@
-//! Certificates of nodes, and the rotation of the realm's data key. Everything is sealed and wrapped before it gets here.
+//! Node certificates and rotation of the realm's data key. Everything is sealed and wrapped before it gets here.
 
 use super::Change;
 use crate::state::CellKey;
@@ -30,7 +30,7 @@ impl Change<'_> {
         self.touch(CellKey::Keys);
     }
 
-    /// Puts wraps in place of those of every holder that stays, or nothing at all.
+    /// Replaces the wraps of all remaining key holders, or of none.
     fn put_wraps(&mut self, keys: &RealmKeys, new: NewWraps, generation: u32) -> Result<(), Rejection> {
         let holders: BTreeSet<NodeId> = new.wraps.iter().map(|(node, _)| *node).collect();
         let made_for_now = new.seen == keys.newest()
@@ -88,7 +88,7 @@ impl Change<'_> {
         self.audit(AuditEvent::KeyInUse(next.generation), None);
     }
 
-    /// A node has lost its wrap. If it had the newest key, that has to be replaced.
+    /// Drops a node's wrap. If the node held the newest key, a rotation becomes due.
     pub(super) fn forget_holder(&mut self, node: NodeId) {
         let Some(wrap) = self.state.wraps.remove(&node) else { return };
         self.touch(CellKey::Wrap(node));
@@ -116,7 +116,7 @@ impl Change<'_> {
         }
         let Some(config) = self.state.config.clone() else { return Err(Rejection::NoRealm) };
         if let Some(resealed) = with_resealed(&config, old, new) {
-            // The history and what is in force share one copy.
+            // The history and the current configuration share one copy.
             let kept = self.state.revisions.get(&config.revision).map(|kept| Arc::clone(&kept.config));
             self.state.config = Some(kept.unwrap_or(resealed));
             self.touch(CellKey::Config);

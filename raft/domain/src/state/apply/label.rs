@@ -14,18 +14,18 @@ impl State {
         self.label_bytes
     }
 
-    /// What a label takes, if it is there.
+    /// The label's size in bytes; 0 if it does not exist.
     fn label_size(&self, key: &LabelKey) -> usize {
         self.labels.get(key).map_or(0, |label| Label::size(key, &label.value))
     }
 
-    /// Puts a label in its place.
+    /// Stores a label and updates the total size.
     pub(crate) fn keep_label(&mut self, key: LabelKey, label: Label) {
         self.label_bytes = self.label_bytes - self.label_size(&key) + Label::size(&key, &label.value);
         self.labels.insert(key, label);
     }
 
-    /// Removes a label; whether there was one.
+    /// Removes a label and returns whether it existed.
     fn drop_label(&mut self, key: &LabelKey) -> bool {
         self.label_bytes -= self.label_size(key);
         self.labels.remove(key).is_some()
@@ -51,7 +51,7 @@ impl Change<'_> {
         if !self.state.drop_label(&key) {
             return Err(Rejection::NotFound);
         }
-        // A removal moves the revision on too, so that no later value can carry one that was seen before.
+        // A removal also raises the revision, so that no later value reuses one that a client has seen.
         let revision = self.state.totals.label_revision.saturating_add(1);
         self.state.totals.label_revision = revision;
         self.touch(CellKey::Label(key.clone()));

@@ -16,7 +16,6 @@ impl State {
         self.outbox.values()
     }
 
-    /// One mail.
     #[must_use]
     pub fn mail(&self, id: MailId) -> Option<&QueuedMail> {
         self.outbox.get(&id)
@@ -63,7 +62,7 @@ impl Change<'_> {
         Ok(())
     }
 
-    /// Puts a mail into the outbox, without a word in the audit.
+    /// Queues a mail without an audit record.
     pub(super) fn take_mail(
         &mut self,
         id: MailId,
@@ -122,7 +121,7 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// The claim stays: it is the pause before the next attempt.
+    /// Records a failed attempt. The claim stays, and delays the next attempt.
     pub(super) fn put_off_mail(&mut self, id: MailId, trouble: MailTrouble) -> Outcome {
         let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         if mail.content().is_none() {
@@ -135,7 +134,7 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// A mail that is being sent is left to that attempt.
+    /// Makes a waiting mail due at once. Refused while a node is sending it.
     pub(super) fn release_mail(&mut self, id: MailId) -> Outcome {
         let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         let is_under_way = mail.tries.unfinished > 0 && !mail.is_set_aside(self.at);
@@ -155,8 +154,8 @@ impl Change<'_> {
 
     pub(super) fn close_mail(&mut self, id: MailId, result: MailResult) -> Outcome {
         let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
-        // The node that sent it may learn only after its claim ended that a server accepted it. That is the
-        // truth, and nothing replaces it.
+        // The sender may learn the server's answer only after its claim has ended. That answer replaces `Expired`, and
+        // is final.
         let replaceable = match &mail.state {
             MailState::Waiting { .. } => true,
             MailState::Closed { result: present, .. } => {
@@ -170,7 +169,7 @@ impl Change<'_> {
         mail.tries = MailTries::default();
         let subject = mail.subject;
         self.put_mail(mail);
-        // A daily task writes to more users than the audit has records. One record covers many of them.
+        // A daily task may mail more users than the audit window holds, so one record covers many of its mails.
         if !(id.is_of_a_task() && result == MailResult::Sent) {
             self.audit(AuditEvent::MailClosed(id, result), subject);
         }

@@ -3,11 +3,10 @@
 //! A repetition carries the time of the first try. A command older than all that is remembered may be a repetition,
 //! and is refused.
 //!
-//! Time may go back, when clocks that ran ahead are set right. A leader accepts no command that is over a minute
-//! off its own clock. So a command far older than the latest one shows that clocks ran ahead, and the memory
-//! continues from its time. But that command may itself be a repetition of one that was made just before the clocks
-//! leapt ahead, and was forgotten at once when they did. So commands near that time are refused like all others
-//! that may have been forgotten, for as long as requests of nodes are remembered.
+//! Time can go back when fast clocks are corrected. A leader accepts no command that is over a minute off its own
+//! clock. So a command far older than the latest one shows that clocks ran ahead, and the state continues from its
+//! time. But that command may repeat one from just before the clocks jumped, which the jump made the state forget. So
+//! commands near that time are refused as possibly forgotten, for as long as internal requests are remembered.
 
 use super::Change;
 use crate::planted::{self, Plant};
@@ -23,7 +22,7 @@ const KEEP_INTERNAL: Span = Span::minutes(2);
 const KEEP_CLIENT: Span = Span::hours(24);
 /// A command that is older than the latest one by more than this shows that clocks were set back.
 const SET_BACK: Span = Span::minutes(5);
-/// Forgotten with each new request at most, so that one command stays cheap.
+/// The maximum number of old requests that each new one evicts, so that a command stays cheap.
 const FORGET_AT_ONCE: usize = 2;
 
 /// How long a request is remembered.
@@ -50,11 +49,11 @@ impl Memory {
 }
 
 impl State {
-    /// The first requests of one kind, if they are past their time. Looks at no more of them than are forgotten at
-    /// once, so that a command costs the same however many are remembered.
+    /// The oldest expired requests of one kind. Examines at most [`FORGET_AT_ONCE`], so a command's cost does not
+    /// depend on how many are remembered.
     ///
-    /// The ids of internal requests begin with their time, so that the first ones are the oldest. One whose id says
-    /// something else is forgotten later than the others, or holds them up for its own time.
+    /// Internal request ids begin with their time, so the oldest sort first. A request whose id has another time is
+    /// evicted late, or delays the others until it expires.
     fn overdue(&self, memory: Memory) -> Vec<(Timestamp, RequestId)> {
         let past = |at: &Timestamp| self.totals.latest.since(*at) > memory.span();
         match memory {
@@ -81,8 +80,8 @@ impl State {
         self.go_on_from(at, at.plus(KEEP_INTERNAL))
     }
 
-    /// Takes an earlier time for the present, and nothing from another time on for forgotten. Requests of later ones are
-    /// recognised as ever, and forgotten once those times have come again. Answers the cells that this changes.
+    /// Sets the state's time back to `at`. Requests from `known_from` on no longer count as forgotten. Stored requests
+    /// with later times are still recognised, and expire once the clock passes them again. Returns the changed cells.
     pub(super) fn go_on_from(&mut self, at: Timestamp, known_from: Timestamp) -> Vec<CellKey> {
         let totals = &mut self.totals;
         totals.latest = totals.latest.min(at);
@@ -92,7 +91,7 @@ impl State {
         touched
     }
 
-    /// Puts a request where it is found again.
+    /// Stores a request, and indexes it by time if it came from a client.
     pub(crate) fn keep_request(&mut self, request: RequestId, remembered: Remembered) {
         if Memory::of(request) == Memory::Client {
             self.client_requests.insert((remembered.at, request));

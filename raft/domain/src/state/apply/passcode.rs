@@ -27,7 +27,7 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// Removes the passcode if this is it. A wrong one leaves it: attempts were counted before.
+    /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
     pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> Outcome {
         let right = self.state.passcodes.get(&subject).is_some_and(|passcode| passcode.is(&secret, self.at));
         if !right {

@@ -19,7 +19,7 @@ impl State {
         self.turned_off.get(&subject).cloned().unwrap_or_default()
     }
 
-    /// What is kept of the codes that a user was sent lately.
+    /// The record of the codes recently sent to a user.
     #[must_use]
     pub fn mail_code(&self, subject: KeyedHash) -> Option<&MailCode> {
         self.mail_codes.get(&subject)
@@ -27,8 +27,8 @@ impl State {
 }
 
 impl Change<'_> {
-    /// Replaces any code of the user by a new one, and puts its mail into the outbox. The room for a mail is
-    /// checked for everyone, so the answer does not reveal who has an address.
+    /// Replaces the user's code and queues its mail. The outbox must have room even if there is no mail, so the outcome
+    /// does not reveal who has an address.
     pub(super) fn send_mail_code(&mut self, new: NewMailCode) -> Outcome {
         let NewMailCode { subject, secret, life, mail } = new;
         let before = self.state.mail_codes.get(&subject).filter(|_| !planted::on(Plant::EndlessCodes));
@@ -47,8 +47,8 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// Removes the code if this is it. A wrong one counts against the code, besides the attempt that was
-    /// counted before.
+    /// Spends the code if `secret` matches. A wrong guess counts against the code, in addition to the attempt already
+    /// counted.
     pub(super) fn spend_mail_code(&mut self, subject: KeyedHash, secret: KeyedHash) -> Outcome {
         let kept = self.state.mail_codes.get(&subject).cloned().ok_or(Rejection::TokenInvalid)?;
         let is_right = kept.is(&secret, self.at);

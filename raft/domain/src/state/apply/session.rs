@@ -9,7 +9,7 @@ use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 
 impl State {
-    /// Whether a session was ended before its time.
+    /// Whether a session was ended early.
     #[must_use]
     pub fn has_ended(&self, session: SessionId) -> bool {
         self.ended.contains_key(&session)
@@ -33,7 +33,7 @@ impl Change<'_> {
         Ok(Effect::Done)
     }
 
-    /// Forgets those that would have ended by themselves.
+    /// Forgets ended sessions that would have expired by now.
     pub(super) fn forget_sessions(&mut self) {
         let at = self.at;
         let over = self.state.ended.iter().filter(|(_, until)| at >= **until);

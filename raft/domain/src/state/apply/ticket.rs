@@ -73,7 +73,7 @@ impl Change<'_> {
     pub(super) fn close_ticket(&mut self, id: TicketId, result: TicketResult) -> Outcome {
         let at = self.at;
         let ticket = self.state.tickets.get_mut(&id).ok_or(Rejection::NotFound)?;
-        // A sweep may have called it unknown before the answer came; a true answer replaces that, nothing else does.
+        // A sweep may have closed the ticket as unknown before the result arrived. Only that result can be replaced.
         let replaceable = matches!(
             &ticket.state,
             TicketState::Open | TicketState::Closed { result: TicketResult::Unknown, .. }

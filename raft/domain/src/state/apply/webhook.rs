@@ -1,4 +1,4 @@
-//! How far each webhook is in the audit: set when it is configured, and advanced by the leader.
+//! Each webhook's position in the audit: set when it is configured, and advanced by the leader.
 
 use super::Change;
 use crate::config::RealmConfig;
@@ -9,7 +9,7 @@ use crate::types::ids::WebhookId;
 use std::collections::BTreeSet;
 
 impl Change<'_> {
-    /// Each new webhook starts after the latest record. Places of removed ones are forgotten.
+    /// Starts each new webhook after the latest record, and drops the positions of removed ones.
     pub(super) fn place_webhooks(&mut self, config: &RealmConfig) {
         let configured: BTreeSet<WebhookId> =
             config.general.webhooks.iter().map(|webhook| webhook.id).collect();

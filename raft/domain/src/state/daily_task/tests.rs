@@ -1,4 +1,4 @@
-//! Who is due when: nobody twice, and nobody never, whenever the runs come.
+//! Tests that each user is due exactly once, whenever the runs happen.
 
 use super::*;
 use crate::config::schedule::Schedule;
@@ -63,15 +63,15 @@ fn scheduled(schedule: &str) -> RealmConfig {
     config
 }
 
-/// One run as it was.
+/// A completed run.
 struct Ran {
     at: Timestamp,
     is_asked: bool,
     plan: TaskPlan,
 }
 
-/// The runs of a task where the leader looks at these moments, after one that was asked for at the start; with some looks somebody asks
-/// for another.
+/// Simulates a task's runs. The first is requested at the start. The leader then checks at each time in `looks`, where
+/// `true` means that an operator requests another run.
 fn runs(
     task: DailyTask,
     config: &RealmConfig,
@@ -212,7 +212,8 @@ fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
 }
 
 proptest! {
-    /// Runs come late, early, twice a day, or not for weeks, and the clock jumps: who was made at any time is invited once.
+    /// Every account is invited once, whenever it was created. Runs may be late, early, twice a day or weeks apart, and
+    /// the clock may jump.
     #[test]
     fn everybody_is_invited_once_and_each_reminder_is_due_in_one_run(
         jumps in proptest::collection::vec(-20_i64..400, 1..40),
@@ -243,7 +244,7 @@ proptest! {
         prop_assert_eq!(reminded, usize::from(first.after < due && due <= last.until));
     }
 
-    /// The leader may be away for weeks, and somebody asks for a run now and then.
+    /// The leader may be away for weeks, and an operator sometimes requests a run.
     #[test]
     fn each_moment_belongs_to_one_run_and_a_run_begins_on_a_chosen_day_or_when_asked_for(
         task in prop::sample::select(vec![
@@ -277,7 +278,7 @@ proptest! {
         };
         for ran in runs.iter().filter(|ran| !ran.is_asked) {
             let shown = Timestamp(ran.at.0.saturating_add_signed(ahead * 60_000));
-            // An evening's may begin in the night after it.
+            // A run scheduled for the evening may start after midnight.
             prop_assert!(is_chosen(shown) || is_chosen(shown.minus(Span::hours(6))), "{}", utc::format(ran.at));
         }
         for (one, next) in runs.iter().zip(runs.iter().skip(1)) {

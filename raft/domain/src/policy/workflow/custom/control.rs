@@ -14,7 +14,7 @@ pub struct FormControl {
     pub id: Identifier,
     /// Its label for users; 1 to 300 characters.
     pub label: String,
-    /// The same in other languages.
+    /// Translations of `label`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub labels: Translations,
     /// Whether it has to be filled in, or ticked.
@@ -31,13 +31,13 @@ pub struct FormControl {
 /// The values that a field accepts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ControlKind {
-    /// Nothing: its label is a text to read.
+    /// No input: the field only displays its label.
     Label,
     /// One line.
     Text(TextBounds),
-    /// One line that is not shown. Only the activity's command receives it.
+    /// One line of masked input. Only the activity's command receives it.
     Secret(TextBounds),
-    /// One of several; 2 to 50.
+    /// One of 2 to 50 options.
     Choice(Vec<String>),
     /// A tick: `yes` or nothing.
     Checkbox,
@@ -47,9 +47,8 @@ pub enum ControlKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TextBounds {
-    /// At least.
     pub least: u16,
-    /// At most; [`TextBounds::MOST`].
+    /// At most [`TextBounds::MOST`].
     pub most: u16,
 }
 
@@ -67,10 +66,10 @@ impl Default for TextBounds {
 /// A problem with the values that a field accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ControlProblem {
-    /// Bounds that nothing fits, or too wide ones.
+    /// The bounds are reversed or out of range.
     #[error("takes 1 to {} characters, and no more at least than at most", TextBounds::MOST)]
     Length,
-    /// No choice.
+    /// The options are too few, too many, repeated or malformed.
     #[error("needs 2 to 50 different things to choose from, each of 1 to 100 characters")]
     Options,
 }
@@ -78,7 +77,7 @@ pub enum ControlProblem {
 /// Why an entered value was not accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EntryProblem {
-    /// Nothing was entered where something has to be.
+    /// A required field is empty.
     Missing,
     /// Too short or too long.
     Length(TextBounds),
@@ -89,7 +88,7 @@ pub enum EntryProblem {
 }
 
 impl ControlKind {
-    /// What a ticked box says.
+    /// The value of a ticked checkbox.
     pub const TICKED: &'static str = "yes";
 
     pub(super) fn problem(&self) -> Option<ControlProblem> {
