@@ -5,7 +5,7 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 readonly fuzz_version=0.13.2
-# A finding is also: more memory than this in all or at once (MiB), or more time than this for one input (seconds).
+# Exceeding a limit is a finding too: total memory (MiB), one allocation (MiB), time for one input (seconds).
 readonly memory=2048 allocation=256 patience=10
 readonly built=target/fuzz/x86_64-unknown-linux-gnu/release
 
@@ -43,7 +43,7 @@ for target in "${targets[@]}"; do
     rm -rf "$found"
     mkdir -p "$found" "$grown"
     start=$SECONDS
-    # A buffer that was read to its end has no pointer into it, and would count as lost.
+    # Leak detection is off: no pointer points into a buffer that was read to its end, so it would count as a leak.
     nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory -detect_leaks=0 \
         -malloc_limit_mb=$allocation -timeout=$patience -print_final_stats=1 -artifact_prefix="$found/" \
         "$grown" "fuzz/corpus/$target" >"$log" 2>&1 || echo "$target stopped early: see $log and $found" >&2

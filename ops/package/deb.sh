@@ -3,8 +3,8 @@
 #
 #   ops/package/deb.sh BINARY OUTDIR     prints the package's path
 #
-# The version is what the binary says. PASSQUORUM_DEB_COMPRESSION=none makes a large package fast (default: xz);
-# SOURCE_DATE_EPOCH makes equal packages of equal files.
+# The package gets the version that the binary reports. PASSQUORUM_DEB_COMPRESSION=none builds faster but larger
+# (default: xz). SOURCE_DATE_EPOCH makes the build reproducible.
 set -euo pipefail
 
 if (($# != 2)); then
@@ -38,7 +38,7 @@ for example in haproxy/haproxy.cfg haproxy/errors/no-node.html haproxy/errors/un
     install -D --mode 644 "$here/../$example" "$doc/examples/$example"
 done
 install -D --mode 644 --target-directory "$doc/examples/runbooks" "$here"/../runbooks/*.md
-# The documents name these files as they lie in the source.
+# The documents refer to these files by their paths in the source tree.
 ln --symbolic examples "$doc/ops"
 
 mkdir "$tree/DEBIAN"

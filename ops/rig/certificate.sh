@@ -1,6 +1,7 @@
 # Read by the scripts of servers that speak TLS, with `dir` and RIG_LISTEN set.
 
-# issue_certificate NAME: an authority of its own in $dir/ca.crt and, with its key, a certificate in $dir/site.pem; once.
+# issue_certificate NAME: creates a certificate authority in $dir/ca.crt, and a certificate with its key in
+# $dir/site.pem. Does nothing if that certificate exists.
 issue_certificate() {
     [[ ! -s $dir/site.pem ]] || return 0
     (

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# HAProxy in front of a cluster of three nodes, with ops/haproxy/haproxy.cfg as it stands: what differs is in the
-# environment, as for operators.
+# HAProxy in front of a cluster of three nodes. It uses ops/haproxy/haproxy.cfg unchanged and configures it through the
+# environment, as operators do.
 #
 #   haproxy.sh up DIR       write a certificate (trust DIR/ca.crt), start, wait until a node is ready behind it
 #   haproxy.sh status DIR   print running or stopped

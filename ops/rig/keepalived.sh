@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Two load balancers with ops/keepalived/keepalived.conf and ops/haproxy/haproxy.cfg as they stand, each in a network namespace of
-# its own with one node behind it: one of them has the address; when its node or its HAProxy is gone, the other one has it, and it
-# stays there when the first is back. While no node is ready behind either, people at the address see the page that is kept for this.
+# Tests failover between two load balancers, with ops/keepalived/keepalived.conf and ops/haproxy/haproxy.cfg unchanged.
+# Each runs in its own network namespace with one node behind it. One holds the virtual address. If its node or its
+# HAProxy stops, the other takes the address over, and keeps it when the first returns. While neither has a ready node,
+# visitors see the outage page.
 #
 #   keepalived.sh DIR       try it; what the programs say is in DIR
 set -euo pipefail
@@ -39,7 +40,7 @@ inside() {
     wait_until 10 "$program runs" runs "$files.pid" "$program"
 }
 
-# It answers 200 to everything, as a node that is ready does to /ready.
+# A stand-in for a node. It answers 200 to every request, as a ready node does to /ready.
 start_node() {
     inside "$1" openssl "$dir/node-$1" s_server -quiet -accept 8443 -www -cert "$dir/node.crt" -key "$dir/node.key"
 }
@@ -58,7 +59,7 @@ says() {
         https://127.0.0.1/ready) == "$2" ]]
 }
 
-# found PLACE RESULT: what keepalived there saw last of its node: failed or succeeded.
+# found PLACE RESULT: whether keepalived's last check of the node in PLACE had this result (failed or succeeded).
 found() { grep --only-matching 'node_is_ready) [a-z]*' "$dir/keepalived-$1.log" | tail -n 1 | grep --quiet "$2"; }
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=node \

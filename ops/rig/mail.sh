@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# An SMTP server that keeps what it takes (mail.py), with a certificate of its own.
+# An SMTP server that stores the mails it receives (mail.py), with a certificate of its own.
 #
 #   mail.sh up DIR       write a certificate (trust DIR/ca.crt), start, wait until it listens
 #   mail.sh down DIR     stop it, and prove that no process of it is left

@@ -1,7 +1,7 @@
 # Sourced by the rig's scripts: waiting on a condition, and stopping what was started.
 
-# wait_until SECONDS WHAT COMMAND...: polls COMMAND until it succeeds, or fails saying WHAT did not happen: at
-# the deadline, or at once when COMMAND returns 2, which means that it never will.
+# wait_until SECONDS WHAT COMMAND...: polls COMMAND until it succeeds. At the deadline it fails and reports that WHAT
+# did not happen. It fails at once if COMMAND returns 2, which means that it will never succeed.
 wait_until() {
     local seconds=$1 what=$2 code
     shift 2
@@ -22,8 +22,8 @@ wait_until() {
     done
 }
 
-# start_group PIDFILE LOG COMMAND...: starts COMMAND as the leader of a process group of its own. Returns once the
-# process is COMMAND (until then it is still this shell, and nobody could tell it from another) or has ended.
+# start_group PIDFILE LOG COMMAND...: starts COMMAND as the leader of a new process group. Returns once the process has
+# executed COMMAND or has ended. Before that it is a copy of this shell and cannot be recognised by its name.
 start_group() {
     local file=$1 log=$2 pid
     shift 2
@@ -40,11 +40,11 @@ runs() {
     [[ -n $pid && $(readlink "/proc/$pid/exe") == */"$2" ]]
 }
 
-# Zombies do not count: they have ended, and wait for the machine's first process to notice.
+# Zombies do not count: they have ended and only wait for init to reap them.
 group_is_gone() { ! pgrep --pgroup "$1" --runstates D,R,S,T,t >/dev/null; }
 
-# stop_group PIDFILE NAME: ends the process in PIDFILE, which leads its process group, and proves all of the
-# group gone; by SIGTERM first, by SIGKILL when that was not heard.
+# stop_group PIDFILE NAME: stops the process group whose leader is in PIDFILE, and checks that no member is left. Sends
+# SIGTERM first, then SIGKILL if needed.
 stop_group() {
     local file=$1 name=$2 pid
     if runs "$file" "$name"; then

@@ -14,9 +14,9 @@
 # Needs root, for the ports of LDAP and Kerberos and for a private mount namespace, in which DIR's own
 # resolv.conf and hosts stand in for those of the machine. Several domains run at once on several addresses:
 #   RIG_DC_IP=127.0.0.11  RIG_DC_NAME=dc1  RIG_REALM=CORP.EXAMPLE.TEST  RIG_CACHE=~/.cache/passquorum-rig
-# The cached domain may be one that was made at another address, RIG_MADE_AT: that takes a second, not half a minute, and serves
-# whoever goes by the address, since its DNS still tells the other one.
-# And for a second controller, each time, RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
+# RIG_MADE_AT reuses a cached domain that was made at another address, which takes a second instead of half a minute.
+# Clients must then connect by IP address, since the domain's DNS still returns the other one.
+# Every call for a second controller needs RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -96,8 +96,8 @@ CONF
     dreplsrv:periodic_startup_interval = 1
     kccsrv:periodic_interval = 5
     kccsrv:periodic_startup_interval = 1
-    # Each change, such as somebody's first logon, is a dozen syncs, in which nobody else is answered: many seconds on a busy disk. Only
-    # a loss of power would need them, not a controller that is killed.
+    # Each change, such as a user's first logon, costs a dozen disk syncs that block all other requests, for many
+    # seconds on a busy disk. The syncs only matter after a loss of power, not after a controller is killed.
     ldb:nosync = true
     # By default the previous password still binds for an hour; here each test must see which one holds.
     old password allowed period = 0
@@ -248,7 +248,7 @@ restore() {
     local file
     file=$(cached)
     mkdir -p "$cache"
-    # One maker at a time: the others wait, and then find the cache made.
+    # Only one process builds the cache. The others wait and then use it.
     exec {lock}>"$file.lock"
     flock "$lock"
     if [[ ! -e $file ]]; then

@@ -1,5 +1,5 @@
-// Keeps the cluster page fresh: puts the server's own fragment in place of the old one, but not under the hands of who is
-// in it with the keyboard. Without scripts the page reloads itself.
+// Refreshes the cluster page with a fragment from the server, unless the keyboard focus is inside that fragment.
+// Without scripts the page reloads itself.
 
 const PAUSE = 2000;
 

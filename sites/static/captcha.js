@@ -1,5 +1,5 @@
-// The browser's part of the check: finds a number whose hash together with the challenge begins with enough zero bits, a
-// little at a time, so that the page stays usable. Whoever would rather answer the question can.
+// The CAPTCHA's proof of work: finds a number whose hash with the challenge begins with enough zero bits. It works in
+// short slices, so that the page stays usable. The user may answer the question instead.
 
 const SLICE = 25;
 

@@ -1,5 +1,5 @@
-// Drag and drop in the workflow designer. A drop presses the button that the page has for it, so that the server does
-// everything, as it does for who uses the buttons.
+// Drag and drop in the workflow designer. A drop presses a button of the page, so the server does all the work, just as
+// when the administrator uses the buttons.
 
 const form = document.getElementById("design");
 const list = form.querySelector("[data-items]");
@@ -11,7 +11,7 @@ let dragged = null;
 
 const items = () => [...list.querySelectorAll("[data-item]")];
 
-// Where it would land: before the first item whose middle is below the pointer.
+// Where the dragged item would land: before the first item whose middle is below the pointer.
 function place(y) {
   const below = items().findIndex((item) => {
     const { top, height } = item.getBoundingClientRect();

@@ -1,5 +1,5 @@
-// Comfort on top of pages that work without it: show what is typed, follow the password rules, guard against a
-// second submit. Nothing typed leaves the page except by the form itself.
+// Conveniences for pages that also work without scripts: reveal typed secrets, check password rules while the user
+// types, prevent a second submit. Input leaves the page only through the form.
 
 const kinds = [/\p{Lu}/u, /\p{Ll}/u, /[\p{Lt}\p{Lm}\p{Lo}]/u, /\p{N}/u, /[^\p{L}\p{N}]/u];
 
@@ -58,7 +58,7 @@ const checks = {
 
 const words = document.getElementById("main").dataset;
 
-// `shown` says how the field begins; a masked field's own text shows while the button offers to hide it.
+// Adds a button that shows or hides the field's text. `shown` is the initial state.
 function addReveal(input, shown) {
   const button = document.createElement("button");
   button.type = "button";
@@ -127,7 +127,7 @@ for (const list of document.querySelectorAll("[data-rules]")) followRules(list);
 for (const item of document.querySelectorAll("[data-script-only]")) item.hidden = false;
 document.querySelector("[data-focus]")?.focus();
 
-// The page stays where the answer is a file.
+// Prevent a second submit. Forms that download a file are exempt, since their page stays open.
 for (const form of document.querySelectorAll("form[method=post]:not([data-file])")) {
   let sent = false;
   form.addEventListener("submit", (event) => {

@@ -1,5 +1,5 @@
-// Tells how hard a new password would be to guess. The estimator and its list of common passwords are half a megabyte, so
-// they are fetched once somebody begins to type one. Nothing typed leaves the page.
+// Shows how hard a new password would be to guess. The estimator and its list of common passwords are half a megabyte,
+// so they are fetched only when the user begins to type. No input leaves the page.
 
 const shown = document.querySelector("[data-strength]");
 const input = document.getElementById(shown.dataset.strength);

@@ -43,13 +43,13 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::language::Language;
 
-/// One kind of activity, by its settings.
+/// One kind of activity. The type of its settings implements this.
 #[async_trait]
 pub(crate) trait ActivityHandler: Sync {
-    /// What administrators call it.
+    /// Its name for administrators.
     fn label(&self) -> &'static str;
 
-    /// What the forms of the designer call it.
+    /// Its key in the designer's forms.
     fn key(&self) -> &'static str;
 
     /// What it does, in a sentence for administrators.
@@ -60,23 +60,24 @@ pub(crate) trait ActivityHandler: Sync {
         &[]
     }
 
-    /// What the bar above a task's pages says of it; nothing of one without a page.
+    /// Its label in the progress bar. None if it has no page.
     fn part(&self) -> Option<Key> {
         None
     }
 
-    /// What it would do in the directory or the realm, as a dry run tells administrators.
+    /// What it would change in the directory or the realm, for an administrator's dry run.
     fn effect(&self, _: &UserRecord) -> Option<String> {
         None
     }
 
-    /// What its page shows; `form` is what was submitted, where the page is shown again. Nothing is counted, sent or changed.
+    /// The content of its page. `form` is the last input, if the page is shown again. This counts, sends and changes
+    /// nothing.
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure>;
 
-    /// What its page shows of an example: nothing is read, and nobody is meant. None where it has no page.
+    /// A preview of its page, which needs no user and reads nothing. None if it has no page.
     fn example(&self, sample: &Sample<'_>) -> Option<StepView>;
 
-    /// Takes what was submitted.
+    /// Handles the submitted form.
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
@@ -84,7 +85,7 @@ pub(crate) trait ActivityHandler: Sync {
         Ok(None)
     }
 
-    /// Whether the page shows again what was entered in a field; nothing that is secret.
+    /// Whether a field keeps its input when the page is shown again. Never true for a secret.
     fn shows_again(&self, _field: &str) -> bool {
         false
     }
@@ -112,7 +113,7 @@ fn handler(activity: &Activity) -> &dyn ActivityHandler {
     }
 }
 
-/// What the pages of an example are made from.
+/// The data for the preview of a page.
 pub struct Sample<'a> {
     pub policy: &'a ManagementPolicy,
     pub workflow: &'a str,
@@ -120,17 +121,17 @@ pub struct Sample<'a> {
     pub language: Option<&'a Language>,
 }
 
-/// What administrators call an activity.
+/// An activity's name for administrators.
 pub fn label(activity: &Activity) -> &'static str {
     handler(activity).label()
 }
 
-/// What the forms of the designer call an activity.
+/// An activity's key in the designer's forms.
 pub fn key(activity: &Activity) -> &'static str {
     handler(activity).key()
 }
 
-/// What a kind of activity is called, and does, in the words of the designer.
+/// How the designer names and describes a kind of activity.
 #[derive(Debug, Clone, Copy)]
 pub struct Kind {
     pub key: &'static str,
@@ -138,23 +139,22 @@ pub struct Kind {
     pub about: &'static str,
 }
 
-/// The kind of an activity.
 pub fn kind(activity: &Activity) -> Kind {
     let handler = handler(activity);
     Kind { key: handler.key(), label: handler.label(), about: handler.about() }
 }
 
-/// The settings of an activity that a description is enough for.
+/// The settings of an activity whose form fields can be generated from their descriptions.
 pub fn settings(activity: &Activity) -> &'static [Setting] {
     handler(activity).settings()
 }
 
-/// What the bar above a task's pages says of an activity; nothing of one without a page.
+/// An activity's label in the progress bar. None if it has no page.
 pub fn part(activity: &Activity) -> Option<Key> {
     handler(activity).part()
 }
 
-/// What an activity would do, and what it would ask before that.
+/// What an activity would change, and which command it would run first.
 pub fn effect(activity: &Activity, record: &UserRecord) -> Option<String> {
     let effect = handler(activity).effect(record)?;
     Some(match activity.around().and_then(|around| around.command.as_ref()) {
@@ -176,18 +176,18 @@ pub(crate) async fn show(
     Ok(around::saying(said, handler(activity).show(context, form).await?))
 }
 
-/// The same of an example.
+/// A preview of an activity's page.
 pub fn example(activity: &Activity, sample: &Sample<'_>) -> Option<StepView> {
     Some(around::example(activity, handler(activity).example(sample)?))
 }
 
-/// What of a form the same page shows again.
+/// The fields that keep their input when the page is shown again.
 pub(crate) fn shown_again(activity: &Activity, form: &Form) -> Vec<(String, String)> {
     let fields = form.iter().filter(|(name, _)| handler(activity).shows_again(name));
     fields.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-/// Takes what was submitted, once whatever stands around the activity lets it.
+/// Handles a submitted form. The activity acts only if the script and command around it allow that.
 pub(crate) async fn submit(
     context: &Context<'_>,
     activity: &Activity,
@@ -197,7 +197,7 @@ pub(crate) async fn submit(
     around::carry_out(context, activity.around(), taken).await
 }
 
-/// What a run would keep from what stands around an activity; that refuses or fails as it would.
+/// The values that a run would store after the script around an activity. The script refuses or fails as in a real run.
 pub(crate) async fn would_keep(context: &Context<'_>, activity: &Activity) -> Result<Values, Failure> {
     match activity.around() {
         Some(around) => around::rehearse(context, around).await,

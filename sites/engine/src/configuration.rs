@@ -1,4 +1,4 @@
-//! How the configuration is changed, what is looked at before, and what its history shows.
+//! Changes to the configuration, the checks before them, and their history.
 
 pub mod bundles;
 pub mod editing;

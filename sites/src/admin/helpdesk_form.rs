@@ -1,4 +1,4 @@
-//! The helpdesk of a policy as sections of its form, and back.
+//! Shows a policy's helpdesk settings as sections of its form, and reads them back.
 
 use super::fields::Fields;
 use super::inputs::{Control, Input, Section};
@@ -15,7 +15,7 @@ const DENIED: &str = "helpdesk.denied";
 const VERIFICATION: &str = "helpdesk.verification";
 const HOW: &str = "helpdesk.verification.how";
 const CHARACTERS: &str = "helpdesk.verification.characters";
-/// What the form proposes.
+/// The number of characters that the form proposes.
 const USUAL_CHARACTERS: u32 = 3;
 const HOW_OPTIONS: [(&str, &str); 3] = [
     ("types", "The operator types the answer"),

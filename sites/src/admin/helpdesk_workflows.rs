@@ -1,4 +1,5 @@
-//! The workflows of a policy's helpdesk as sections of its form, and back: one for each, and an empty one while there may be more.
+//! Shows a policy's helpdesk workflows as sections of its form, and reads them back. Each workflow has one section. An
+//! empty one follows if there is room for another workflow.
 
 use super::designer::custom;
 use super::fields::Fields;
@@ -115,7 +116,8 @@ pub(super) fn read(
     workflows
 }
 
-/// The input of what the configuration's check names below a policy, if that is in a workflow's own form.
+/// Maps the path of a problem within a policy to the name of its input. None unless the path is in the form that a
+/// workflow begins with.
 pub(super) fn input_of(path: &str) -> Option<String> {
     let (workflow, of_form) = path.strip_prefix("helpdesk.workflows[")?.split_once("].first.")?;
     Some(format!("helpdesk.workflows[{workflow}].first.{}", custom::input_at(of_form)))

@@ -1,5 +1,5 @@
-//! Finds a setting by what it is called or said of it. The index is the forms themselves, made for each search, so that it
-//! knows every field that they have and no other. What is entered in them is not looked at.
+//! Finds a setting by its name or description. Each search builds the forms and uses them as its index, so it knows
+//! exactly their fields. It does not search their values.
 
 use super::edit::{Desk, Editor};
 use super::inputs::element_id;
@@ -13,9 +13,9 @@ use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
 use passquorum_sites_engine::visitor::Form;
 
-/// Settings that are shown at most.
+/// The most results that the page shows.
 const MOST: usize = 50;
-/// Characters of a search that are looked at.
+/// A query is cut to this many characters.
 const LONGEST: usize = 100;
 
 #[derive(Template)]
@@ -25,7 +25,7 @@ struct SearchPage {
     part: &'static str,
     query: String,
     found: Vec<Setting>,
-    /// How many more there are.
+    /// The number of results that are not shown.
     more: usize,
 }
 
@@ -41,7 +41,7 @@ struct Setting {
 }
 
 impl Setting {
-    /// How well it fits: all words in what it is called first, then all anywhere; none when a word is nowhere.
+    /// Returns 0 if label and name contain all words, 1 if the setting's texts together do, and otherwise none.
     fn rank(&self, words: &[String]) -> Option<u8> {
         let called = format!("{} {}", self.label, self.name).to_lowercase();
         let said = format!("{called} {} {} {}", self.hint, self.section, self.form).to_lowercase();
@@ -89,7 +89,7 @@ fn settings(editor: Editor) -> Vec<Setting> {
     settings
 }
 
-/// The settings that fit, the best first.
+/// Shows the matching settings, the best first.
 pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
     let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
     let query: String = asked.text("q").unwrap_or("").trim().chars().take(LONGEST).collect();

@@ -1,4 +1,4 @@
-//! What operators do for people: whom they may help, with what, after which verification, and how it is told.
+//! Helpdesk tasks: whom operators may help, with which tasks, after which verification, and how tasks are reported.
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
@@ -46,7 +46,7 @@ pub(crate) fn configure(world: &World, helpdesk: HelpdeskPolicy) {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
 }
 
-/// Everything may be done, by the realm's operators.
+/// A policy that allows the realm's operators every task.
 pub(crate) fn all() -> HelpdeskPolicy {
     HelpdeskPolicy { tasks: HelpdeskTask::ALL.into(), ..HelpdeskPolicy::default() }
 }
@@ -66,7 +66,7 @@ async fn find(browser: &mut Browser, account: &str) -> Page {
     browser.submit("/helpdesk/find", &[("name", account)]).await
 }
 
-/// The fields by which a form of a person's page names them.
+/// The fields that identify the user and the form on a user's page.
 fn named(world: &World, account: &str, once: &str) -> Vec<(&'static str, String)> {
     let guid = world.directory.user(account).record.user.guid.to_string();
     vec![("name", format!("EXAMPLE\\{account}")), ("guid", guid), ("once", once.to_owned())]
@@ -90,7 +90,7 @@ const TASK_FORMS: [TaskForm; 7] = [
     ("/helpdesk/enable", HelpdeskTask::EnableAccount, &[]),
 ];
 
-/// Wrong answers until the person is locked out.
+/// Sends wrong answers until the user is locked out.
 async fn lock_out(world: &World, account: &str) {
     let wrong = ANSWERS.map(|(field, _)| (field, "wrong answer"));
     let mut browser = Browser::new(world.node("n1"));
@@ -220,7 +220,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
     let mut browser = hilda(&world).await;
     let subject = world.consensus.state().tickets().next().unwrap().subject;
     for (path, task, more) in TASK_FORMS {
-        // Self-service being locked keeps the helpdesk from nothing.
+        // A self-service lock blocks no helpdesk task.
         if matches!(task, HelpdeskTask::UnlockProfile | HelpdeskTask::AssignPasscode) {
             lock_out(&world, "alice").await;
         }
@@ -250,7 +250,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
             assert_eq!(changes.len(), 1, "{path}: {changes:?}");
             world.directory.edit("alice", |user| user.record.status.must_change_password = false);
             let again = act(&mut browser, path, &fields, more).await;
-            // What the first one did may have made the second pointless before it comes to its ticket.
+            // The first request may have made the task needless, so the second may fail before its ticket is checked.
             assert_ne!(again.status, StatusCode::OK, "{path}: {}", again.html);
             assert_eq!(world.directory.changes.lock().unwrap().len(), 1, "{path} again");
             let whole: Vec<_> = fields.iter().filter(|(name, _)| *name != "once").cloned().collect();
@@ -389,7 +389,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
     assert!(!page.html.contains("action=\"/helpdesk/enforce-update\""), "it is so already");
     assert_eq!(digest(), Some(RequirementsDigest::OUTDATED), "what legacy clients are told by");
 
-    // What is asked there is less than what a new password takes.
+    // Unlocking may need a weaker proof than a new password, so it does not ask for new questions.
     let mut alice = Browser::new(world.node("n1"));
     start(&mut alice, "unlock-account", "alice").await;
     assert_eq!(alice.post(STEP, &ANSWERS).await.heading(), "Unlock your account");

@@ -1,4 +1,5 @@
-//! The search for oneself: off until it is turned on, behind a check, counted, and without those whom no policy serves.
+//! A visitor's search for their own account. It is off by default, needs a CAPTCHA, is counted, and shows only users
+//! whom a policy serves.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what a test reads must be there")]
 

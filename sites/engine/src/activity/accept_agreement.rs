@@ -1,5 +1,5 @@
-//! *Display user agreement*: a text that must be accepted before the task goes on. As long as nobody has proved who they
-//! are it is the same for everyone but for the name that was typed, so it says nothing about whether the person exists.
+//! *Display user agreement*: a text that the user must accept to continue. Until they have proved who they are, the
+//! text varies only by the typed name, so it does not reveal whether the user exists.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -59,7 +59,6 @@ fn view(text: &str) -> StepView {
     StepView::Agreement { paragraphs: paragraphs.map(str::to_owned).collect() }
 }
 
-/// The step in words.
 pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
     let accept = Field::new("accept", texts.text("accept"), Takes::Checkbox);
     let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).asking([accept]);

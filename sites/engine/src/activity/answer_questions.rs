@@ -1,6 +1,6 @@
-//! *Authenticate with Q&A profile*. The attempt is committed as counted before the profile is even read; then every
-//! answer is checked, whatever the others are. A user without a profile, and a name that is nobody's, are asked
-//! questions that fit the policy, cost the same hashing, and always fail.
+//! *Authenticate with Q&A profile*. The attempt is committed as counted before the profile is read. Then every answer
+//! is checked, even after a wrong one. Users without a profile and unknown names get decoy questions that fit the
+//! policy. Their answers cost the same hashing and always fail.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -25,7 +25,7 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
 
-/// More answers than any page asks for are not looked at.
+/// The most answers that are read from a form. No page asks for more.
 const MOST: usize = 100;
 
 #[async_trait]
@@ -72,7 +72,7 @@ impl ActivityHandler for QuestionAuthentication {
         let sheet = sheet(context, self, profile.as_ref())?;
         let given = answers.len();
         let mut answers = answers;
-        // Whatever is asked, as much is hashed for everyone.
+        // Hash at most one answer per question, so that the cost is the same with and without a profile.
         answers.truncate(sheet.texts.len());
         let right = match (profile, sheet.places) {
             (Some(profile), Some(places)) => {
@@ -83,7 +83,7 @@ impl ActivityHandler for QuestionAuthentication {
                 app.hasher.run(move || spend(&answers, cost)).await??
             }
         };
-        // No question asked proves nothing.
+        // A step that asked no question proves nothing.
         let asked = sheet.texts.len();
         let all_right =
             asked > 0 && given == asked && right.len() == asked && right.iter().all(|right| *right);
@@ -109,7 +109,6 @@ impl ActivityHandler for QuestionAuthentication {
     }
 }
 
-/// The step in words.
 pub(super) fn form(questions: &[String], texts: &Texts) -> StepForm {
     let field = |(index, text): (usize, &String)| {
         Field::typed(format!("answer-{index}"), texts.written(text), Typing::Secret)
@@ -119,7 +118,7 @@ pub(super) fn form(questions: &[String], texts: &Texts) -> StepForm {
         .asking(questions.iter().enumerate().map(field))
 }
 
-/// The questions that a person might be asked who has registered what the policy wants.
+/// Questions for a preview, as for a user whose profile meets the policy.
 fn example(settings: &QuestionAuthentication, qa: &QaPolicy, language: Option<&Language>) -> Vec<String> {
     let wanted = match &settings.ask {
         AskedQuestions::These(ids) => {
@@ -137,14 +136,14 @@ fn example(settings: &QuestionAuthentication, qa: &QaPolicy, language: Option<&L
     questions.filter(|(sort, _)| may_ask(sort)).map(|(_, text)| text).take(wanted).collect()
 }
 
-/// What is asked of one person in one run.
+/// The questions for one user in one run.
 struct Sheet {
     texts: Vec<String>,
-    /// Where in the profile each stands; none when nobody passes with any answer.
+    /// The position of each question in the profile. None if no answers can pass.
     places: Option<Vec<usize>>,
 }
 
-/// The questions. They look the same for whoever has no profile, or one with which nobody passes.
+/// Chooses the questions. They do not reveal whether the user has a profile that can pass.
 fn sheet(
     context: &Context<'_>,
     settings: &QuestionAuthentication,
@@ -155,7 +154,7 @@ fn sheet(
         AskedQuestions::These(ids) => {
             let texts = ids.iter().map(|id| Some(qa.listed(*id)?.said_in(language).to_owned()));
             let texts = texts.collect::<Option<Vec<_>>>().ok_or_else(task_changed)?;
-            // As below: one that operators could not see has to be among them.
+            // As below: at least one of the answers must be hidden from operators.
             let places = |profile: &QaProfile| {
                 let places = ids.iter().map(|id| profile.place_of(*id)).collect::<Option<Vec<_>>>();
                 places.filter(|all| all.iter().any(|place| may_prove(qa, profile, *place)))
@@ -176,8 +175,9 @@ fn sheet(
     let is_enough = wanted.is_none_or(|wanted| proving.len() >= wanted);
     if !proving.is_empty() && (is_enough || settings.too_few == TooFew::AskAll) {
         let wanted = wanted.filter(|_| is_enough);
-        // What operators could see proves nothing by itself. Where all is asked it is asked too: else a few would do in place of all.
-        // Of a question that is not on the list any more nobody knows whether it was for the helpdesk alone.
+        // Answers that operators could see prove nothing alone. A step that asks all questions still includes them:
+        // otherwise a few answers would be enough. It leaves out those that the policy no longer lists, since they may
+        // have been for the helpdesk only.
         let is_listed = |entry: &ProfileEntry| qa.sort_of(&entry.question.origin).is_some();
         let more = seen.into_iter().filter(|(_, entry)| wanted.is_none() && is_listed(entry));
         let text = |entry: &ProfileEntry| qa.text_of(&entry.question, language).to_owned();
@@ -208,15 +208,15 @@ fn spend(answers: &[Answer], cost: HashCost) -> Result<Vec<bool>, HashError> {
     answers.iter().map(|answer| AnswerHash::spend(answer, cost).map(|()| false)).collect()
 }
 
-/// So many of the questions, each with its place. A draw is fixed for the person, the step and the day on which the run ends: whoever
-/// begins anew does not get others until they suit.
+/// Draws `wanted` questions, each with its position. The draw is fixed for the user, the step and the day on which the
+/// run expires. So an attacker cannot restart the task until easier questions come up.
 fn drawn(
     context: &Context<'_>,
     wanted: Option<usize>,
     questions: Vec<(usize, String)>,
 ) -> Result<Vec<(usize, String)>, Failure> {
     let Some(wanted) = wanted else { return Ok(questions) };
-    // A later step draws anew; the first keeps the name that it has always had.
+    // Each later step has its own draw. The first keeps its original purpose string, so its draw does not change.
     let purpose = match context.earlier_questions() {
         0 => "question".to_owned(),
         earlier => format!("question of step {earlier}"),
@@ -235,8 +235,8 @@ fn drawn(
     Ok(drawn)
 }
 
-/// What is stored of the user's profile, if there is a user. What is not a profile of ours counts as none: to say more
-/// would tell that the user exists.
+/// Reads the user's profile, if there is a user. A foreign or unreadable value counts as no profile: an error would
+/// reveal that the user exists.
 pub(super) async fn stored(context: &Context<'_>) -> Result<Stored, Failure> {
     let Some(user) = context.user() else { return Ok(Stored::Nothing) };
     let directory = context.directory(user).await?;
@@ -250,8 +250,8 @@ pub(super) async fn stored(context: &Context<'_>) -> Result<Stored, Failure> {
     }
 }
 
-/// Has the audit say that another hand put the person's profile there. What is shown and how a step ends must not depend on this
-/// record.
+/// Records in the audit that the user's profile was written outside passquorum. The page and the result of the step
+/// must not depend on this record.
 pub(super) async fn tell_rewritten(context: &Context<'_>) {
     let (event, subject) = (AuditEvent::ProfileRewritten, Some(context.subject()));
     let record = Action::Record { event, subject };

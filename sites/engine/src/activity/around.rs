@@ -1,14 +1,15 @@
-//! What administrators have asked around a built-in activity: a script before its page, a script and a command before it does
-//! its work.
+//! The script and command that administrators may put around a built-in activity. The script runs before the page is
+//! shown. Script and command run before the activity does its work.
 //!
-//! Invariants: an activity that has one does nothing before every part of it answered and none refused, but for a code that it sends
-//! by mail on the way, for which it asks the script before its page; one that fails ends the step. Once a command is asked, the rest
-//! is done whether or not somebody waits for it. Nothing that was typed into a built-in form is told.
+//! Invariants: the activity does nothing until script and command have answered and neither has refused. The one
+//! exception is a code that it mails along the way: that only needs the script's consent to the page. If script or
+//! command fails, the step ends. Once the command has started, the step runs to its end even if the browser goes away.
+//! Neither receives the input of a built-in form.
 //!
-//! A refusal is no oracle. Only activities behind a proof of who somebody is may have a script, and a page that proves it at the
-//! same time has none: with one around *Change password* the current password is asked for on a page before ([`plan`]). So whoever
-//! is refused is a person who exists, and passed; attempts were counted before that, as ever. The form is judged first, and what
-//! is wrong with it is told whatever a script would say.
+//! A refusal is no oracle. Only activities after a proof of identity may have a script, and a page that itself takes
+//! the proof has none. If *Change password* has a script, an earlier page asks for the current password ([`plan`]). So
+//! a refused user exists and has passed a proof, whose attempts were counted as usual. The form is validated first, and
+//! the user sees its errors whatever the script would answer.
 //!
 //! [`plan`]: crate::run::plan
 
@@ -21,18 +22,18 @@ use passquorum_domain::policy::workflow::{Activity, Around};
 use passquorum_domain::ports::ExtensionError;
 use passquorum_domain::types::error_code::ErrorCode;
 
-/// What a built-in activity makes of a form.
+/// The result of submitting a form to a built-in activity.
 pub(crate) enum Taken {
-    /// Something is wrong with it.
+    /// The form has errors.
     Wrong(Problems),
-    /// The same activity goes on so: it does not come to what it is there for yet.
+    /// A verdict that applies without script or command, such as a move to the activity's next page.
     Aside(Verdict),
-    /// It is right. This does what it asks for; until then nothing is done.
+    /// The form is valid. This future does the requested work, and nothing happens until it is polled.
     Right(Work),
 }
 
 impl From<Verdict> for Taken {
-    /// The verdict of an activity around which nothing may stand.
+    /// The verdict of an activity that cannot have a script or command around it.
     fn from(verdict: Verdict) -> Self {
         Self::Aside(verdict)
     }
@@ -41,7 +42,7 @@ impl From<Verdict> for Taken {
 type Work = BoxFuture<'static, Result<Verdict, Failure>>;
 
 impl Taken {
-    /// A form that asks for one thing under a ticket.
+    /// A valid form whose work is one change under a ticket.
     pub(super) fn right(work: Ticketed, verdict: fn(TicketEnd) -> Verdict) -> Self {
         Self::Right(Box::pin(async move { work.await.map(verdict) }))
     }
@@ -51,29 +52,29 @@ async fn script<'a>(context: &'a Context<'_>, around: &'a Around) -> Result<Scri
     Script::of(context, &around.script, &around.reads).await
 }
 
-/// What the page says beside its own words; nobody who is refused comes to it.
+/// The texts that the script adds to the page. Fails if the script refuses the user.
 pub(super) async fn before_page(context: &Context<'_>, around: &Around) -> Result<Vec<String>, Failure> {
     script(context, around).await?.before_page().await
 }
 
-/// The page with that.
+/// Adds the script's texts to a page.
 pub(super) fn saying(said: Vec<String>, view: StepView) -> StepView {
     if said.is_empty() { view } else { StepView::Said(said, Box::new(view)) }
 }
 
-/// The page of an example.
+/// Adds a placeholder for the script's texts to a preview.
 pub(super) fn example(activity: &Activity, view: StepView) -> StepView {
     let has_script = activity.around().is_some_and(|around| !around.script.trim().is_empty());
     let said = has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
     saying(said.into_iter().collect(), view)
 }
 
-/// What the run would keep; the command is not asked.
+/// Runs the script but not the command, and returns the values that the run would store.
 pub(super) async fn rehearse(context: &Context<'_>, around: &Around) -> Result<Values, Failure> {
     script(context, around).await?.before_deed(&Entered::new()).await?.map_err(refusal)
 }
 
-/// Does what a form asks for, once whatever stands around the activity lets it.
+/// Does the work of a valid form, if the script and command around the activity allow it.
 pub(super) async fn carry_out(
     context: &Context<'_>,
     around: Option<&Around>,
@@ -92,7 +93,8 @@ pub(super) async fn carry_out(
     };
     let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
     let command = ask_first(context, script.command(command, Entered::new(), values))?;
-    // Both go on when the browser goes away: whoever sends the form again is told that the step was taken already.
+    // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
+    // already taken.
     tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "an activity that runs a command first panicked");
         Ok(Verdict::Finished(Ending::Unknown))
@@ -104,11 +106,11 @@ async fn after_command(
     work: Work,
 ) -> Result<Verdict, Failure> {
     Ok(match command.await? {
-        // The command's ticket is used up, so that the run goes on however the work ends.
+        // The command's ticket is used, so the progress must change even if the work fails.
         TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(Verdict::Failed)),
         TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
         TicketEnd::Refused(error) => Verdict::Failed(error.into()),
-        // Whatever became of the command, the activity has done nothing.
+        // The command's outcome is unknown, but the activity itself has done nothing.
         TicketEnd::Unknown => Verdict::Failed(Failure::new(ErrorCode::CommandFailed)),
         TicketEnd::NotOpened(failure) => Verdict::Failed(failure),
     })

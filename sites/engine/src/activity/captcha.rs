@@ -1,8 +1,9 @@
-//! *Display CAPTCHA*, with nobody else's help: the browser finds a number that takes work to find, or its user answers a
-//! question, and not too quickly.
+//! *Display CAPTCHA*, without a third-party service. Either the browser computes a proof of work, or the user answers a
+//! question after a minimum delay.
 //!
-//! A challenge is a time and a keyed hash of it and of what the check is for: a run and its step, or a search. So nothing is kept of
-//! it, any node can judge it, and it is of use there only, where whoever passed gets no further by passing again.
+//! A challenge is a timestamp and a keyed hash of that timestamp and a scope: one step of a run, or one search. So
+//! nodes store nothing, and any node can verify it. It is valid only in its scope, where passing a second time gains
+//! nothing.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -21,7 +22,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use std::fmt::Write as _;
 use subtle::ConstantTimeEq as _;
 
-/// The field that brings a challenge back.
+/// The form field that sends the challenge back.
 const CHALLENGE: &str = "challenge";
 
 #[async_trait]
@@ -79,10 +80,10 @@ impl ActivityHandler for Captcha {
     }
 }
 
-/// Bytes that are fixed for what a check is for and a purpose, and unforeseeable without the realm key.
+/// Derives bytes from the scope of the check and a purpose. Without the realm key they are unpredictable.
 type Draw<'a> = dyn Fn(&str) -> Result<[u8; 32], Failure> + Send + Sync + 'a;
 
-/// A check of whoever wants to go on.
+/// A CAPTCHA that a visitor must pass to continue.
 pub struct Check<'a> {
     pub ports: &'a Ports,
     pub origin: Origin,
@@ -115,7 +116,7 @@ impl<'a> Check<'a> {
         Ok(Challenge { made_at, text, terms: (2 + first % 18, 2 + second % 18) })
     }
 
-    /// The one that a form carries, if it is one of ours for this.
+    /// The challenge in a form, if the realm issued it for this scope.
     fn given(&self, form: &Form) -> Result<Option<Challenge>, Failure> {
         let given = form.text(CHALLENGE).unwrap_or("");
         let Some(made_at) = given.split('.').next().and_then(|at| at.parse().ok()) else { return Ok(None) };
@@ -124,13 +125,13 @@ impl<'a> Check<'a> {
         Ok(same.then_some(ours))
     }
 
-    /// How long an answer is too early yet.
+    /// How much longer the visitor must wait before answering.
     fn left(&self, challenge: &Challenge) -> Option<Span> {
         let waited = self.ports.now().since(challenge.made_at);
         self.settings.pause.0.checked_sub(waited.0).filter(|left| *left > 0).map(Span)
     }
 
-    /// The same question as long as it cannot be answered yet, else another one.
+    /// The page of the check. It keeps the form's challenge until the delay is over, and otherwise has a new one.
     pub fn view(&self, form: Option<&Form>) -> Result<StepView, Failure> {
         let kept = match form {
             Some(form) => self.given(form)?.filter(|kept| self.left(kept).is_some()),
@@ -143,7 +144,7 @@ impl<'a> Check<'a> {
         Ok(view(self.settings, challenge.text, challenge.terms))
     }
 
-    /// What is wrong with what was sent; nothing for whoever passes.
+    /// Returns the errors in the answer. Empty if the visitor passes.
     pub async fn judge(&self, form: &Form) -> Result<Problems, Failure> {
         let mut problems = Problems::default();
         let Some(challenge) = self.given(form)? else {
@@ -183,7 +184,7 @@ fn view(settings: Captcha, challenge: String, terms: (u8, u8)) -> StepView {
     StepView::Captcha { challenge, bits: settings.difficulty, terms, pause }
 }
 
-/// The step in words: a number that takes work to find, or the answer to a question. Either will do.
+/// The form takes a proof of work or the answer to a question. Either is enough.
 pub(super) fn form(
     challenge: String,
     bits: u8,

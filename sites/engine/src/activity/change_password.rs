@@ -1,7 +1,8 @@
-//! *Change password*: the current password and the new one on one page. The current one proves who the person is, is
-//! counted like every other attempt, and is never carried from page to page.
+//! *Change password*: the current password and the new one on one page. The current one proves who the user is. It
+//! counts as an attempt and is never carried from page to page.
 //!
-//! Before it is proved right, the page shows the policy's own rules only: the domain's may differ from user to user.
+//! Until the current password is verified, the page shows only the policy's rules: the domain's may differ from user to
+//! user.
 
 use super::around::Taken;
 use super::check_password::{self, Checked};

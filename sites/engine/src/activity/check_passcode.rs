@@ -1,4 +1,4 @@
-//! *Authenticate with passcode*: one that the helpdesk assigned, spent by this.
+//! *Authenticate with passcode*: checks and spends a passcode that the helpdesk assigned.
 
 use super::around::Taken;
 use super::spend::spend;
@@ -66,7 +66,6 @@ impl ActivityHandler for PasscodeAuthentication {
     }
 }
 
-/// The step in words.
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
         .saying(Paragraph::soft([texts.text("passcode-lead")]))

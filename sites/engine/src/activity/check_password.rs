@@ -1,4 +1,4 @@
-//! *Authenticate with password*: a bind as the user. Counted first; a name that is nobody's costs a try as well.
+//! *Authenticate with password*: a bind as the user. The attempt is counted first, also for an unknown name.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -59,7 +59,6 @@ impl ActivityHandler for PasswordAuthentication {
     }
 }
 
-/// The step in words.
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPassword", texts.text("password-title"), texts)
         .saying(Paragraph::soft([texts.text("password-lead")]))
@@ -68,9 +67,8 @@ pub(super) fn form(texts: &Texts) -> StepForm {
 
 /// How a password check ended.
 pub(super) enum Checked {
-    /// It is the user's.
     Right,
-    /// It is not, or the account cannot log on: before the person is known, these look alike.
+    /// The password is wrong, or the account cannot log on. A visitor without a proof must not learn which.
     Wrong(Counted),
 }
 

@@ -1,5 +1,5 @@
-//! *Authentication methods*: the user chooses a way to prove who they are. What is offered is the same for everyone, so it
-//! says nothing about whether the person exists. Every try counts for the person, whichever way it is made.
+//! *Authentication methods*: the user chooses how to prove who they are. Every visitor gets the same choice, so it does
+//! not reveal whether the user exists. Attempts count against the user whichever method they use.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample, handler};
@@ -46,7 +46,7 @@ impl ActivityHandler for AuthenticationMethods {
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
         let Some(method) = chosen(context, self) else { return Ok(choose(context, self, form).into()) };
         if form.text(OTHER).is_some() {
-            // A code that is under way stays so.
+            // The run still remembers that a code was sent.
             let within = Within { method: None, ..context.progress.within.clone() };
             return Ok(Verdict::Stays(within).into());
         }
@@ -63,7 +63,6 @@ impl ActivityHandler for AuthenticationMethods {
     }
 }
 
-/// The method that was chosen.
 fn chosen<'m>(context: &Context<'_>, methods: &'m AuthenticationMethods) -> Option<&'m AuthenticationMethod> {
     context.progress.within.method.and_then(|place| methods.offered.get(usize::from(place)))
 }
@@ -84,7 +83,6 @@ fn choose(context: &Context<'_>, methods: &AuthenticationMethods, form: &Form) -
     }
 }
 
-/// The choice in words.
 pub(super) fn form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm {
     let option = |(place, method): (usize, &AuthenticationMethod)| Choice {
         value: place.to_string(),
@@ -104,7 +102,7 @@ pub(super) fn form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm 
         .asking([method])
 }
 
-/// The way that was chosen, from which another one may be chosen.
+/// Adds the button that leads back to the choice of methods.
 pub(super) fn with_way_back(mut form: StepForm, texts: &Texts) -> StepForm {
     form.buttons.push(Button::new(OTHER, texts.text("choose-another-way")));
     form

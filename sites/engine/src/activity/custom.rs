@@ -1,5 +1,5 @@
-//! *Custom activity*: a form, a script by phase, and a command under a ticket. Whoever comes to it has proved who they are. A workflow of
-//! the helpdesk may begin with one, which has the same form.
+//! *Custom activity*: a form, a script that runs in phases, and a command under a ticket. Users reach it only after
+//! they have proved who they are. A helpdesk workflow may begin with one, and uses the same form.
 
 use super::around::Taken;
 use super::script::{Entered, Script, refused};
@@ -78,17 +78,17 @@ impl ActivityHandler for CustomActivity {
     }
 }
 
-/// What a field of the form is called: no other field of a page begins so.
+/// The name of a form field. No other field of a page has this prefix.
 fn field(id: &Identifier) -> String {
     format!("own-{id}")
 }
 
-/// An administrator's own form, as whoever is to fill it in reads it.
+/// A form that an administrator defined, in the reader's language.
 pub struct OwnForm {
     pub title: String,
     pub paragraphs: Vec<String>,
     pub fields: Vec<CustomField>,
-    /// What the things to choose from are called: a list for each field, empty where they are called as they are sent.
+    /// The labels of each field's options. A list is empty if the labels equal the submitted values.
     pub called: Vec<Vec<String>>,
 }
 
@@ -103,7 +103,7 @@ fn view(
     if called.iter().all(Vec::is_empty) { form } else { StepView::Called(called, Box::new(form)) }
 }
 
-/// The form for whoever reads a language, with what was entered before, secrets apart.
+/// Builds the form in a language and fills in the last input, except secrets.
 pub fn own_form(
     settings: &CustomActivity,
     language: Option<&Language>,
@@ -128,7 +128,6 @@ pub fn own_form(
     }
 }
 
-/// The form in words.
 pub fn form(own: OwnForm, texts: &Texts) -> StepForm {
     let called = own.called.into_iter().chain(std::iter::repeat(Vec::new()));
     let fields = own.fields.into_iter().zip(called).map(|(field, called)| own_field(field, &called));
@@ -157,7 +156,7 @@ fn own_field(CustomField { name, control, entered }: CustomField, called: &[Stri
     Field { label: control.label, is_required: control.required, value: entered, ..field }
 }
 
-/// What was entered, as far as it is right.
+/// Returns the valid fields and reports the others as problems.
 pub fn entered(
     settings: &CustomActivity,
     language: Option<&Language>,
@@ -175,7 +174,7 @@ pub fn entered(
     entered
 }
 
-/// What of it a script is told.
+/// The part of the input that a script receives.
 pub fn without_secrets(settings: &CustomActivity, entered: &Entered) -> Entered {
     let is_secret = |id: &Identifier| settings.controls.iter().any(|one| one.id == *id && one.is_secret());
     let open = entered.iter().filter(|(id, _)| !is_secret(id));

@@ -1,6 +1,7 @@
-//! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions of one's own. What is wrong is
-//! said all at once, field by field; answers are never shown again. A private mail address stays, unless the helpdesk let
-//! the person in: then it may be of whoever had taken the account over, and would let them in again.
+//! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
+//! shows all errors at once, field by field, and never shows answers again. A private mail address stays, unless the
+//! helpdesk let the user in. Then it may belong to an attacker who had taken the account over, and would let them in
+//! again.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -84,7 +85,7 @@ impl ActivityHandler for EditProfile {
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        // As a person sees it who registers for the first time.
+        // The page of a user who registers for the first time.
         let qa = &sample.policy.qa;
         Some(StepView::Profile {
             slots: slots(qa, sample.language),
@@ -148,7 +149,6 @@ fn slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
     given.chain(picked).chain(own).map(slot).collect()
 }
 
-/// The step in words.
 pub(super) fn form(slots: Vec<ProfileSlot>, min_answer: u32, min_question: u32, texts: &Texts) -> StepForm {
     let group = |(index, slot): (usize, ProfileSlot)| {
         let number = texts.say(&Key("label-question").with("number", index.saturating_add(1)));
@@ -163,7 +163,7 @@ pub(super) fn form(slots: Vec<ProfileSlot>, min_answer: u32, min_question: u32, 
     StepForm { groups: slots.into_iter().enumerate().map(group).collect(), ..form }
 }
 
-/// A question, where it is chosen or written, and its answer.
+/// The fields of one slot: the question, if the user chooses or writes it, and the answer.
 fn fields(index: usize, slot: ProfileSlot, min_answer: u32, min_question: u32, texts: &Texts) -> Vec<Field> {
     let name = format!("question-{index}");
     let (question, label) = match slot.kind {
@@ -209,7 +209,7 @@ fn keep_choices(slots: &mut [ProfileSlot], profile: &QaProfile) {
     }
 }
 
-/// How a step ends that wrote a profile.
+/// The verdict of a step that writes a profile.
 pub(super) fn verdict(end: TicketEnd) -> Verdict {
     match end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::Changed => {
@@ -219,7 +219,7 @@ pub(super) fn verdict(end: TicketEnd) -> Verdict {
     }
 }
 
-/// The answers, when the form is right as a whole; else every problem, by field.
+/// Reads the answers and adds every error to `problems`, by field. The answers are valid only if there is no error.
 fn answers_of(
     qa: &QaPolicy,
     language: Option<&Language>,
@@ -256,13 +256,13 @@ fn answers_of(
     answers
 }
 
-/// An own question whose answer is missing is not seen by the policy's check, but is to be named all the same.
+/// Whether a question that the user wrote is too short. The policy's check misses this if the answer is missing.
 fn is_too_short(qa: &QaPolicy, question: &AskedQuestion) -> bool {
     question.origin == QuestionOrigin::UserDefined
         && question.text.chars().count() < qa.min_question_length as usize
 }
 
-/// A field's place in the form: slot by slot, the question before its answer; what concerns the whole comes first.
+/// The sort key of a field: slot by slot, the question before its answer. Errors of the whole form come first.
 fn place(field: &str) -> (Option<usize>, bool) {
     let parts = field.split_once('-');
     (parts.and_then(|(_, slot)| slot.parse().ok()), parts.is_some_and(|(kind, _)| kind == "answer"))

@@ -1,4 +1,4 @@
-//! *Enable account*: takes the disabled mark off. The password stays.
+//! *Enable account*: clears the account's disabled flag. The password stays.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -51,7 +51,6 @@ impl ActivityHandler for EnableAccount {
     }
 }
 
-/// The step in words.
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("EnableAccount", texts.text("enable-title"), texts)
         .saying(texts.text("enable-lead").into())

@@ -1,4 +1,4 @@
-//! Each step that a page can show, in words: said by the file of its activity.
+//! Turns the content of a step into texts, fields and buttons. Each activity's file builds its own form.
 
 use super::custom::{self, OwnForm};
 use super::{
@@ -9,7 +9,7 @@ use crate::locale::Texts;
 use crate::run::StepView;
 use crate::run::step_form::StepForm;
 
-/// What a step shows, in words of one language.
+/// The form of a step in one language.
 pub fn form(view: StepView, texts: &Texts) -> StepForm {
     match view {
         StepView::Questions { texts: questions } => answer_questions::form(&questions, texts),

@@ -1,4 +1,4 @@
-//! Every kind of activity as it is added to a workflow: with the mildest settings.
+//! Every kind of activity, with the lenient settings that it has when an administrator adds it to a workflow.
 
 use passquorum_domain::policy::workflow::{
     AcceptAgreement, Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha,
@@ -35,7 +35,7 @@ pub fn kinds() -> [Activity; 16] {
     ]
 }
 
-/// The activity that the designer's forms call so.
+/// A new activity of the kind that has this key in the designer's forms.
 pub fn blank(key: &str) -> Option<Activity> {
     kinds().into_iter().find(|activity| super::key(activity) == key)
 }

@@ -1,9 +1,10 @@
-//! *Authenticate with a code by mail*: sent when the user asks for it, to the address that the directory has or to the private one,
-//! and good once, in the run that asked for it.
+//! *Authenticate with a code by mail*. On the user's request a code goes to their address in the directory or to their
+//! private one. It works once, and only in the run that requested it.
 //!
-//! Whoever has no such address, and a name that is nobody's, are shown the same, and a code is made that goes nowhere. Of the
-//! directory's address that is a part; of a private one nothing, or the page would tell who has one.
-//! Every code is sent and taken here, whatever it proves, so that a person and a source have only so many sent, wherever they go.
+//! Users without such an address and unknown names get the same page, and their code is generated but not sent. The
+//! page shows the directory's address masked. It shows nothing of a private one, since that would reveal who has one.
+//! This module sends and checks every mailed code, so the limits per user and per source hold across all purposes and
+//! addresses.
 
 use super::answer_questions::{stored, tell_rewritten};
 use super::around::Taken;
@@ -34,7 +35,7 @@ use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Purpose;
 use zeroize::Zeroizing;
 
-/// The button that has a code sent.
+/// The button that requests a code.
 pub(super) const SEND: &str = "send";
 
 const ADDRESSES: &[Named] = &[
@@ -142,17 +143,18 @@ impl ActivityHandler for MailCodeAuthentication {
     }
 }
 
-/// What a code proves. One that was sent for something else does not prove it, though it is of the same run.
+/// What a code proves. A code is valid only for the purpose for which it was sent, even within one run.
 #[derive(Clone, Copy)]
 pub(super) enum Proof<'a> {
-    /// Who the person is, for as long as this private address, where they have one, is theirs.
+    /// The user's identity. The code is valid only while this private address, if any, is still theirs.
     Person(CodeAddress, Option<&'a MailAddress>),
-    /// That this address is theirs.
+    /// That this address belongs to the user.
     Address(&'a MailAddress),
 }
 
 impl Proof<'_> {
-    /// What stands behind the digits in that under which a code is kept. For the first there was only one proof.
+    /// The suffix that binds a code's hash to this proof. It is empty for the directory's address, which was once the
+    /// only proof.
     fn mark(self) -> String {
         let of = |private: Option<&MailAddress>| private.map(ToString::to_string).unwrap_or_default();
         match self {
@@ -177,7 +179,6 @@ fn view(settings: MailCodeAuthentication, to: Message, sent: bool) -> StepView {
     StepView::MailCode { to, sent, digits: settings.digits, minutes: settings.life.0.div_ceil(60_000) }
 }
 
-/// The step in words.
 pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
     const KIND: &str = "AuthenticateWithMailCode";
     let to = texts.say(to);
@@ -191,7 +192,7 @@ pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &T
         .ending_with([Button::new(SEND, texts.text("send-code"))])
 }
 
-/// A step that takes a code which was sent somewhere, with what else may be done.
+/// The form that asks for a sent code, with further buttons.
 pub(super) fn with_code(
     kind: &str,
     sent_to: Key,
@@ -213,7 +214,7 @@ fn life(minutes: u64, texts: &Texts) -> String {
     texts.say(&Key("code-life").with("count", minutes))
 }
 
-/// What is said of where a code goes, whoever asks, if it may go to a private address.
+/// Describes where a code goes, if that may be a private address. Every visitor gets the same text.
 fn in_words(to: CodeAddress) -> Option<Message> {
     match to {
         CodeAddress::Directory => None,
@@ -222,7 +223,7 @@ fn in_words(to: CodeAddress) -> Option<Message> {
     }
 }
 
-/// A part of the directory's address, or of one that might be.
+/// The user's masked address from the directory, or a decoy.
 async fn masked(context: &Context<'_>) -> Result<String, Failure> {
     let recipient = recipient(context, CodeAddress::Directory, None).await?;
     let mail = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
@@ -233,8 +234,8 @@ async fn masked(context: &Context<'_>) -> Result<String, Failure> {
     decoy::masked_address(&context.app.ports, context.subject(), typed, &mail.sender)
 }
 
-/// Has a code sent; one that goes to nobody is made and counted like any other. One that was sent before is still good where there
-/// were too many of late, so its page stays.
+/// Sends a code. A code without a recipient is generated and counted like any other. If too many were requested
+/// recently, the previous code stays valid and the user stays on its page.
 pub(super) async fn send(
     context: &Context<'_>,
     settings: MailCodeAuthentication,
@@ -269,7 +270,7 @@ pub(super) async fn send(
     }
 }
 
-/// Takes the code that somebody typed, and spends it.
+/// Checks the typed code and spends it.
 pub(super) async fn take(
     context: &Context<'_>,
     settings: MailCodeAuthentication,
@@ -285,14 +286,14 @@ pub(super) async fn take(
     spend(context, "code", text::WRONG_CODE, secret(context, &typed, proof)?, by).await
 }
 
-/// What a code is kept under. A code of another run is another one.
+/// The keyed hash under which a code is stored. The same digits give another hash in another run.
 fn secret(context: &Context<'_>, code: &MailCodeText, proof: Proof<'_>) -> Result<KeyedHash, VaultError> {
     let (run, subject, mark) = (context.progress.run, context.subject(), proof.mark());
     let data = [run.as_bytes().as_slice(), &subject.0, code.expose().as_bytes(), mark.as_bytes()].concat();
     context.app.ports.vault.keyed_hash(Purpose::MailCode, &Zeroizing::new(data))
 }
 
-/// The person's profile, where a code may go to the address in it.
+/// Reads the user's profile, if the code may go to their private address.
 async fn held(context: &Context<'_>, to: CodeAddress) -> Result<Stored, Failure> {
     match to {
         CodeAddress::Directory => Ok(Stored::Nothing),
@@ -300,7 +301,7 @@ async fn held(context: &Context<'_>, to: CodeAddress) -> Result<Stored, Failure>
     }
 }
 
-/// Whom a code reaches, and where; nobody where it would go nowhere.
+/// The user and the address that get the code. None for an unknown name or a user without such an address.
 async fn recipient(
     context: &Context<'_>,
     to: CodeAddress,

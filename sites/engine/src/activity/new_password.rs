@@ -1,4 +1,4 @@
-//! What choosing a new password has in common, whether by reset or by change.
+//! The choice of a new password, shared by *Reset password* and *Change password*.
 
 use super::Sample;
 use super::password_rules::{self, Reader};
@@ -17,7 +17,7 @@ use passquorum_domain::policy::password_rules::{
 };
 use passquorum_domain::ports::DirectoryReason;
 
-/// The new password, typed twice alike.
+/// Reads the new password. Returns none unless it is valid and its confirmation matches.
 pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
     let new = problems.take("new", form.password("new"));
     let confirm = problems.take("confirm", form.password("confirm"));
@@ -35,24 +35,23 @@ pub(super) async fn rules_for(
     user: &UserRef,
 ) -> Result<(Vec<PasswordRule>, PasswordOwner), Failure> {
     let directory = context.directory(user).await?;
-    // At the same time: the person waits for both, and then for the change itself.
+    // Read both concurrently: the user waits for them, and then for the change itself.
     let (record, domain) = tokio::try_join!(directory.read(user), directory.password_rules(user))?;
     Ok((effective_rules(&context.policy()?.password_rules, Some(&domain)), record.into()))
 }
 
-/// The page that asks for it, with the rules and what a script checks them by.
+/// The page that asks for a new password, with the rules and the names that the browser needs to check them.
 pub(super) fn page(ask_current: bool, rules: &[PasswordRule], owner: &PasswordOwner) -> StepView {
     let names = must_not_hold(rules, owner);
     StepView::NewPassword { ask_current, rules: rules.iter().map(PasswordRule::told).collect(), names }
 }
 
-/// The same as an example.
+/// A preview of that page.
 pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepView {
     let rules = effective_rules(&sample.policy.password_rules, None);
     page(ask_current, &rules, &PasswordOwner::default())
 }
 
-/// The step in words.
 pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], texts: &Texts) -> StepForm {
     let field = |name, Key(label), typing| Field::typed(name, texts.text(label), typing);
     let current = ask_current.then(|| field("current", Key("label-current-password"), Typing::Password));
@@ -65,7 +64,7 @@ pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], 
         .ending_with([Button::new("", texts.text("set-new-password"))])
 }
 
-/// What the rules keep out of the password of one person.
+/// The names and account details that the rules forbid in this user's password.
 pub fn must_not_hold(rules: &[PasswordRule], owner: &PasswordOwner) -> Vec<String> {
     let of_rule = |rule: &PasswordRule| match rule {
         PasswordRule::Complexity(rule) if rule.forbid_names => owner.names().collect(),
@@ -75,7 +74,7 @@ pub fn must_not_hold(rules: &[PasswordRule], owner: &PasswordOwner) -> Vec<Strin
     rules.iter().flat_map(of_rule).collect()
 }
 
-/// Notes every rule that the password breaks; true when there is nothing wrong at all.
+/// Adds a problem for each rule that the password breaks. Returns whether the whole form is free of problems.
 pub async fn meets(
     app: &App,
     rules: &[PasswordRule],
@@ -93,7 +92,7 @@ pub async fn meets(
     Ok(problems.is_empty())
 }
 
-/// The verdict after the directory was asked: a password that it does not take may be replaced by another one.
+/// The verdict for the directory's answer. If the domain's policy refuses the password, the user may try another.
 pub(super) fn verdict(end: TicketEnd) -> Verdict {
     match end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {

@@ -1,8 +1,10 @@
-//! *Register private mail address*: one of the person's own, at which they can be reached when they have forgotten what opens their
-//! mailbox at work. It stands in their sealed profile, beside the questions, which stay as they are; or alone, where there are none.
+//! *Register private mail address*: an address that reaches users who have forgotten the password of their mailbox at
+//! work. It is stored in their sealed profile, whose questions stay unchanged. A profile may also hold only the
+//! address.
 //!
-//! Invariants: no address is kept that has not brought its code back; a code confirms the address that it went to and no other.
-//! A code is spent before a command around the activity is asked, so that whoever is refused then needs another.
+//! Invariants: an address is stored only after the user has entered the code that was sent to it; a code confirms no
+//! other address. The code is spent before a command around the activity runs, so a user whom the command refuses needs
+//! a new code.
 
 use super::around::{self, Taken};
 use super::edit_profile;
@@ -29,11 +31,10 @@ use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
 
-/// The field of the address.
 const ADDRESS: &str = "address";
-/// The button that goes on with what there is.
+/// The button that continues without a change.
 const KEEP: &str = "keep";
-/// The button that takes the address away.
+/// The button that removes the address.
 const REMOVE: &str = "remove";
 /// The button that leads back to the address.
 const OTHER: &str = "other";
@@ -87,7 +88,8 @@ impl ActivityHandler for RegisterPrivateAddress {
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
-        // A form can be sent by somebody who was refused its page, and codes go out before all the rest is asked.
+        // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
+        // before the script's other phases and the command run.
         if let Some(around) = &self.around {
             around::before_page(context, around).await?;
         }
@@ -111,7 +113,7 @@ fn view(settings: &RegisterPrivateAddress, present: Option<String>, typed: &str,
 
 const KIND: &str = "RegisterPrivateAddress";
 
-/// The step that asks for the address, in words.
+/// The form that asks for the address.
 pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts: &Texts) -> StepForm {
     let address = Field::typed(ADDRESS, texts.text("private-address"), Typing::MailAddress).long(None, 254);
     let mut form = StepForm::new(KIND, texts.text("private-title"), texts)
@@ -133,14 +135,14 @@ pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts
     form
 }
 
-/// The step that asks for the code which went there, in words.
+/// The form that asks for the code that was sent to the address.
 pub(super) fn code_form(to: String, code: (u8, u64), texts: &Texts) -> StepForm {
     let another = Button::new(mail_code::SEND, texts.text("send-another-code"));
     let other = Button::new(OTHER, texts.text("private-other"));
     mail_code::with_code(KIND, Key("private-sent-to"), to, code, texts, [another, other])
 }
 
-/// Takes the address that somebody typed, or what they want instead.
+/// Handles the first page: the user types an address, keeps the present one or removes it.
 async fn choose(
     context: &Context<'_>,
     settings: &RegisterPrivateAddress,
@@ -167,12 +169,13 @@ async fn choose(
     }
 }
 
-/// Nothing is to be done, unless something around the activity does not let the person go on.
+/// Work that changes nothing. The script or command around the activity may still refuse the user.
 fn nothing() -> Taken {
     Taken::Right(Box::pin(async { Ok(Verdict::Acted) }))
 }
 
-/// An address that somebody typed, if it is likely to be read by whoever has forgotten their password.
+/// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
+/// probably cannot read mail there.
 fn private(context: &Context<'_>, record: &UserRecord, typed: &str) -> Result<MailAddress, Key> {
     if typed.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
@@ -200,7 +203,7 @@ async fn send(context: &Context<'_>, record: &UserRecord, address: MailAddress) 
 
 /// Takes the code that went to the address, or sends another one there.
 async fn confirm(context: &Context<'_>, address: &MailAddress, form: &Form) -> Result<Taken, Failure> {
-    // Whatever fails here costs nobody a code.
+    // Read the profile first, so that a failure does not cost the user a code.
     let profile = Present::read(context).await?;
     if form.text(mail_code::SEND).is_some() {
         let record = profile.directory.read(&profile.user).await?;
@@ -208,7 +211,7 @@ async fn confirm(context: &Context<'_>, address: &MailAddress, form: &Form) -> R
     }
     let code = MailCodeAuthentication::default();
     match mail_code::take(context, code, Proof::Address(address), form).await? {
-        // The same form came before.
+        // A repeated form: the address is stored already.
         Verdict::Passed if profile.registered.profile.private_address.as_ref() == Some(address) => {
             Ok(nothing())
         }
@@ -226,8 +229,8 @@ struct Present {
 }
 
 impl Present {
-    /// Reads it. One that does not count is no place for an address: it would count again, or its questions would be lost. Whoever
-    /// chooses new ones has a place.
+    /// Reads the profile. Fails for a foreign value, or for questions that were written outside passquorum: storing an
+    /// address would either make them valid again or lose them. The user has to choose new questions first.
     async fn read(context: &Context<'_>) -> Result<Self, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
@@ -247,12 +250,13 @@ impl Present {
         Ok(Self { directory, user, held, registered })
     }
 
-    /// Has it written with this address in place of any that it had.
+    /// Prepares the work that replaces the profile's address with this one, or removes it.
     fn written_with(self, context: &Context<'_>, address: Option<MailAddress>) -> Result<Taken, Failure> {
         let Self { directory, user, held, registered: Registered { profile, made_under } } = self;
         let ports = &context.app.ports;
         let former = profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
-        // What is sealed inside would stay under its older key, and nobody would look for it there.
+        // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
+        // sealed profile.
         let profile = kept_answers::sealed_anew(&*ports.vault, user.guid, profile)?;
         let profile = QaProfile { private_address: address, ..profile };
         let next = if profile == QaProfile::default() {

@@ -1,7 +1,8 @@
 //! *Reset password*: a new password without the old one, under the stricter of the policy's and the domain's rules.
 //!
-//! Whoever edits a policy could let themselves into the accounts that it serves. So where a policy has administrators of its own,
-//! nobody with a role on the Admin or Helpdesk site has their password reset by it, and no role is won that way.
+//! An administrator who edits a policy could get into the accounts that it serves. So a policy with administrators of
+//! its own never resets the password of a user with a role on the Admin or Helpdesk site. This keeps its administrators
+//! from gaining that role.
 
 use super::around::Taken;
 use super::new_password;
@@ -71,7 +72,8 @@ impl ActivityHandler for ResetPassword {
         permit(context, context.known_user()?).await?;
         let (rules, owner) = new_password::rules_for(context, context.known_user()?).await?;
         breaches::can_check(context.app, &rules).await?;
-        // With their names a browser can tell at once whether a password holds one; else that is told when it is sent.
+        // With the user's names the browser can check at once whether a password contains one. Without them the user
+        // learns that after submitting.
         let owner = match context.config().general.personal_data {
             PersonalData::Shown => owner,
             PersonalData::DisplayName | PersonalData::Hidden => PasswordOwner::default(),

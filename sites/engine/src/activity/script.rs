@@ -1,9 +1,9 @@
-//! An administrator's script and command, told of one person: behind a custom activity, or around a built-in one. The helpdesk asks
-//! them too, before a workflow.
+//! Runs an administrator's script and command for one user: in a custom activity, around a built-in one, or before a
+//! helpdesk workflow.
 //!
-//! Invariants: a script is told the declared attributes, what was entered in an administrator's own form, the time and what was
-//! kept, and no secret; what it answers goes to the page that it is asked for and into that run, and nowhere else but for the note of a
-//! helpdesk's workflow. What it prints goes to administrators, and never to a page of a person.
+//! Invariants: a script receives the declared attributes, the input of the administrator's form, the time and the run's
+//! values, but no secret. Its answer goes only to the page for which it ran, into that run, and into the note of a
+//! helpdesk workflow. Its printed output goes to administrators, never to a user's page.
 
 use super::label;
 use crate::failure::Failure;
@@ -17,19 +17,19 @@ use passquorum_domain::ports::{Answered, ExtensionError, Phase, Ran, ScriptFault
 use passquorum_domain::types::error_code::ErrorCode;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What was entered in an administrator's own form.
+/// The input of a form that an administrator defined.
 pub type Entered = BTreeMap<Identifier, String>;
 
-/// For whom something is asked, and where.
+/// The user for whom a script or command runs, and the place where it runs.
 pub struct Scene<'a> {
     pub app: &'a App,
     pub user: &'a UserRef,
-    /// What is kept so far.
+    /// The values stored so far.
     pub values: Values,
     pub place: Place,
 }
 
-/// The activity that a person is at, before anything is told there.
+/// The place of the run's present activity, before its script has received any input.
 fn place(context: &Context<'_>) -> Place {
     let progress = context.progress;
     let activity = match context.activity() {
@@ -47,7 +47,7 @@ fn place(context: &Context<'_>) -> Place {
     }
 }
 
-/// A script with what it is always told.
+/// A script with the input that it receives in every phase.
 pub struct Script<'a> {
     scene: Scene<'a>,
     text: &'a str,
@@ -55,7 +55,7 @@ pub struct Script<'a> {
 }
 
 impl<'a> Script<'a> {
-    /// The script as it runs for the person of this run, who is known.
+    /// Prepares the script for the user of this run. Fails for an unknown name.
     pub(super) async fn of(
         context: &'a Context<'_>,
         text: &'a str,
@@ -65,7 +65,7 @@ impl<'a> Script<'a> {
         Self::at(Scene { app, user, values, place: place(context) }, text, reads).await
     }
 
-    /// The script as it runs there.
+    /// Prepares the script for a scene, and reads the attributes that it declares.
     pub async fn at(
         scene: Scene<'a>,
         text: &'a str,
@@ -94,7 +94,7 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// The answer, and what the run keeps with it.
+    /// Runs one phase. Returns the script's answer and the run's new values.
     async fn answer(
         &self,
         phase: Phase,
@@ -109,7 +109,7 @@ impl<'a> Script<'a> {
         Ok(follow(app, self.scene.place.told(&told), values, asked).await?)
     }
 
-    /// What the page is to say. Who is refused does not see it.
+    /// The texts that the script adds to the page. Fails if the script refuses the user.
     pub async fn before_page(&self) -> Result<Vec<String>, Failure> {
         let (answered, _) = self.answer(Phase::PreLoad, &Entered::new(), &self.scene.values).await?;
         match answered.refuse {
@@ -118,9 +118,9 @@ impl<'a> Script<'a> {
         }
     }
 
-    /// What the run keeps once a form was found right, or why the person does not go on.
+    /// Runs the script for a valid form. Returns the run's new values, or the reason why the script refuses.
     pub async fn before_deed(&self, form: &Entered) -> Result<Result<Values, String>, Failure> {
-        // A form can be sent by somebody who was refused its page, or who opened that long ago.
+        // The user may have been refused the page, or may have opened it long ago, and can still send its form.
         self.before_page().await?;
         let mut values = self.scene.values.clone();
         for phase in [Phase::PostLoad, Phase::PreExecuting] {
@@ -133,7 +133,7 @@ impl<'a> Script<'a> {
         Ok(Ok(values))
     }
 
-    /// The work of a command: why it refuses, if it does, and what the run keeps.
+    /// A future that runs a command. It returns the reason for a refusal, if any, and the run's new values.
     pub fn command(
         &self,
         command: &Identifier,
@@ -152,7 +152,8 @@ impl<'a> Script<'a> {
     }
 }
 
-/// Waits for an answer, adds what it sets to the run's values, unless it refuses, and keeps for administrators how all that went.
+/// Waits for a script or command, and records the outcome for administrators. Unless it refuses, the values that it
+/// sets are added to the run's.
 async fn follow(
     app: &App,
     place: Place,
@@ -175,7 +176,7 @@ async fn follow(
     ended
 }
 
-/// More is kept than a run has room for. What a command did before that is done.
+/// The error for values that do not fit into a run. A command has already had its effects by then.
 fn too_much(phase: Phase) -> ExtensionError {
     let message = "it stores more values than a run can hold".to_owned();
     match phase {
@@ -186,12 +187,12 @@ fn too_much(phase: Phase) -> ExtensionError {
     }
 }
 
-/// Somebody who is refused a page reads why.
+/// A refusal that the user reads instead of the page.
 pub fn refusal(why: String) -> Failure {
     Failure::new(ErrorCode::Forbidden).saying(why)
 }
 
-/// Somebody who is refused on a page stays there and reads why.
+/// A refusal that the user reads as an error of the form, on the same page.
 pub(super) fn refused(why: String) -> Problems {
     let mut problems = Problems::default();
     problems.add("", why);

@@ -15,7 +15,8 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 
-/// Spends what is kept under `code` by this command for its owner; `field` is told that it is `wrong`.
+/// Spends the code with the hash `code`. `by` builds the action from the user's key and that hash. If the code is not
+/// valid, `field` gets the message `wrong`.
 pub(super) async fn spend(
     context: &Context<'_>,
     field: &'static str,
@@ -27,7 +28,7 @@ pub(super) async fn spend(
     let request = context.progress.spending(ports, code)?;
     let request = match ports.current().await?.answered(request) {
         Some(Ok(_)) if context.user().is_some() => return Ok(Verdict::Passed),
-        // What was wrong is tried, and counted, each time.
+        // A code that failed before gets a new request id, so that it is tried and counted again.
         Some(_) => RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)),
         None => request,
     };
@@ -43,7 +44,7 @@ pub(super) async fn spend(
     let right = spent && context.user().is_some();
     let decided = counted.decide(ports, right).await;
     if right {
-        // It is spent, so there is no second try; an attempt that stays counted does no harm.
+        // The code is spent, so the user could not try again. An attempt that stays counted does no harm.
         if let Err(failure) = decided {
             tracing::warn!(%failure, "could not reset the count of attempts after a successful one");
         }

@@ -1,5 +1,5 @@
-//! *Subscribe to notifications*: what of the policy's notices a person wants by mail. The choice is one small record in the realm's
-//! state, not in the directory: it is wanted whenever a mail is written, also for people without a profile.
+//! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by mail. The choice is a
+//! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -88,7 +88,7 @@ impl ActivityHandler for SubscribeToNotifications {
     }
 }
 
-/// The choice of whoever has turned these off.
+/// The page for a user who has turned off the notifications that `is_off` selects.
 fn view(settings: &SubscribeToNotifications, is_off: impl Fn(NotificationEvent) -> bool) -> StepView {
     let may_turn_off = |event: &NotificationEvent| settings.offered.contains(event);
     let (offered, always): (Vec<_>, Vec<_>) = NotificationEvent::ALL.into_iter().partition(may_turn_off);
@@ -96,7 +96,6 @@ fn view(settings: &SubscribeToNotifications, is_off: impl Fn(NotificationEvent) 
     StepView::Notifications { offered, always }
 }
 
-/// The step in words.
 pub(super) fn form(
     offered: &[(NotificationEvent, bool)],
     always: &[NotificationEvent],

@@ -1,5 +1,5 @@
-//! *Unlock account*: clears the domain's lock. The password stays. Whoever was not locked is told so, since what keeps them out is
-//! something else.
+//! *Unlock account*: clears the domain's lock. The password stays. If the account was not locked, the page says so,
+//! since something else keeps the user out.
 
 use super::around::Taken;
 use super::{ActivityHandler, Sample};
@@ -48,7 +48,7 @@ impl ActivityHandler for UnlockAccount {
     async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<Taken, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
-        // Another controller may know of a lock that this one has not heard of, so it is lifted in any case.
+        // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
         let was_locked = directory.read(&user).await?.status.locked;
         let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
@@ -64,7 +64,6 @@ fn needless(end: TicketEnd) -> Verdict {
     }
 }
 
-/// The step in words.
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("UnlockAccount", texts.text("unlock-title"), texts)
         .saying(texts.text("unlock-lead").into())

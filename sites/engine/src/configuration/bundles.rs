@@ -1,4 +1,4 @@
-//! Workflows that leave the realm, for the Admin site and the API alike: the audit has them before anything is signed.
+//! Exports workflows, for the Admin site and the API. The audit records an export before it is signed.
 
 use crate::failure::Failure;
 use crate::ports::Ports;

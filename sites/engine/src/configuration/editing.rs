@@ -1,5 +1,5 @@
-//! The one way in which anybody changes the configuration: a change on top of the revision that its author saw. It is judged as a
-//! whole first, so that all that is wrong with it is told at once; then it is committed, with a note for the audit.
+//! The only way to change the configuration: an edit on top of the revision that its author saw. The whole edit is
+//! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
 use super::{history, saving, scripts, sealed_passwords};
 use crate::failure::Failure;
@@ -18,13 +18,13 @@ use std::sync::Arc;
 
 const KEY_LEFT_OUT: &str = "A private key stands among the authorities. Only their certificates are saved; keep the key where it is used.";
 
-/// A change as its author wants it.
+/// A requested change, not yet validated.
 #[derive(Clone)]
 pub struct Edit {
-    /// The revision that they saw.
+    /// The revision that the author saw.
     pub base: Revision,
     pub change: ConfigChange,
-    /// What of it could not be read.
+    /// The errors from parsing the input.
     pub problems: Vec<Problem>,
     pub passwords: Passwords,
     /// Whether profiles that are still in a former attribute are given up.
@@ -35,11 +35,11 @@ pub struct Edit {
 /// Where the contents of a change come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source {
-    /// Its author.
+    /// The author wrote them.
     New,
-    /// What was in force before. What could never serve then is not refused now.
+    /// An earlier configuration. Parts that were already unusable then are not refused now.
     Earlier,
-    /// A whole revision that a program brings back. It returns as it was, also where a newer rule would refuse it.
+    /// A whole revision that a program restores unchanged, even if a newer rule would refuse it.
     Revision,
 }
 
@@ -48,7 +48,7 @@ pub enum Source {
 pub enum Passwords {
     /// This node sealed or kept them itself.
     SealedHere,
-    /// The author sent them; those of these connections were entered with the change.
+    /// The author sent them. The passwords of these connections were entered with this change.
     Sent(BTreeSet<ConnectionId>),
 }
 
@@ -60,11 +60,11 @@ impl Edit {
 
 /// Why nothing was changed.
 pub enum Refusal {
-    /// The configuration is this one by now.
+    /// The edit is based on an outdated revision. This is the present configuration.
     Stale(Arc<RealmConfig>),
-    /// This is wrong with it.
+    /// The change has these problems.
     Invalid(Vec<Problem>),
-    /// Some node may not know what it holds yet.
+    /// The change needs a higher feature level: some node may not understand it yet.
     Level {
         needs: FeatureLevel,
         level: FeatureLevel,
@@ -79,10 +79,10 @@ impl From<Failure> for Refusal {
     }
 }
 
-/// A change beside the configuration that it is for.
+/// A change together with the configuration that it applies to.
 pub struct Draft {
     pub present: Arc<RealmConfig>,
-    /// What it makes of that, if that is valid.
+    /// The resulting configuration, if it is valid.
     pub next: Option<RealmConfig>,
     state: Arc<State>,
     edit: Edit,
@@ -113,7 +113,7 @@ impl Draft {
         Ok(Self { present, next, state, edit, has_key })
     }
 
-    /// Finds all that is wrong with it. What has to be looked up elsewhere is looked up only for a change that is right otherwise.
+    /// Finds all problems of the change. Checks that need an outside lookup run only if the others pass.
     pub async fn judge(self, ports: &Ports) -> Result<Judged, Refusal> {
         let Self { present, next, state, edit, has_key } = self;
         let Edit { base, change, mut problems, passwords, abandon, source } = edit;
@@ -144,7 +144,7 @@ impl Draft {
     }
 }
 
-/// A change with which nothing is wrong.
+/// A change that has passed all checks.
 pub struct Judged {
     pub present: Arc<RealmConfig>,
     pub next: RealmConfig,
@@ -153,19 +153,19 @@ pub struct Judged {
 }
 
 impl Judged {
-    /// What may not be meant by it, in whole sentences.
+    /// Warnings about effects that the author may not intend, in whole sentences.
     pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
         let mut told = saving::warnings(ports, &self.present, &self.next).await;
         told.extend(self.key_left_out());
         told
     }
 
-    /// What to know where a private key stood among certificates.
+    /// The warning that a private key was found among the certificates and left out.
     pub fn key_left_out(&self) -> Option<String> {
         self.has_key.then(|| KEY_LEFT_OUT.to_owned())
     }
 
-    /// Puts it in force. The audit keeps the note, and what the change does.
+    /// Commits the change. The audit records the note and a summary of the change.
     pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, Refusal> {
         let effect = history::effect(&self.present, &self.change);
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };

@@ -1,7 +1,7 @@
-//! The kept revisions of the configuration in words, the way back to one of them, and the way to be rid of one.
+//! Describes the stored revisions of the configuration, restores one, or undoes the change that one made.
 //!
-//! Notes are opened where this node holds the realm key. What changed is told by comparing each revision with the one
-//! before, so that nothing of it is stored.
+//! Notes are decrypted if this node holds the realm key. Differences are not stored: they are computed by comparing
+//! each revision with the one before.
 
 use crate::configuration::sealed_passwords;
 use crate::failure::Failure;
@@ -22,19 +22,18 @@ use std::collections::BTreeSet;
 /// One revision in words.
 #[derive(Serialize)]
 pub struct Entry {
-    /// Which.
     pub revision: Revision,
     /// When it was made, where that is known.
     pub at: Option<Timestamp>,
     /// Who made it, where that is known.
     pub who: Option<String>,
-    /// What its maker said, and what was noted for the audit.
+    /// The author's comment and the note for the audit.
     pub note: Option<String>,
-    /// What is not as in the revision before; `None` when that one is not kept.
+    /// The differences from the previous revision. None if that one is no longer stored.
     pub changes: Option<Vec<ObjectDifference>>,
 }
 
-/// The revisions after one, the latest first; at most so many.
+/// Up to `most` revisions that are newer than `after`, the latest first.
 pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usize) -> Vec<Entry> {
     state
         .revisions()
@@ -64,25 +63,25 @@ fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> Entry {
     }
 }
 
-/// Why a revision cannot be brought back.
+/// Why a revision cannot be restored.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Irrecoverable {
-    /// It is not there.
+    /// The revision is not stored.
     #[error("revision {wanted} is not stored; {kept}")]
     NotKept {
-        /// Which.
+        /// The requested revision.
         wanted: Revision,
-        /// Which are.
+        /// Which revisions are stored, in words.
         kept: String,
     },
-    /// Some of its passwords do not open any more.
+    /// Some of its passwords can no longer be decrypted, or were entered for another server.
     #[error(
         "revision {wanted} contains passwords that this realm can no longer decrypt, or that were entered for another server, so it was not restored"
     )]
     Unreadable {
-        /// Which.
+        /// The requested revision.
         wanted: Revision,
-        /// Each of them.
+        /// The problems with those passwords.
         problems: Vec<Problem>,
     },
 }
@@ -107,7 +106,7 @@ impl Irreversible {
     }
 }
 
-/// A kept revision.
+/// Finds a stored revision. The error says which ones are stored.
 pub fn kept(state: &State, wanted: Revision) -> Result<&KeptRevision, Irrecoverable> {
     let number = |kept: Option<&KeptRevision>| kept.map(|kept| kept.config.revision);
     state.revision(wanted).ok_or_else(|| {
@@ -119,7 +118,7 @@ pub fn kept(state: &State, wanted: Revision) -> Result<&KeptRevision, Irrecovera
     })
 }
 
-/// The change that brings a kept revision back, as long as its passwords can still be read.
+/// The change that restores a revision. Fails if its passwords can no longer be decrypted.
 pub fn way_back(ports: &Ports, state: &State, wanted: Revision) -> Result<ConfigChange, Irrecoverable> {
     let config: RealmConfig = (*kept(state, wanted)?.config).clone();
     let change = ConfigChange::Replace(Box::new(config));
@@ -127,26 +126,26 @@ pub fn way_back(ports: &Ports, state: &State, wanted: Revision) -> Result<Config
     if problems.is_empty() { Ok(change) } else { Err(Irrecoverable::Unreadable { wanted, problems }) }
 }
 
-/// Why one change cannot be taken back.
+/// Why a change cannot be undone.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Irreversible {
-    /// The versions to compare are not there, or hold passwords that do not open.
+    /// The revisions to compare are not stored, or their passwords cannot be used.
     #[error(transparent)]
     Irrecoverable(#[from] Irrecoverable),
-    /// The first version is no change.
+    /// The first revision has no predecessor to go back to.
     #[error("there is nothing before revision 0")]
     First,
-    /// Something was changed again since.
+    /// A later revision changed the same part again.
     #[error("revision {wanted} cannot be undone: {why}")]
     Later {
-        /// Which.
+        /// The revision to undo.
         wanted: Revision,
-        /// What.
+        /// The conflict.
         why: CannotUndo,
     },
 }
 
-/// The change that takes back what one revision changed, and nothing of what came after it.
+/// The change that undoes one revision and keeps all later changes.
 pub fn way_around(ports: &Ports, state: &State, wanted: Revision) -> Result<ConfigChange, Irreversible> {
     let after = kept(state, wanted)?;
     let before = match state.revision_before(wanted) {
@@ -158,12 +157,12 @@ pub fn way_around(ports: &Ports, state: &State, wanted: Revision) -> Result<Conf
         undone(&before.config, &after.config, present).map_err(|why| Irreversible::Later { wanted, why })?;
     let change = ConfigChange::Replace(Box::new(config));
     let mut problems = sealed_passwords::foreign(ports, &change);
-    // Fields of two revisions may meet here: a password must not come to a server that it was not entered for.
+    // The result may mix fields of two revisions. A password must not go to a server that it was not entered for.
     problems.extend(sealed_passwords::misdirected(state, &change, &BTreeSet::new()));
     if problems.is_empty() { Ok(change) } else { Err(Irrecoverable::Unreadable { wanted, problems }.into()) }
 }
 
-/// What a change does to the present configuration, for the audit: places, no values.
+/// Summarises a change for the audit. It names the changed places, but no values.
 pub fn effect(present: &RealmConfig, change: &ConfigChange) -> String {
     match present.with(change.clone()) {
         Ok(next) => format!("changes {}", summary(&differences(present, &next))),

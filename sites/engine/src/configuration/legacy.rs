@@ -1,8 +1,8 @@
-//! What the realm keeps in the directory for legacy clients, as operators see it: the service connection points of each
-//! domain, whosever they are, and the container that the realm is mirrored in. The API and the Admin site show the same.
+//! The operators' view of the directory objects for legacy clients: each domain's service connection points, including
+//! those of other owners, and the container that mirrors the realm. The API and the Admin site show the same.
 //!
-//! Invariant: what this realm keeps by itself is never removed here, and nothing is removed before its audit record was
-//! committed.
+//! Invariants: objects that this realm maintains are removed only for a rebuild; nothing is removed before its audit
+//! record is committed.
 
 use crate::ports::Ports;
 use passquorum_domain::config::DomainConnection;
@@ -19,7 +19,7 @@ use passquorum_domain::types::ids::ConnectionId;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// Something of it was not read or not removed.
+/// Why a service connection point or the container could not be read or removed.
 #[derive(Debug, thiserror::Error)]
 pub enum LegacyError {
     #[error(transparent)]
@@ -63,7 +63,6 @@ impl LegacyError {
 pub struct Unread {
     /// The alias of its connection.
     pub domain: String,
-    /// Why.
     pub error: String,
 }
 
@@ -87,7 +86,7 @@ async fn look(
 ) -> Result<Option<Domain>, LegacyError> {
     let Some(points) = ports.directories.points(connection.id).await? else { return Ok(None) };
     let mut found = points.list().await?;
-    // The container may lie among them and is of the same class.
+    // The list may include the mirror's container, which has the same object class.
     let mirror = state.config().and_then(|config| config.general.mirror.as_ref());
     found.retain(|found| mirror.is_none_or(|mirror| !mirror.container.is_same(&found.dn)));
     Ok(Some(Domain { points, found }))
@@ -97,7 +96,7 @@ fn connections(state: &State) -> &[DomainConnection] {
     state.config().map_or(&[], |config| config.connections.as_slice())
 }
 
-/// Lists the points of every domain; one that does not answer hides no other.
+/// Lists the points of every domain. If one domain does not answer, the others are still listed.
 pub async fn points(ports: &Ports, state: &State) -> Listing {
     let mut listing = Listing { points: Vec::new(), unread: Vec::new() };
     for connection in connections(state) {
@@ -129,7 +128,7 @@ pub struct Removal {
 }
 
 impl Removal {
-    /// Finds what is to be removed.
+    /// Finds the point with this DN. Fails if the realm maintains it.
     pub async fn find(ports: &Ports, state: &State, dn: &DistinguishedName) -> Result<Self, LegacyError> {
         let mut unread = None;
         for connection in connections(state) {
@@ -143,7 +142,7 @@ impl Removal {
             let Some(Domain { points, found }) = domain else { continue };
             let Some(found) = found.into_iter().find(|found| found.dn.is_same(dn)) else { continue };
             return match ListedPoint::of(&connection.alias, &found, state, ports.now()).verdict {
-                // In a domain that the realm is not mirrored in any more nobody keeps them.
+                // The realm maintains its points only in a domain where it is still mirrored.
                 Verdict::Kept | Verdict::Stale if is_mirrored_in(state, connection.id) => {
                     Err(LegacyError::Kept)
                 }
@@ -158,7 +157,6 @@ impl Removal {
         format!("{} ({})", self.found.dn, self.found.urls().join(", "))
     }
 
-    /// Removes it.
     pub async fn carry_out(self) -> Result<(), LegacyError> {
         Ok(self.points.remove(&self.found).await?)
     }
@@ -178,13 +176,13 @@ pub struct MirrorReport {
     pub is_true: bool,
     /// Why it was not read.
     pub error: Option<String>,
-    /// How large each part of what it should show is.
+    /// The size of each section that the container should hold.
     pub sections: Vec<SectionSize>,
-    /// What to do about that.
+    /// Advice for the operator about these sizes.
     pub advice: Option<String>,
 }
 
-/// Reads the container and compares.
+/// Reads the container and compares it with the realm's state.
 pub async fn mirror(ports: &Ports, state: &State) -> MirrorReport {
     let setting =
         state.config().and_then(|config| config.general.mirror.as_ref().map(|mirror| (config, mirror)));
@@ -219,15 +217,14 @@ async fn container(ports: &Ports) -> Result<Arc<dyn Container>, LegacyError> {
     ports.directories.mirrored().await?.ok_or(LegacyError::NotMirrored)
 }
 
-/// What is taken away for the leader to make it anew within seconds: the container, and this realm's points whose fence no leader
-/// can replace, since it is of a term that has not come.
+/// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
+/// with a fence from a future term, which no leader can replace.
 pub struct Rebuild {
     container: Arc<dyn Container>,
     points: Vec<Removal>,
 }
 
 impl Rebuild {
-    /// Finds it.
     pub async fn find(ports: &Ports, state: &State) -> Result<Self, LegacyError> {
         let container = container(ports).await?;
         let term = ports.consensus.status().term;
@@ -243,7 +240,7 @@ impl Rebuild {
         Ok(Self { container, points: removals })
     }
 
-    /// Takes it away.
+    /// Removes the container and the points.
     pub async fn carry_out(self) -> Result<(), LegacyError> {
         self.container.remove().await?;
         for point in self.points {

@@ -1,5 +1,5 @@
-//! What somebody who saves a configuration is told of it although it is taken: groups and OUs that nothing has in the directory, a
-//! profile attribute that is too small, policies that serve nobody, and what could never serve and was there before.
+//! Warnings that do not prevent saving a configuration: groups and OUs that do not exist in the directory, a profile
+//! attribute that is too small, policies that serve no user, and parts that were already unusable.
 
 use crate::ports::Ports;
 use futures::future::join_all;
@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::timeout;
 
-/// Whoever saves waits for the directory, and no longer than this.
+/// How long saving waits for the directory at most.
 const LOOKING: Duration = Duration::from_secs(5);
 
-/// Whole sentences about the next version. Only what it adds is looked for in the directory.
+/// The warnings about the next version, in whole sentences. Only newly named objects are looked up in the directory.
 pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let mut told = present.small_attributes(next);
     told.extend(next.policies.iter().filter(|policy| serves_nobody_anew(present, policy)).map(|policy| {
@@ -25,7 +25,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
     let added: Vec<_> = objects.iter().filter(|object| !known.contains(&identity(object))).collect();
     let looked = next.connections.iter().map(|connection| {
         let named = added.iter().filter(|object| object.connection == connection.id).copied().collect();
-        // Who adds a domain has no directory for it yet.
+        // A connection that this change adds cannot be opened yet.
         let is_open = present.connection(connection.id).is_some();
         async move { if is_open { about(ports, connection, named).await } else { Vec::new() } }
     });
@@ -38,7 +38,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
     told
 }
 
-/// By what two versions name the same.
+/// The key that identifies a group or OU across versions.
 fn identity(object: &NamedObject<'_>) -> (ConnectionId, String) {
     (object.connection, object.name.to_string())
 }
@@ -47,7 +47,7 @@ fn serves_nobody_anew(present: &RealmConfig, policy: &ManagementPolicy) -> bool 
     !policy.allows_anybody() && present.policy(policy.id).is_none_or(ManagementPolicy::allows_anybody)
 }
 
-/// What is wrong with names of one domain.
+/// The warnings about the named groups and OUs of one domain.
 async fn about(ports: &Ports, connection: &DomainConnection, named: Vec<&NamedObject<'_>>) -> Vec<String> {
     if named.is_empty() {
         return Vec::new();

@@ -1,5 +1,5 @@
-//! The scripts of a changed configuration are read before it is proposed, so that a slip shows where it was made. Applying a
-//! change never looks at them: programs of two releases may read a script differently and must come to the same state.
+//! Parses the scripts of a change before it is proposed, so that the author sees mistakes at once. Applying a change
+//! never parses them: nodes of two releases may parse a script differently, but must reach the same state.
 
 use crate::ports::Ports;
 use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
@@ -8,7 +8,7 @@ use passquorum_domain::policy::workflow::{Activity, Identifier};
 use passquorum_domain::ports::ExtensionError;
 use std::collections::BTreeSet;
 
-/// The new scripts that cannot be read, as faults of the configuration. A change that is not valid has other faults.
+/// The problems of new scripts that do not parse. An invalid change has none here, since other checks report it.
 pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<Problem> {
     let Ok(next) = present.with(change.clone()) else { return Vec::new() };
     let known: BTreeSet<_> = scripts(present).into_iter().map(|(_, script)| script).collect();
@@ -28,8 +28,8 @@ pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigCha
     problems
 }
 
-/// Says which commands another version has activities run that this one does not, and the settings of this node do not allow.
-/// That is no fault: they may be entered afterwards.
+/// Warns of commands that `next` adds and this node's settings do not allow. This is no error: the operator may allow
+/// them afterwards.
 pub fn not_allowed(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Option<String> {
     let known = commands(present);
     let names =
@@ -48,7 +48,7 @@ fn commands(config: &RealmConfig) -> BTreeSet<&Identifier> {
     own.chain(of_helpdesks.filter_map(HelpdeskWorkflow::command)).collect()
 }
 
-/// All of them, with their places.
+/// All scripts of a configuration, each with the path of its field.
 fn scripts(config: &RealmConfig) -> Vec<(String, &str)> {
     let mut scripts = Vec::new();
     for (policy, of_policy) in config.policies.iter().enumerate() {

@@ -1,6 +1,6 @@
-//! Whether the sealed passwords in a configuration are this realm's own. One that was copied from another realm or
-//! another connection, or was sealed under a key that is gone, does not open here and would be found out only when a
-//! directory is asked. And whether each goes where it was entered for: else whoever may edit a configuration could have it sent to a
+//! Two checks of the sealed passwords in a configuration. First, this realm must be able to open each. A password from
+//! another realm or connection, or under a key that is gone, would otherwise fail only at the next directory request.
+//! Second, each must go to the server that it was entered for. Otherwise an administrator could have it sent to a
 //! server of their own.
 
 use crate::ports::Ports;
@@ -54,8 +54,8 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
         .collect()
 }
 
-/// Every access account's password in a change that was sealed for other servers, authorities or another account than it would be
-/// used with, as far as the realm knows any for it. Those of the connections that are named were entered just now.
+/// Finds access account passwords that the change would use with other servers, certificate authorities or accounts
+/// than the realm knows for them. Skips the connections in `entered`, whose passwords were entered with this change.
 pub fn misdirected(state: &State, change: &ConfigChange, entered: &BTreeSet<ConnectionId>) -> Vec<Problem> {
     let connections = connections(change).into_iter();
     let entered_before = connections.filter(|(_, connection)| !entered.contains(&connection.id));
@@ -73,7 +73,7 @@ pub fn misdirected(state: &State, change: &ConfigChange, entered: &BTreeSet<Conn
     problems.collect()
 }
 
-/// The fields that lead elsewhere than a sealed password may go: by the present configuration, or by a kept revision.
+/// The fields that would send a sealed password where neither the present configuration nor a stored revision sends it.
 fn beyond(state: &State, id: ConnectionId, ldaps: &LdapsSettings) -> Vec<&'static str> {
     let kept = state.revisions().rev().map(|kept| &kept.config);
     let known = state.config().into_iter().chain(kept).filter_map(|config| ldaps_of(config.connection(id)?));
@@ -89,7 +89,7 @@ fn ldaps_of(connection: &DomainConnection) -> Option<&LdapsSettings> {
     }
 }
 
-/// The connections of a change, and where each stands in it.
+/// The connections of a change, each with its field path.
 fn connections(change: &ConfigChange) -> Vec<(String, &DomainConnection)> {
     match change {
         ConfigChange::PutConnection(connection) => vec![("connection".to_owned(), connection)],

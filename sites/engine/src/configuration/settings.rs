@@ -11,8 +11,8 @@ pub mod policy;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-/// One field of one type of the configuration. Its words hold for files and the API too: what only a form needs, such as the unit of
-/// a number that is entered there, the form adds by the way of entering.
+/// One field of a configuration type. Its label and hint must also suit files and the API. A form derives what only it
+/// needs, such as the unit of a number, from `entry`.
 #[derive(Debug, Clone, Copy)]
 pub struct Setting {
     pub field: &'static str,
@@ -42,7 +42,7 @@ pub enum Entry {
     Choice(&'static [Named]),
     /// Any of these, each with a box to tick.
     Several(&'static [Named]),
-    /// The form has a way of its own.
+    /// The form has its own code for this field.
     Own,
 }
 
@@ -228,7 +228,7 @@ pub const ALL: &[Described] = &[
     described("Webhook", "Webhooks", "webhooks.toml, [[webhooks]]", &[mail::WEBHOOK]),
 ];
 
-/// An object of the configuration by the names of its fields; empty for what is no object.
+/// The fields of a configuration object by name. Empty if the value is not a JSON object.
 pub fn fields_of(object: &impl Serialize) -> Map<String, Value> {
     match serde_json::to_value(object) {
         Ok(Value::Object(fields)) => fields,

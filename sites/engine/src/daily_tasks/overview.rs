@@ -120,7 +120,7 @@ impl Overview {
     }
 }
 
-/// Requests a run of the tasks with this name now, for one domain or for all. Returns how many tasks that are.
+/// Requests a run of the tasks with this name now, for one domain or for all. Returns the number of these tasks.
 pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>) -> Result<usize, Failure> {
     let config = ports.current_config().await?;
     let is_meant = |task: &DailyTask| {

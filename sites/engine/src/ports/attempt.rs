@@ -106,7 +106,7 @@ pub async fn count_as(
         let AttemptNames { request, attempt } = names;
         let action = Action::CountAttempt { attempt, target, policy };
         match ports.commit_as(request, actor.clone(), action, Some(detail.clone())).await {
-            // The cluster remembers the refusal of this request by a lock that has ended since.
+            // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
             Err(failure) if failure.until.is_some_and(|until| until <= ports.now()) => {
                 names = AttemptNames::fresh(ports);
             }

@@ -31,7 +31,7 @@ struct ServiceDesk {
     api: Api,
     token: String,
     session: Value,
-    /// Of the caller.
+    /// The proof that the caller was verified.
     proof: Value,
 }
 
@@ -48,7 +48,7 @@ impl ServiceDesk {
         &self.api.world
     }
 
-    /// Asks under an `Idempotency-Key`, if that is not empty.
+    /// Sends a request, with `key` as its `Idempotency-Key` unless that is empty.
     async fn ask(&self, what: &str, key: &str, body: Value) -> Answer {
         let mut request = Request::post(format!("/api/v1/helpdesk/{what}"))
             .header("authorization", &self.token)
@@ -72,7 +72,7 @@ impl ServiceDesk {
         self.ask("person", "", body).await
     }
 
-    /// A request about somebody, with what else it holds.
+    /// Sends a request about a user. `more` has the other fields of the body.
     async fn about(&self, account: &str, what: &str, key: &str, mut more: Value) -> Answer {
         let guid = self.world().directory.user(account).record.user.guid.to_string();
         more["session"] = self.session.clone();
@@ -84,7 +84,7 @@ impl ServiceDesk {
         self.about("alice", "task", key, json!({ "task": task })).await
     }
 
-    /// Verifies alice by what she was asked.
+    /// Verifies alice with the right answer to her question.
     async fn verify(&mut self) -> Value {
         let person = self.find("alice").await.turn();
         let told = self.about("alice", "verify", "", right(&person)).await.turn();
@@ -104,7 +104,7 @@ fn right(person: &Value) -> Value {
     json!({ "day": caller["day"], "answers": { "answer-0": ANSWERS[place].1 } })
 }
 
-/// A realm in which everything may be done for callers who are verified, such as alice.
+/// A realm with this helpdesk policy that demands the verification of callers. alice is registered.
 async fn verifying(helpdesk: HelpdeskPolicy) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
@@ -298,7 +298,7 @@ async fn a_repeated_request_does_the_task_once() {
     let tasks = [HelpdeskTask::AssignPasscode, HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange];
     for task in tasks {
         desk.world().directory.changes.lock().unwrap().clear();
-        // One key for all: it is bound to its task.
+        // All tasks can use the same key, since a key applies per task.
         desk.act(task, "INC-4711").await.turn();
         desk.api.router = desk.world().node("n2");
         desk.act(task, "INC-4711").await.problem(409, "PQ-TICKET-USED");
@@ -418,7 +418,7 @@ async fn what_a_workflow_asks_first_is_told_sent_and_judged() {
     };
     let refused = desk.about("alice", "workflow", "one", asked("")).await.problem(400, "PQ-BAD-INPUT");
     assert_eq!(refused["problems"][0]["field"], "own-pin");
-    // What a command surely did not do is tried anew under the same key.
+    // If a command certainly did nothing, a request with the same key runs it again.
     for (error, status, code) in [
         (ExtensionError::Busy, 503, "PQ-BUSY"),
         (ExtensionError::Failed("it ended with 1".to_owned()), 502, "PQ-COMMAND-FAILED"),

@@ -1,4 +1,4 @@
-//! Answers that are kept for the helpdesk: who is shown them, what that counts and leaves behind, and what they prove.
+//! Answers that are kept for the helpdesk: who sees them, how that is counted and recorded, and what they prove.
 
 use super::*;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions};
@@ -7,8 +7,8 @@ use passquorum_domain::types::sealed::Sealed;
 
 const SCHOOL: &str = "What was your first school called?";
 
-/// A realm whose policy verifies callers so, with a registered user. The school is asked by the helpdesk alone where it asks
-/// its own questions; else answers to mandatory ones are kept.
+/// A realm that verifies callers in this way, with a registered user. If the helpdesk has its own questions, the one
+/// about the school is for the helpdesk only. Otherwise the answers to mandatory questions are kept.
 async fn verifying(from: CallerQuestions, how: CallerCheck) -> World {
     let world = World::raised();
     let verification = Some(Verification { from, how, ..VERIFIED });

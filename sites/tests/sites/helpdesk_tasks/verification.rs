@@ -1,4 +1,4 @@
-//! Callers are verified by what they answer: how it counts, and how long and for whom it holds.
+//! Verification of callers by their answers: how attempts count, and how long and for whom a verification is valid.
 
 use super::*;
 
@@ -81,7 +81,7 @@ async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
     for left in ["4 attempts", "3 attempts", "2 attempts", "1 attempt"] {
         let fields = named(&world, "alice", left);
         act(&mut browser, "/helpdesk/verify", &fields, &wrong).await;
-        // Its page was loaded again.
+        // The operator reloads the page, which sends the same form again.
         let page = act(&mut browser, "/helpdesk/verify", &fields, &wrong).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert!(page.html.contains(&format!("You have {left} left.")), "{left}: {}", page.html);

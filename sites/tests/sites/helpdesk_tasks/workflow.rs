@@ -1,5 +1,5 @@
-//! Workflows of the helpdesk: the whole run, one that stops in the middle, what is asked first, who may use one, and how one is
-//! written.
+//! Helpdesk workflows: a whole run, a run that stops midway, the form that comes first, who may use a workflow, and how
+//! administrators define one.
 
 use super::*;
 use crate::fakes::FakeExtensions;
@@ -27,12 +27,12 @@ fn workflow(tasks: &[HelpdeskTask]) -> HelpdeskWorkflow {
     }
 }
 
-/// Nothing may be done but by this workflow.
+/// A policy that allows only a workflow of these tasks, and no single task.
 fn only(tasks: &[HelpdeskTask]) -> HelpdeskPolicy {
     HelpdeskPolicy { tasks: [].into(), workflows: vec![workflow(tasks)], ..HelpdeskPolicy::default() }
 }
 
-/// The same of one that unlocks the account, once a script and a command have judged the number of a ticket.
+/// A policy whose only workflow unlocks the account after a script and a command have checked a ticket number.
 pub(crate) fn asking_first() -> HelpdeskPolicy {
     let control = |id: &str, kind| FormControl {
         id: id.parse().unwrap(),

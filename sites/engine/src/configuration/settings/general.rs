@@ -1,4 +1,4 @@
-//! What holds for the whole realm.
+//! The settings for the whole realm.
 
 use super::{Entry, Named, Setting, named, setting};
 
@@ -47,7 +47,7 @@ pub const DAILY_TASKS: Setting = setting(
     Entry::Own,
 );
 
-/// How a lock works, of users and of network addresses.
+/// The lockout settings, for users and for network addresses.
 pub const LOCKOUT: &[Setting] = &[
     setting("threshold", "Attempts before the lock", "", Entry::Number),
     setting("duration", "Lock lasts", "", Entry::Seconds),

@@ -36,7 +36,7 @@ pub const SERVER: &[Setting] = &[
     AUTHORITIES,
 ];
 
-/// Of a mail server and of the receiver of a webhook.
+/// The trusted certificate authorities, for a mail server or a webhook's receiver.
 const AUTHORITIES: Setting = setting(
     "authorities",
     "Authorities",
@@ -48,7 +48,7 @@ const AUTHORITIES: Setting = setting(
 pub const USER: Setting = setting("user", "Account", "If the server requires one.", Entry::Own);
 pub const PASSWORD: Setting = setting("password", "Password", "", Entry::Own);
 
-/// How a mail server's tokens are got, where it takes no passwords.
+/// Where the realm gets OAuth tokens for a mail server that accepts no passwords.
 pub const TOKEN_URL: Setting = setting(
     "token_url",
     "Token address",
