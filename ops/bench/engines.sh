@@ -7,5 +7,5 @@
 
 seconds=5
 if [ -n "$quick" ]; then seconds=1; fi
-cargo run --quiet --release -p passquorum-storage --example engines -- "$work" $seconds | row
+cargo run --quiet --profile dist -p passquorum-storage --example engines -- "$work" $seconds | row
 print_markdown
