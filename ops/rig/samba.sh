@@ -15,7 +15,8 @@
 # resolv.conf and hosts stand in for those of the machine. Several domains run at once on several addresses:
 #   RIG_DC_IP=127.0.0.11  RIG_DC_NAME=dc1  RIG_REALM=CORP.EXAMPLE.TEST  RIG_CACHE=~/.cache/passquorum-rig
 # RIG_MADE_AT reuses a cached domain that was made at another address, which takes a second instead of half a minute.
-# Clients must then connect by IP address, since the domain's DNS still returns the other one.
+# Clients must then connect by IP address, since the domain's DNS still returns the other one. No second controller
+# can join such a domain.
 # Every call for a second controller needs RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
 set -euo pipefail
 
@@ -35,6 +36,8 @@ first_dir=${RIG_FIRST_DC:+$(realpath --canonicalize-missing "$RIG_FIRST_DC")}
 first_ip=${RIG_FIRST_DC_IP:-$dc_ip}
 first_name=${RIG_FIRST_DC_NAME:-dc1}
 made_at=${RIG_MADE_AT:-$dc_ip}
+# A controller that stays alone needs no replication, whose upkeep starts a Python program every few seconds.
+without_replication=${RIG_MADE_AT:+-drepl -kcc -dnsupdate}
 cache=${RIG_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/passquorum-rig}
 workgroup=${realm%%.*}
 domain=${realm,,}
@@ -86,7 +89,7 @@ CONF
     interfaces = $dc_ip/8
     bind interfaces only = yes
     disable netbios = yes
-    server services = -nbt -s3fs -winbindd
+    server services = -nbt -s3fs -winbindd $without_replication
     dns forwarder = 127.0.0.1
     rpc server dynamic port range = 49152-49252
     ldap server require strong auth = yes
