@@ -12,7 +12,7 @@ use passquorum_sites_engine::run::Progress;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::{Staff, opened, sealed};
 
-/// The body of a form, read as each of the Admin site's forms.
+/// The body of a form, read as fields of the Self-Service site and as the Admin site's form of a policy.
 pub fn forms(data: &[u8]) {
     let Ok(form) = Form::parse(data) else { return };
     for name in ["name", "csrf", "step", "answer-0", "password"] {

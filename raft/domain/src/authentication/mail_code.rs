@@ -57,8 +57,7 @@ impl MailCode {
     pub const MOST: u32 = 5;
     /// The length of the rate-limit window.
     pub const WITHIN: Span = Span::hours(1);
-    /// How many wrong tries one code allows. The user's own counter limits guesses too, but below feature
-    /// level 6 another kind of proof clears that one.
+    /// How many wrong tries one code allows. The user's own counter limits guesses too.
     pub const MOST_WRONG: u32 = 5;
     /// The minimum time between two codes.
     pub const PAUSE: Span = Span::seconds(30);

@@ -42,8 +42,7 @@ impl Phase {
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ScriptInput {
     pub phase: Phase,
-    /// The current time: neither scripts nor their engine have a clock. From feature level 6 on, since nodes
-    /// of the previous release do not send it.
+    /// The current time: neither scripts nor their engine have a clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time: Option<Moment>,
     /// The user's `objectGUID`, for a command. Neither the script nor the author of the activity can change

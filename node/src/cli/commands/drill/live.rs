@@ -106,7 +106,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     if report.ok() { Ok(()) } else { Err(failed("the drill failed".to_owned())) }
 }
 
-/// Adds a record to the audit and returns whether that worked. Realms accept such records from feature level 2 on.
+/// Adds a record to the audit and returns whether that worked.
 async fn record(client: &Client, event: &Value, journal: &mut Journal) -> bool {
     let body = event.to_string().into_bytes();
     match client.send(Method::POST, "/api/v1/drills", &[], body).await {
