@@ -1,5 +1,6 @@
 //! Searches the memory of a process and the files of a folder for secrets.
 
+use memchr::memmem;
 use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
 use std::path::Path;
@@ -65,21 +66,6 @@ pub(crate) fn found_in_files(folder: &Path, needles: &[Needle]) -> Vec<String> {
 }
 
 fn found_in(bytes: &[u8], needles: &[Needle]) -> impl Iterator<Item = String> {
-    let holds = |needle: &&Needle| places(bytes, &needle.bytes).next().is_some();
+    let holds = |needle: &&Needle| memmem::find(bytes, &needle.bytes).is_some();
     needles.iter().filter(holds).map(|needle| needle.name.clone())
-}
-
-/// All positions of some bytes in others.
-pub(crate) fn places<'a>(bytes: &'a [u8], wanted: &'a [u8]) -> impl Iterator<Item = usize> + 'a {
-    let first = wanted[0];
-    let mut from = 0;
-    std::iter::from_fn(move || {
-        loop {
-            let at = from + bytes.get(from..)?.iter().position(|byte| *byte == first)?;
-            from = at + 1;
-            if bytes[at..].starts_with(wanted) {
-                return Some(at);
-            }
-        }
-    })
 }

@@ -1,11 +1,11 @@
 //! Decrypts the realm's keys of a demo from a node's wrap. The wrap is read from the disk of another node, and the
 //! private key is that of the recipient.
 
-use crate::memory::places;
 use hpke::aead::ChaCha20Poly1305;
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
 use hpke::{Deserializable, Kem, OpModeR, single_shot_open};
+use memchr::memmem;
 use passquorum_node::host::env::SystemEntropy;
 use passquorum_node::host::key_protection::KeyProtection;
 use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
@@ -45,10 +45,10 @@ pub(crate) fn realm_keys(keys: &Path, store: &Path) -> [Vec<u8>; 2] {
                 continue;
             }
             let bytes = std::fs::read(entry.path()).unwrap();
-            for at in places(&bytes, &public) {
+            for at in memmem::find_iter(&bytes, &public) {
                 // The registration of a node contains its public key, followed by its wrap.
                 let after = &bytes[at + public.len()..];
-                let wraps = places(after, &BEFORE).take_while(|place| *place < 4);
+                let wraps = memmem::find_iter(after, &BEFORE).take_while(|place| *place < 4);
                 let mut wraps =
                     wraps.filter_map(|place| after.get(place + BEFORE.len()..place + BEFORE.len() + WRAP));
                 if let Some(keys) = wraps.find_map(open) {

@@ -1,14 +1,12 @@
-//! Seeds with simulated users, each in its own process: some must be clean, one must give the same run each time, and the planted bugs
-//! that only users reveal must be caught.
+//! Planted bugs that only simulated users reveal. Each must be caught by the invariant that is meant for it.
 
 use passquorum_simulation::runner::Line;
 use std::ops::Range;
 use std::process::Command;
 
-fn run(seed: u64, plant: Option<&str>) -> Line {
+fn run(seed: u64, plant: &str) -> Line {
     let mut command = Command::new(env!("CARGO_BIN_EXE_simulate"));
-    command.args(["--json", "--seed", &seed.to_string()]);
-    command.args(plant.map(|name| ["--plant", name]).into_iter().flatten());
+    command.args(["--json", "--seed", &seed.to_string(), "--plant", plant]);
     let output = command.output().unwrap();
     let line = String::from_utf8(output.stdout).unwrap();
     serde_json::from_str(line.trim()).unwrap_or_else(|error| panic!("seed {seed} said {line:?}: {error}"))
@@ -17,19 +15,7 @@ fn run(seed: u64, plant: Option<&str>) -> Line {
 /// The invariant that notices the bug in one of these seeds. They begin with the one that catches it at present, since each takes
 /// seconds; another run of the same seed may need some more.
 fn caught(plant: &str, mut seeds: Range<u64>) -> Option<String> {
-    seeds.find_map(|seed| run(seed, Some(plant)).broken).map(|(invariant, _)| invariant)
-}
-
-#[test]
-fn a_few_seeds_with_people_are_clean() {
-    for seed in [0, 3, 6, 9, 12] {
-        assert_eq!(run(seed, None).broken, None, "seed {seed}");
-    }
-}
-
-#[test]
-fn a_seed_with_people_is_the_same_each_time() {
-    assert_eq!(run(3, None), run(3, None));
+    seeds.find_map(|seed| run(seed, plant).broken).map(|(invariant, _)| invariant)
 }
 
 #[test]
@@ -57,13 +43,7 @@ const OF_MAIL: [(&str, &str, u64); 8] = [
 #[test]
 fn bugs_of_codes_passcodes_and_mails_are_caught() {
     for (plant, property, first) in OF_MAIL {
-        let is_caught = |seed| run(seed, Some(plant)).broken.is_some_and(|(by, _)| by == property);
+        let is_caught = |seed| run(seed, plant).broken.is_some_and(|(by, _)| by == property);
         assert!((first..first + 60).any(is_caught), "{plant} does not break {property}");
     }
-}
-
-#[test]
-fn a_ticket_that_is_used_again_is_caught() {
-    // The tickets of the users or of the clerks reveal it, whichever come first.
-    assert!(caught("replay-ticket", 0..10).is_some());
 }

@@ -442,9 +442,10 @@ async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_t
         act(&mut browser, path, &named(&world, "alice", path), &more).await;
         // The mails are queued after the answer: let that task run.
         for _ in 0..1000 {
-            if mails(&world).len() < 2 * done {
-                tokio::task::yield_now().await;
+            if mails(&world).len() >= 2 * done {
+                break;
             }
+            tokio::task::yield_now().await;
         }
         let mails = mails(&world);
         assert!(

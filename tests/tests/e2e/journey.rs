@@ -229,7 +229,7 @@ pub(crate) fn nothing_planted_is_on_disk(world: &World) {
             let bytes = std::fs::read(&path).unwrap();
             files += 1;
             for text in &planted {
-                let found = bytes.windows(text.len()).any(|window| window == text.as_slice());
+                let found = memchr::memmem::find(&bytes, text).is_some();
                 assert!(!found, "{} holds a planted secret", path.display());
             }
         }

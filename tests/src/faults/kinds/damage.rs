@@ -81,7 +81,7 @@ fn said(line: &str) -> &str {
 }
 
 fn find(bytes: &[u8], what: &[u8]) -> Vec<usize> {
-    bytes.windows(what.len()).enumerate().filter(|(_, window)| *window == what).map(|(at, _)| at).collect()
+    memchr::memmem::find_iter(bytes, what).collect()
 }
 
 #[cfg(test)]
