@@ -173,7 +173,8 @@ impl<C: RaftConfig> BatchWriter<C> {
     pub(crate) fn write(&self, write: &mut Write<C>, durability: Option<Durability>) -> Result<(), String> {
         self.add_commit_position(write)?;
         if write.batch.is_empty() && write.durability == Durability::Buffered {
-            return Ok(());
+            // A success would also report the entries of all earlier batches as durable.
+            return self.earlier_failure();
         }
         self.write_batch(std::mem::take(&mut write.batch), durability.unwrap_or(write.durability))
     }
@@ -251,10 +252,12 @@ impl<C: RaftConfig> BatchWriter<C> {
     }
 
     fn engine_result(&self, work: impl FnOnce(&dyn Engine) -> Result<(), StoreError>) -> Result<(), String> {
-        if let Some(failure) = &self.shared.cache().failure {
-            return Err(failure.clone());
-        }
+        self.earlier_failure()?;
         work(&*self.shared.engine).map_err(|error| self.fail(&error))
+    }
+
+    fn earlier_failure(&self) -> Result<(), String> {
+        self.shared.cache().failure.clone().map_or(Ok(()), Err)
     }
 
     fn fail(&self, error: &StoreError) -> String {

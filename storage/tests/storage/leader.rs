@@ -1,12 +1,13 @@
 //! Tests a leader that writes its log and replicates it at the same time: which entries it may lose, and that no other
 //! data depends on them.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader, Vote};
 use passquorum_storage::engine::{Crash, Refusal};
-use passquorum_storage::{MemoryDisk, Store};
+use passquorum_storage::{LogStore, MemoryDisk, Store};
 use tokio::time::timeout;
 
 use crate::machine::{Config, Notes, append, id, notes, open};
@@ -151,6 +152,22 @@ async fn when_a_leaders_disk_fails_the_waiting_calls_end_with_an_error() {
     assert!(state.apply(notes(5..6)).await.is_err());
     assert_eq!(state.last_applied(), Some(id(1, 4)));
     assert!(append(&mut log, notes(6..7)).await.is_err());
+}
+
+/// A leader that stops still replicates for a moment, and followers apply what it reports as durable.
+#[tokio::test]
+async fn entries_that_the_disk_refused_do_not_count_as_durable_when_the_log_is_closed() {
+    let disk = MemoryDisk::default();
+    let mut log = LogStore::<Config>::threaded(Arc::new(disk.raft.clone())).unwrap();
+    log.belong_to(NODE);
+    log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
+    let mut durable = log.durable();
+    append(&mut log, notes(0..5)).await.unwrap();
+    durable.reach(id(1, 4)).await.unwrap();
+    disk.raft.refuse_writes(Some(Refusal::IoError));
+    append(&mut log, notes(5..8)).await.unwrap();
+    drop(log);
+    assert_eq!(durable.last(), Some(id(1, 4)));
 }
 
 #[tokio::test]
