@@ -40,6 +40,8 @@ pub(crate) struct Page {
     /// The languages to choose from. Empty if the page is not translated.
     pub(crate) languages: Vec<Offer>,
     texts: Texts,
+    /// What the browser loads on reload and *Back*, if the page answers a form.
+    pub(crate) address: Option<String>,
     /// Set if the page is a preview, on which nothing can be submitted.
     pub(crate) preview: Option<Preview>,
     /// The user's rights on the Admin site.
@@ -134,6 +136,7 @@ impl Page {
             signed_in,
             languages,
             texts,
+            address: None,
             preview: None,
             rights: Rights::default(),
             map: None,
@@ -143,6 +146,10 @@ impl Page {
     /// The same page for a user with these rights on a site.
     pub(crate) fn for_rights(self, rights: Rights, map: &'static SiteMap) -> Self {
         Self { rights, map: Some(map), ..self }
+    }
+
+    pub(crate) fn reloaded_from(self, address: String) -> Self {
+        Self { address: Some(address), ..self }
     }
 
     /// The parts of the Admin site that its reader may see.

@@ -39,7 +39,8 @@ struct StartPage {
 
 impl StartPage {
     fn new(desk: &Desk, name: &str, problems: Problems) -> Result<Self, Failure> {
-        let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("find-user"))?;
+        let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("find-user"))?
+            .reloaded_from(START.to_owned());
         Ok(Self { page, name: name.to_owned(), problems })
     }
 }
@@ -48,7 +49,6 @@ impl StartPage {
 #[template(path = "helpdesk/user.html")]
 struct UserPage {
     page: Page,
-    address: String,
     said: Said,
     problems: Problems,
     user: PersonStatus,
@@ -73,7 +73,6 @@ impl UserPage {
 #[template(path = "helpdesk/workflow.html")]
 struct WorkflowPage {
     page: Page,
-    address: String,
     problems: Problems,
     user: PersonStatus,
     offer: Offer,
@@ -169,8 +168,8 @@ fn person(desk: &Desk, user: PersonStatus, mut said: Said) -> Result<Response, P
     };
     let workflows = user.workflows().map(|workflow| Offer::new(workflow, &desk.texts)).collect();
     let once = fresh_uuid(&*desk.app.ports.entropy).to_string();
-    let address = address(desk, &user)?;
-    let mut response = render_as(status, &UserPage { page, address, said, problems, user, workflows, once })?;
+    let page = page.reloaded_from(address(desk, &user)?);
+    let mut response = render_as(status, &UserPage { page, said, problems, user, workflows, once })?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
     }
@@ -190,8 +189,7 @@ async fn form_for(
     let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, offer.name.clone())?;
     let status = status_with(&problems);
     let template = WorkflowPage {
-        page,
-        address: address(desk, &user)?,
+        page: page.reloaded_from(address(desk, &user)?),
         problems,
         user,
         offer,

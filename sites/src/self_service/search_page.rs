@@ -58,6 +58,7 @@ async fn page(
 ) -> Result<Response, PageError> {
     let csrf = front.enter(visit).await?;
     let page = Page::with_token(&front.app, visit, Site::SelfService, Key("search-title"), csrf);
+    let page = page.reloaded_from(format!("{}search/{slug}{}", front.door.home(), computer.query()));
     SearchPage { page, slug, name: name.to_owned(), computer, problems, stage }.render()
 }
 
