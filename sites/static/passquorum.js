@@ -116,7 +116,12 @@ function tellOwnTime(root) {
 
 // Some forms are answered with a page, since no redirect may carry what it shows, such as a passcode. Such a page names
 // the address that reload and Back load instead of sending the form again.
-if (words.address) history.replaceState(null, "", words.address);
+if (words.address) {
+  history.replaceState(null, "", words.address);
+  // Browsers may keep the page itself for Back, with its secrets and a state that is over.
+  addEventListener("pagehide", () => document.getElementById("main").replaceChildren());
+  addEventListener("pageshow", (event) => event.persisted && location.reload());
+}
 
 tellOwnTime(document.getElementById("main"));
 for (const input of document.querySelectorAll("[data-masks]")) addReveal(input, true);

@@ -114,10 +114,10 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     let passcode = browser.texts("code.passcode").await.unwrap().remove(0);
     // Neither sends a form again, and the passcode is shown only once.
     browser.reload().await.unwrap();
-    browser.wait_for_text("Alice Test").await.unwrap();
+    browser.wait_for_text("Assigned, valid until").await.unwrap();
     assert!(!browser.text().await.unwrap().contains(&passcode));
     browser.back().await.unwrap();
-    browser.wait_for_text("Alice Test").await.unwrap();
+    browser.wait_for_text("Assigned, valid until").await.unwrap();
     assert!(browser.url().await.unwrap().contains("/helpdesk/user/"));
     picture(&browser, "42-helpdesk-after-back").await;
 
