@@ -96,6 +96,16 @@ async fn answers_that_are_brought_in_are_held_against_the_persons_policy_and_rep
 }
 
 #[tokio::test]
+async fn a_question_that_the_policy_does_not_list_is_named_by_its_number_only() {
+    let mut misspelt = person("alice", "Waltz");
+    misspelt["answers"][1]["question"] = json!("What was your first skool called?");
+    let told = Api::new().bring(&[misspelt, person("bob", "x")], json!({ "dry_run": true })).await;
+    let (unlisted, other) = (told["problems"][0].to_string(), told["problems"][1].to_string());
+    assert!(unlisted.contains("does not list question 2 or 4") && !unlisted.contains("skool"), "{unlisted}");
+    assert!(other.contains("PQ-BAD-INPUT") && !other.contains("does not list"), "{other}");
+}
+
+#[tokio::test]
 async fn a_migration_leaves_alone_what_is_right_or_does_not_open_and_tells_when_it_cannot_go_on() {
     let api = Api::new();
     let migrate = json!({ "domain": "example" });

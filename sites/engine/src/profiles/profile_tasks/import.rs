@@ -99,7 +99,8 @@ async fn one(
         };
     let problems = policy.qa.problems(&answers);
     if !problems.is_empty() {
-        let why: Vec<_> = problems.iter().map(ToString::to_string).collect();
+        let why: Vec<_> =
+            problems.iter().map(ToString::to_string).chain(unlisted(&policy.qa, &answers)).collect();
         return failed(ErrorCode::BadInput, why.join(" "));
     }
     let held = match directory.read_profile(&user).await {
@@ -124,6 +125,20 @@ async fn one(
     let registered = Registered { profile, made_under };
     let next = Some(desk.seal(user.guid, registered, &held)?);
     Ok(Plan::Write(Write { directory, user, name: typed, held, next }))
+}
+
+/// Names the questions that the policy does not list, if there are more than a user may write. A misspelt question looks
+/// like that. Their texts are left out, since they may be answers in the wrong column.
+fn unlisted(qa: &QaPolicy, answers: &[NewAnswer]) -> Option<String> {
+    let own =
+        answers.iter().zip(1..).filter(|(given, _)| given.question.origin == QuestionOrigin::UserDefined);
+    let numbers: Vec<_> = own.map(|(_, number): (_, usize)| number.to_string()).collect();
+    (numbers.len() > qa.user_defined_to_register as usize).then(|| {
+        format!(
+            "The policy does not list question {} of this user: compare the wording.",
+            numbers.join(" or ")
+        )
+    })
 }
 
 /// Assigns an answer to the policy's question with this text, or else to a question of the user's own.
