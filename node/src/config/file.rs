@@ -12,6 +12,7 @@ use super::{
     SiteUrl, Timing, VoterPolicy, span,
 };
 use crate::host::data_dir::DataDir;
+use passquorum_text::with_lookalike;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
@@ -72,9 +73,10 @@ pub fn load(data: &DataDir) -> Result<NodeConfig, FileError> {
 
 pub(crate) fn from_toml(data: &DataDir, text: &str) -> Result<NodeConfig, FileError> {
     let path = data.settings();
-    let table = text
-        .parse::<toml::Table>()
-        .map_err(|error| FileError::Syntax { path: path.clone(), message: error.to_string() })?;
+    let table = text.parse::<toml::Table>().map_err(|error| {
+        let message = with_lookalike(&error.to_string(), text, error.span().unwrap_or_default().start);
+        FileError::Syntax { path: path.clone(), message }
+    })?;
     parse(data.clone(), table).map_err(|problems| FileError::Keys { path, problems })
 }
 

@@ -2,15 +2,21 @@
 
 use super::TreeProblem;
 use super::locate::line_at;
+use passquorum_text::with_lookalike;
 use serde::de::DeserializeOwned;
 
 /// The content of one file.
 pub(super) fn content<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, TreeProblem> {
-    toml::from_str(text).map_err(|error| TreeProblem {
+    let problem = |error: &toml::de::Error, message| TreeProblem {
         file: file.to_owned(),
         line: error.span().map(|span| line_at(text, span.start)),
-        message: plain(error.message()),
-    })
+        message,
+    };
+    let document = toml::Deserializer::parse(text).map_err(|error| {
+        let at = error.span().unwrap_or_default().start;
+        problem(&error, with_lookalike(&plain(error.message()), text, at))
+    })?;
+    T::deserialize(document).map_err(|error| problem(&error, plain(error.message())))
 }
 
 /// The greatest number that each type of number without a sign holds.
@@ -26,5 +32,34 @@ fn plain(message: &str) -> String {
             format!("{found}, expected a whole number from 0 to {most}, without quotation marks")
         }
         None => message,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+
+    fn refusal(line: &str) -> String {
+        let text = format!("# “Größe”\n{line}\n# “more”\n");
+        content::<BTreeMap<String, u8>>("general.toml", &text).unwrap_err().message
+    }
+
+    #[test]
+    fn a_copied_character_that_breaks_a_line_is_named_with_its_place() {
+        for (line, named) in [
+            ("name =\u{a0}\"x\"", "character 7 of the line is a special space"),
+            ("name = “x”", "character 8 of the line is a typographic quotation mark"),
+            ("\u{200b}name = 1", "character 1 of the line is invisible"),
+        ] {
+            assert!(refusal(line).contains(named), "{}", refusal(line));
+        }
+    }
+
+    #[test]
+    fn such_a_character_is_not_blamed_for_another_line_or_for_a_wrong_type() {
+        for line in ["name = x", "name = \"“x”\""] {
+            assert!(!refusal(line).contains("of the line"), "{}", refusal(line));
+        }
     }
 }

@@ -4,6 +4,7 @@
 //! The file is TOML with the value names of the template. Names that only affect the look of the logon screen are
 //! accepted and ignored.
 
+use passquorum_text::with_lookalike;
 use toml::{Table, Value};
 
 /// Every value of the template. A test compares this list with the template.
@@ -92,8 +93,13 @@ impl Settings {
     /// # Errors
     /// The text is not TOML, a value is not in the template, or a value has the wrong type.
     pub fn read(text: &str) -> Result<Self, SettingsError> {
-        let table: Table =
-            text.parse().map_err(|error: toml::de::Error| SettingsError::Form(error.to_string()))?;
+        let table: Table = text.parse().map_err(|error: toml::de::Error| {
+            SettingsError::Form(with_lookalike(
+                &error.to_string(),
+                text,
+                error.span().unwrap_or_default().start,
+            ))
+        })?;
         if let Some(name) = table.keys().find(|name| !NAMES.contains(&name.as_str())) {
             return Err(SettingsError::Unknown(name.clone()));
         }
