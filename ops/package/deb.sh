@@ -19,6 +19,8 @@ version=${version#passquorum }
 architecture=$(dpkg --print-architecture)
 tree=$(mktemp --directory)
 trap 'rm -rf "$tree"' EXIT
+# It becomes the package's root directory.
+chmod 755 "$tree"
 
 install -D --mode 755 "$binary" "$tree/usr/bin/passquorum"
 if [[ $(head --bytes 4 "$binary") == $'\x7fELF' ]]; then
