@@ -13,8 +13,6 @@
 //! Rights of the access account: create `serviceConnectionPoint` objects in the parent of the container, and write its
 //! two attributes. The account that creates an object owns it.
 
-pub(crate) mod chunks;
-
 use crate::connection::names::Names;
 use crate::connection::{Change, Connection, filter};
 use crate::error::Fault;
@@ -27,6 +25,7 @@ use passquorum_domain::ports::{
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
+use passquorum_text::chunks;
 use secrecy::SecretString;
 use std::sync::Arc;
 
@@ -116,7 +115,7 @@ impl LdapsContainer {
             return Ok(None);
         };
         // A document that an administrator has damaged counts as empty, so the mirror writes it again.
-        let document = chunks::join(&entry.values(DOCUMENT)).unwrap_or_else(|| Blob::from(Vec::new()));
+        let document = Blob::from(chunks::join(&entry.values(DOCUMENT)).unwrap_or_default());
         match entry.values(FENCE).as_slice() {
             [] if entry.values(DOCUMENT).is_empty() => Ok(None),
             [value] => {
@@ -162,7 +161,7 @@ impl LdapsContainer {
 }
 
 fn values(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, Fault> {
-    chunks::split(document, fence).map_err(|chunks::TooLarge| Fault::Because(DirectoryReason::TooLarge))
+    chunks::split(document.as_bytes(), fence).map_err(|chunks::TooLarge| Fault::Because(DirectoryReason::TooLarge))
 }
 
 /// The result of a deletion. An object that is already gone is no failure.

@@ -17,6 +17,7 @@
 # RIG_MADE_AT reuses a cached domain that was made at another address, which takes a second instead of half a minute.
 # Clients must then connect by IP address, since the domain's DNS still returns the other one. No second controller
 # can join such a domain.
+# RIG_SETTINGS has more lines for the section [global] of smb.conf.
 # Every call for a second controller needs RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
 set -euo pipefail
 
@@ -121,6 +122,7 @@ CONF
     tls keyfile = $dir/tls/dc.key
     tls certfile = $dir/tls/dc.crt
     tls cafile = $dir/tls/ca.crt
+${RIG_SETTINGS:-}
 [sysvol]
     path = $dir/state/sysvol
     read only = no

@@ -3,8 +3,10 @@
 //! All files and standard input go through [`decode`]. It returns plain UTF-8 without byte order marks, in which each
 //! line ends with `\n`. [`Lines`] follows the same rules for files that are too large for memory. [`Certificates`]
 //! reads files with certificates. All comparisons of texts that may be written differently use [`folded`].
+//! [`chunks`] spreads a long text over the values of an attribute.
 
 mod certificates;
+pub mod chunks;
 mod decode;
 mod der;
 mod fold;

@@ -6,7 +6,7 @@
 
 use crate::client_view::{Opened, ReadError};
 use crate::connection::{Connection, filter};
-use crate::container::{DOCUMENT, chunks};
+use crate::container::DOCUMENT;
 use crate::error::{self, Fault};
 use crate::users::find::{self, Origin};
 use crate::users::{profile, scope};
@@ -17,6 +17,7 @@ use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::Found;
 use passquorum_domain::projections::mirror::{Projection, ServedDomain, ServingPolicy};
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_text::chunks;
 use std::fmt;
 
 /// The name of the mirror's object. It can be anywhere in the domain.
@@ -110,7 +111,7 @@ async fn document(connection: &Connection) -> Result<Option<Projection>, Fault> 
     Ok(found
         .iter()
         .filter_map(|entry| chunks::join(&entry.values(DOCUMENT)))
-        .find_map(|document| serde_json::from_slice(document.as_bytes()).ok()))
+        .find_map(|document| serde_json::from_slice(&document).ok()))
 }
 
 /// The first policy that serves a user. Drops groups and OUs of other domains, which this controller does not know.

@@ -3,8 +3,9 @@
 use crate::workspace::packages;
 
 /// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
-const OURS: [(&str, &[&str]); 13] = [
+const OURS: [(&str, &[&str]); 14] = [
     ("passquorum-text", &[]),
+    ("passquorum-rules", &[]),
     ("passquorum-allocator", &[]),
     ("passquorum-domain", &["passquorum-text"]),
     ("passquorum-containment", &[]),

@@ -1,13 +1,12 @@
-//! Stores a document in the values of one attribute. A small document is a single value. A large one is split, and each
+//! Stores a document in the values of one LDAP attribute. A small document is a single value. A large one is split, and each
 //! piece begins with `pqc1 TERM.INDEX PLACE/COUNT SHA256 `: the fence of the write, the number of the piece, and the
 //! hash of the whole document. By this a reader detects missing pieces and pieces of different writes, in any order.
 //!
 //! Invariant: [`join`] returns the document that [`split`] was given, or nothing.
 
-use passquorum_domain::ports::Fence;
-use passquorum_domain::types::blob::Blob;
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 
 const PREFIX: &str = "pqc1";
 /// The most bytes of the document in one value.
@@ -15,12 +14,12 @@ const PIECE: usize = 32 * 1024;
 /// The most pieces. A domain controller returns no more than 1500 values at a time.
 const PIECES: usize = 256;
 
-/// The document is larger than [`PIECES`] times [`PIECE`].
+/// The document is larger than 8 MiB.
 #[derive(Debug)]
-pub(crate) struct TooLarge;
+pub struct TooLarge;
 
-pub(crate) fn split(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, TooLarge> {
-    let bytes = document.as_bytes();
+/// The values for a document. The fence is one word.
+pub fn split(bytes: &[u8], fence: impl Display) -> Result<Vec<Vec<u8>>, TooLarge> {
     if bytes.len() <= PIECE {
         return Ok(vec![bytes.to_vec()]);
     }
@@ -54,9 +53,10 @@ fn pieces(mut bytes: &[u8]) -> Vec<&[u8]> {
 }
 
 /// Joins the values of [`split`], if they are complete and of one write.
-pub(crate) fn join(values: &[&[u8]]) -> Option<Blob> {
+#[must_use]
+pub fn join(values: &[&[u8]]) -> Option<Vec<u8>> {
     let whole = match values {
-        [whole] if !whole.starts_with(PREFIX.as_bytes()) => return Some(Blob::from(*whole)),
+        [whole] if !whole.starts_with(PREFIX.as_bytes()) => return Some(whole.to_vec()),
         values => values,
     };
     let mut places = BTreeMap::new();
@@ -75,7 +75,7 @@ pub(crate) fn join(values: &[&[u8]]) -> Option<Blob> {
     let (_, _, count, expected) = common?;
     let is_complete = places.len() == count && places.keys().copied().eq(1..=count);
     let document = places.into_values().collect::<Vec<_>>().concat();
-    (is_complete && hash(&document).as_bytes() == expected).then(|| Blob::from(document))
+    (is_complete && hash(&document).as_bytes() == expected).then_some(document)
 }
 
 fn hash(document: &[u8]) -> String {
@@ -87,19 +87,19 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const FENCE: Fence = Fence { term: 3, index: 141 };
+    const FENCE: &str = "3.141";
 
-    fn joined(values: &[Vec<u8>]) -> Option<Blob> {
+    fn joined(values: &[Vec<u8>]) -> Option<Vec<u8>> {
         join(&values.iter().map(Vec::as_slice).collect::<Vec<_>>())
     }
 
-    fn large(letter: &str) -> Blob {
-        Blob::from(letter.repeat(50_000).as_bytes())
+    fn large(letter: &str) -> Vec<u8> {
+        letter.repeat(50_000).into_bytes()
     }
 
     #[test]
     fn a_small_document_is_one_value_as_it_is() {
-        let document = Blob::from(&b"{}"[..]);
+        let document = b"{}".to_vec();
         assert_eq!(split(&document, FENCE).unwrap(), [b"{}"]);
         assert_eq!(joined(&[b"{}".to_vec()]), Some(document));
     }
@@ -107,7 +107,7 @@ mod tests {
     #[test]
     fn mixed_missing_and_changed_pieces_are_detected() {
         let (one, two) = (split(&large("a"), FENCE).unwrap(), split(&large("b"), FENCE).unwrap());
-        let later = split(&large("a"), Fence { term: 3, index: 142 }).unwrap();
+        let later = split(&large("a"), "3.142").unwrap();
         assert_eq!(joined(&one), Some(large("a")));
         let mut changed = one.clone();
         *changed[1].last_mut().unwrap() = b'x';
@@ -128,7 +128,7 @@ mod tests {
 
     #[test]
     fn a_document_that_is_too_large_is_refused() {
-        assert!(split(&Blob::from(vec![b'a'; PIECE * PIECES + 1]), FENCE).is_err());
+        assert!(split(&vec![b'a'; PIECE * PIECES + 1], FENCE).is_err());
     }
 
     proptest! {
@@ -136,7 +136,7 @@ mod tests {
         fn any_document_is_read_back_in_any_order_and_stays_text(
             text in "[a-zé€😀]{1,40}", times in 1_usize..8000, turn in any::<usize>()
         ) {
-            let document = Blob::from(text.repeat(times).as_bytes());
+            let document = text.repeat(times).into_bytes();
             let mut values = split(&document, FENCE).unwrap();
             for value in &values {
                 prop_assert!(std::str::from_utf8(value).is_ok() && value.len() <= PIECE + 200);

@@ -1,0 +1,176 @@
+//! The format of a list of breached passwords, and the lookup in it. The caller reads the bytes.
+//!
+//! The file stores three bytes of each password's hash, in a bucket that the first bits of the hash select. A lookup
+//! takes two small reads and no memory, however long the list is. The price: at most one in 65,000 passwords that are
+//! not on the list is reported as being on it.
+//!
+//! The file begins with a head of 32 bytes. The buckets follow one after the other, and then the number of the first
+//! entry of each bucket.
+
+use md4::Md4;
+use sha1::{Digest as _, Sha1};
+use std::io::{self, Read, Seek, SeekFrom};
+use zeroize::Zeroizing;
+
+const MAGIC: [u8; 8] = *b"PQBREACH";
+const FORMAT: u8 = 1;
+/// The bytes of the head.
+pub const HEAD: u64 = 32;
+/// The bytes of an entry.
+const ENTRY: u64 = 3;
+/// The average number of entries in a bucket lies between half of this and this.
+const IN_BUCKET: u64 = 256;
+/// No complete file has a larger bucket, because hashes are spread evenly.
+const MOST_IN_BUCKET: u64 = 1 << 20;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PasswordHash {
+    /// SHA-1 of the password in UTF-8.
+    Sha1,
+    /// The hash that Windows stores: MD4 of the password in UTF-16.
+    Ntlm,
+}
+
+impl PasswordHash {
+    fn number(self) -> u8 {
+        match self {
+            Self::Sha1 => 1,
+            Self::Ntlm => 2,
+        }
+    }
+
+    /// The first eight bytes of the hash.
+    #[must_use]
+    pub fn key(self, password: &str) -> u64 {
+        match self {
+            Self::Sha1 => first_eight(&Sha1::digest(password)),
+            Self::Ntlm => {
+                let mut wide = Zeroizing::new(Vec::with_capacity(password.len().saturating_mul(2)));
+                wide.extend(password.encode_utf16().flat_map(u16::to_le_bytes));
+                first_eight(&Md4::digest(&*wide))
+            }
+        }
+    }
+}
+
+fn first_eight(hash: &[u8]) -> u64 {
+    hash.first_chunk().map_or(0, |first| u64::from_be_bytes(*first))
+}
+
+/// The description at the beginning of a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Head {
+    pub hash: PasswordHash,
+    /// How many bits of a hash select the bucket.
+    pub bits: u32,
+    pub entries: u64,
+}
+
+impl Head {
+    const MOST_BITS: u32 = 28;
+
+    /// The number of bits for about this many passwords.
+    #[must_use]
+    pub fn bits_for(passwords: u64) -> u32 {
+        passwords.div_ceil(IN_BUCKET).next_power_of_two().ilog2().min(Self::MOST_BITS)
+    }
+
+    #[must_use]
+    pub fn write(self) -> [u8; HEAD as usize] {
+        let mut bytes = [0; HEAD as usize];
+        let fields = MAGIC.into_iter().chain([FORMAT, self.hash.number(), self.bits.to_le_bytes()[0]]);
+        let fields = fields.chain([0; 5]).chain(self.entries.to_be_bytes());
+        bytes.iter_mut().zip(fields).for_each(|(byte, field)| *byte = field);
+        bytes
+    }
+
+    fn read(bytes: &[u8; HEAD as usize]) -> Option<Self> {
+        let (magic, rest) = bytes.split_first_chunk::<8>()?;
+        let ([format, hash, bits, ..], rest) = rest.split_first_chunk::<8>()?;
+        let hash =
+            [PasswordHash::Sha1, PasswordHash::Ntlm].into_iter().find(|known| known.number() == *hash)?;
+        let entries = u64::from_be_bytes(*rest.first_chunk()?);
+        let bits = u32::from(*bits);
+        let is_ours = *magic == MAGIC && *format == FORMAT && bits <= Self::MOST_BITS && entries < 1 << 40;
+        is_ours.then_some(Self { hash, bits, entries })
+    }
+
+    /// The bucket of a hash, and its entry there.
+    #[must_use]
+    pub fn place(self, key: u64) -> (u64, [u8; 3]) {
+        let bucket = key.checked_shr(64 - self.bits).unwrap_or(0);
+        let [.., a, b, c] = ((key << self.bits) >> 40).to_be_bytes();
+        (bucket, [a, b, c])
+    }
+
+    /// The position of the list of first entries.
+    fn index(self) -> u64 {
+        HEAD + ENTRY * self.entries
+    }
+
+    /// The length of the whole file.
+    #[must_use]
+    pub fn length(self) -> u64 {
+        self.index() + 8 * ((1 << self.bits) + 1)
+    }
+}
+
+/// An open list.
+#[derive(Debug)]
+pub struct BreachedPasswords<F> {
+    file: F,
+    head: Head,
+}
+
+impl<F: Read + Seek> BreachedPasswords<F> {
+    /// Reads the head and checks that the file is complete.
+    pub fn open(mut file: F) -> io::Result<Self> {
+        let mut head = [0; HEAD as usize];
+        let no_list = || io::Error::other("passquorum breaches build did not write this file");
+        read_at(&mut file, 0, &mut head).map_err(|_| no_list())?;
+        let head = Head::read(&head).ok_or_else(no_list)?;
+        if file.seek(SeekFrom::End(0))? != head.length() {
+            return Err(io::Error::other("a part of the file is missing; build it again"));
+        }
+        Ok(Self { file, head })
+    }
+
+    #[must_use]
+    pub fn head(&self) -> Head {
+        self.head
+    }
+
+    pub fn holds(&mut self, password: &str) -> io::Result<bool> {
+        self.holds_key(self.head.hash.key(password))
+    }
+
+    /// Whether it holds the password whose hash begins with these eight bytes.
+    pub fn holds_key(&mut self, key: u64) -> io::Result<bool> {
+        let (bucket, entry) = self.head.place(key);
+        let mut numbers = [0; 16];
+        read_at(&mut self.file, self.head.index() + 8 * bucket, &mut numbers)?;
+        let (first, end) = numbers.split_at(8);
+        let (first, end) = (first_eight(first), first_eight(end));
+        let count =
+            end.checked_sub(first).filter(|count| *count < MOST_IN_BUCKET && end <= self.head.entries);
+        let count = count.ok_or_else(|| io::Error::other("the file is damaged; build it again"))?;
+        let mut entries = vec![0; usize::try_from(count * ENTRY).map_err(io::Error::other)?];
+        read_at(&mut self.file, HEAD + ENTRY * first, &mut entries)?;
+        Ok(entries.chunks_exact(entry.len()).any(|known| known == entry))
+    }
+}
+
+fn read_at(file: &mut (impl Read + Seek), position: u64, bytes: &mut [u8]) -> io::Result<()> {
+    file.seek(SeekFrom::Start(position))?;
+    file.read_exact(bytes)
+}
+
+/// A list of a few passwords in one bucket, for tests of its readers.
+#[must_use]
+pub fn short_list<'a>(passwords: impl IntoIterator<Item = &'a str>) -> Vec<u8> {
+    let head = Head { hash: PasswordHash::Sha1, bits: 0, entries: 0 };
+    let entries: Vec<_> =
+        passwords.into_iter().map(|password| head.place(head.hash.key(password)).1).collect();
+    let head = Head { entries: entries.len() as u64, ..head };
+    [&head.write()[..], entries.as_flattened(), &0_u64.to_be_bytes(), &head.entries.to_be_bytes()].concat()
+}

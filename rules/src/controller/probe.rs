@@ -1,0 +1,66 @@
+//! The questions by which the leader finds out whether a controller enforces the rules.
+//!
+//! The leader asks the controller to validate a password for [`ACCOUNT`] (`SamrValidatePassword`), which sets nothing.
+//! Each of these passwords meets the usual rules of a domain, so a refusal can only come from our filter. The filter
+//! loads its rules as for any user, and fails open or closed as for any user. Only then does it answer the question.
+
+use super::published::Version;
+
+/// The account in the leader's questions. No account can have this name, so no user escapes the rules by it.
+pub const ACCOUNT: &str = "passquorum?probe";
+
+/// Makes each password long and complex enough for the domain's own rules.
+const PADDING: &str = "Zq7-Xv4_Kw9.Jh2-Yg8_Bn5.Tc3-Rm6_Ld1.Fs0-Wp7_Hx4.";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Question {
+    /// A filter with usable rules accepts this.
+    Acceptable,
+    /// A filter with usable rules refuses this.
+    Unacceptable,
+    /// The filter accepts this only if its rules have this version.
+    HasVersion(Version),
+    /// The filter accepts this only if its agent runs.
+    AgentRuns,
+}
+
+impl Question {
+    #[must_use]
+    pub fn password(&self) -> String {
+        match self {
+            Self::Acceptable => format!("{PADDING}accept"),
+            Self::Unacceptable => format!("{PADDING}refuse"),
+            Self::HasVersion(version) => format!("{PADDING}{version}"),
+            Self::AgentRuns => format!("{PADDING}agent"),
+        }
+    }
+}
+
+/// Whether a filter with usable rules of this version accepts a password for [`ACCOUNT`].
+pub fn accepts(password: &str, version: &Version, agent_runs: impl FnOnce() -> bool) -> bool {
+    password == Question::Acceptable.password()
+        || password == Question::HasVersion(version.clone()).password()
+        || password == Question::AgentRuns.password() && agent_runs()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_answer_says_one_thing_about_the_controller() {
+        let version = |text: &str| serde_json::from_value::<Version>(text.into()).unwrap();
+        let questions = [
+            Question::Acceptable,
+            Question::Unacceptable,
+            Question::HasVersion(version("new")),
+            Question::AgentRuns,
+        ];
+        let answers = |has: &str, runs| {
+            questions.each_ref().map(|question| accepts(&question.password(), &version(has), || runs))
+        };
+        assert_eq!(answers("new", true), [true, false, true, true]);
+        assert_eq!(answers("old", true), [true, false, false, true]);
+        assert_eq!(answers("new", false), [true, false, true, false]);
+    }
+}

@@ -1,0 +1,226 @@
+//! The single demands that rules consist of, and the check of each.
+
+use crate::facts::{Facts, Owner};
+use crate::patterns::{self, characters};
+use crate::rule::{DictionaryRule, KeyboardRule, PropertiesRule, SequenceRule};
+use serde::{Deserialize, Serialize};
+use std::time::Duration;
+
+/// One demand on a new password: a line on the page, which is met or not.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Requirement {
+    MinLength(u32),
+    MaxLength(u32),
+    /// This many of the five kinds of character.
+    Kinds(u8),
+    /// Neither the account name nor a part of the display name.
+    NoNames,
+    AtLeast {
+        kind: CharacterKind,
+        least: u32,
+    },
+    AtMost {
+        kind: CharacterKind,
+        most: u32,
+    },
+    /// This many characters that differ from each other.
+    Different(u32),
+    /// The same character at most so often in a row.
+    InARow {
+        most: u32,
+        case_sensitive: bool,
+    },
+    /// The same character at most so often.
+    Anywhere {
+        most: u32,
+        case_sensitive: bool,
+    },
+    Sequence(SequenceRule),
+    Keyboard(KeyboardRule),
+    NoPalindrome {
+        case_sensitive: bool,
+    },
+    MirroredEnds {
+        most: u32,
+        case_sensitive: bool,
+    },
+    PalindromeInside {
+        most: u32,
+        case_sensitive: bool,
+    },
+    NoWords(DictionaryRule),
+    NoProperties(PropertiesRule),
+    NotBreached,
+    /// At most this many characters in a row from the present password.
+    NotSimilar(u32),
+    /// None of this many latest passwords.
+    NotUsedBefore(u32),
+    /// The present password is at least this many days old.
+    MinAge(u32),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CharacterKind {
+    Capital,
+    Small,
+    Letter,
+    Digit,
+    /// Neither a letter nor a digit.
+    Other,
+    Space,
+    NonAscii,
+    /// One of these characters.
+    Listed(String),
+}
+
+impl CharacterKind {
+    fn count(&self, password: &str) -> usize {
+        let is_one = |c: &char| match self {
+            Self::Capital => c.is_uppercase(),
+            Self::Small => c.is_lowercase(),
+            Self::Letter => c.is_alphabetic(),
+            Self::Digit => c.is_numeric(),
+            Self::Other => !c.is_alphanumeric(),
+            Self::Space => c.is_whitespace(),
+            Self::NonAscii => !c.is_ascii(),
+            Self::Listed(list) => list.contains(*c),
+        };
+        password.chars().filter(is_one).count()
+    }
+}
+
+/// How many of the five kinds of character in MS-SAMR 3.1.1.7.2 the password has.
+fn kinds(password: &str) -> usize {
+    let kinds: [fn(char) -> bool; 5] = [
+        char::is_uppercase,
+        char::is_lowercase,
+        |c| c.is_alphabetic() && !c.is_uppercase() && !c.is_lowercase(),
+        char::is_numeric,
+        |c| !c.is_alphanumeric(),
+    ];
+    kinds.iter().filter(|kind| password.chars().any(kind)).count()
+}
+
+fn names(owner: &Owner) -> DictionaryRule {
+    DictionaryRule { words: owner.names().collect(), anywhere: true, ..DictionaryRule::default() }
+}
+
+fn finds(rule: &DictionaryRule, password: &str, facts: &Facts<'_>) -> bool {
+    let shared = rule.lists.iter().filter_map(|name| facts.lists.get(name));
+    std::iter::once(&rule.words).chain(shared).any(|words| words.occur_in(password, rule.matching()))
+}
+
+impl Requirement {
+    #[must_use]
+    pub fn is_met(&self, password: &str, facts: &Facts<'_>) -> bool {
+        let at_least = |found: usize, least: u32| found >= least as usize;
+        let at_most = |found: usize, most: u32| found <= most as usize;
+        let read = |case_sensitive: &bool| characters(password, *case_sensitive);
+        match self {
+            Self::MinLength(min) => at_least(password.chars().count(), *min),
+            Self::MaxLength(max) => at_most(password.chars().count(), *max),
+            Self::Kinds(least) => at_least(kinds(password), u32::from(*least)),
+            Self::NoNames => !finds(&names(facts.owner), password, facts),
+            Self::AtLeast { kind, least } => at_least(kind.count(password), *least),
+            Self::AtMost { kind, most } => at_most(kind.count(password), *most),
+            Self::Different(least) => at_least(patterns::different(read(&true)), *least),
+            Self::InARow { most, case_sensitive } => {
+                at_most(patterns::in_a_row(&read(case_sensitive)), *most)
+            }
+            Self::Anywhere { most, case_sensitive } => {
+                at_most(patterns::most_often(read(case_sensitive)), *most)
+            }
+            Self::Sequence(rule) => at_most(patterns::sequence(&read(&rule.case_sensitive)), rule.longest),
+            Self::Keyboard(rule) => {
+                let typed = read(&false);
+                rule.layouts.iter().all(|layout| at_most(layout.longest_line(&typed), rule.longest))
+            }
+            Self::NoPalindrome { case_sensitive } => !patterns::is_palindrome(&read(case_sensitive)),
+            Self::MirroredEnds { most, case_sensitive } => {
+                at_most(patterns::mirrored_ends(&read(case_sensitive)), *most)
+            }
+            Self::PalindromeInside { most, case_sensitive } => {
+                at_most(patterns::longest_palindrome(&read(case_sensitive)), *most)
+            }
+            Self::NoWords(rule) => !finds(rule, password, facts),
+            Self::NoProperties(rule) => !finds(&rule.dictionary(facts.owner), password, facts),
+            Self::NotBreached => !facts.is_breached,
+            Self::NotSimilar(most) => facts.present.is_none_or(|present| {
+                at_most(patterns::shared(&read(&false), characters(present, false)), *most)
+            }),
+            Self::NotUsedBefore(remembered) => facts.used_before.is_none_or(|ago| ago > *remembered),
+            Self::MinAge(days) => facts.age.is_none_or(|age| age >= Duration::from_hours(24) * *days),
+        }
+    }
+
+    /// The same demand in a form that needs no facts, for a browser. `None` if it needs facts that a page must not
+    /// hold: word lists, earlier passwords, and attributes other than the user's names. `owner` is `None` if the page
+    /// must not hold these names either.
+    #[must_use]
+    pub fn standalone(&self, owner: Option<&Owner>) -> Option<Self> {
+        match self {
+            Self::NoNames => owner.map(|owner| Self::NoWords(names(owner))),
+            Self::NoProperties(rule) => {
+                let shown = crate::facts::Attribute::names();
+                let is_shown = rule.attributes.iter().all(|attribute| shown.contains(attribute));
+                owner.filter(|_| is_shown).map(|owner| Self::NoWords(rule.dictionary(owner)))
+            }
+            Self::NoWords(_)
+            | Self::NotBreached
+            | Self::NotSimilar(_)
+            | Self::NotUsedBefore(_)
+            | Self::MinAge(_) => None,
+            other => Some(other.clone()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::words::WordLists;
+
+    #[test]
+    fn rules_on_earlier_passwords_refuse_only_what_the_facts_show() {
+        let (owner, lists) = (Owner::default(), WordLists::new());
+        let unknown = Facts::of(&owner, &lists);
+        for requirement in [Requirement::NotSimilar(1), Requirement::NotUsedBefore(5), Requirement::MinAge(1)]
+        {
+            assert!(requirement.is_met("Summer-2025", &unknown), "{requirement:?}");
+        }
+        let changing = Facts { present: Some("summer-2024"), ..unknown };
+        let similar = |most, new| !Requirement::NotSimilar(most).is_met(new, &changing);
+        assert!(similar(9, "Summer-2025") && !similar(10, "Summer-2025"));
+        assert!(similar(5, "x-REMMUS") && !similar(7, "x-REMMUS"));
+        let used =
+            |ago| !Requirement::NotUsedBefore(5).is_met("x", &Facts { used_before: Some(ago), ..unknown });
+        assert_eq!([1, 5, 6].map(used), [true, true, false]);
+        let young = |hours| {
+            !Requirement::MinAge(2).is_met("x", &Facts { age: Some(Duration::from_hours(hours)), ..unknown })
+        };
+        assert_eq!([0, 47, 48].map(young), [true, true, false]);
+    }
+
+    #[test]
+    fn a_page_gets_the_users_names_and_no_other_attribute() {
+        let attribute = |name: &str| crate::facts::Attribute::try_from(name.to_owned()).unwrap();
+        let attributes = [(attribute("mail"), vec!["p.dyke@corp.example".to_owned()])].into();
+        let owner = Owner { account: "peter".into(), display_name: "Peter".into(), attributes };
+        let rule = |names: &[&str]| {
+            let attributes = names.iter().map(|name| attribute(name)).collect();
+            Requirement::NoProperties(PropertiesRule {
+                attributes,
+                shortest: 3,
+                reversed: false,
+                substitutions: false,
+            })
+        };
+        let Some(Requirement::NoWords(shown)) = rule(&["mail"]).standalone(Some(&owner)) else { panic!() };
+        assert_eq!(shown.words.iter().collect::<Vec<_>>(), ["dyke"]);
+        assert_eq!(rule(&["mail", "employeeID"]).standalone(Some(&owner)), None);
+        assert_eq!(rule(&["mail"]).standalone(None), None);
+        assert_eq!(Requirement::NoNames.standalone(None), None);
+    }
+}

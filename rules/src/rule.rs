@@ -1,0 +1,376 @@
+//! The rules as administrators set them. Each bound is the tolerance: the most, or the least, that is still accepted.
+
+use crate::facts::{Attribute, Facts, Owner};
+use crate::requirement::{CharacterKind, Requirement};
+use crate::words::{Matching, Words};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+pub use crate::keyboard::Layout;
+
+/// The most characters of a password in Active Directory (MS-ADTS 3.1.1.3.1.5).
+pub const LONGEST: u32 = 256;
+
+/// One rule with its settings.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Rule {
+    Length(LengthRule),
+    Complexity(ComplexityRule),
+    Required(RequiredRule),
+    Disallowed(DisallowedRule),
+    Repetition(RepetitionRule),
+    Sequence(SequenceRule),
+    Keyboard(KeyboardRule),
+    Symmetry(SymmetryRule),
+    Dictionary(DictionaryRule),
+    Properties(PropertiesRule),
+    Breached(BreachedRule),
+    Similarity(SimilarityRule),
+    History(HistoryRule),
+    Age(AgeRule),
+}
+
+/// Bounds on the number of characters (Unicode scalar values).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LengthRule {
+    /// At least 1.
+    pub min: u32,
+    /// At most [`LONGEST`].
+    pub max: u32,
+}
+
+/// Kinds of character: upper case, lower case, letters of scripts without case, digits, others (MS-SAMR 3.1.1.7.2).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ComplexityRule {
+    /// How many of the five kinds; 1 to 4.
+    pub min_kinds: u8,
+    /// Whether the account name (three characters or more) and parts of the display name are refused inside.
+    pub forbid_names: bool,
+}
+
+impl ComplexityRule {
+    /// What a domain demands when its complexity setting is on.
+    pub const OF_DOMAIN: Self = Self { min_kinds: 3, forbid_names: true };
+}
+
+/// How many characters of each kind a password needs.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct RequiredRule {
+    pub capitals: Option<u32>,
+    pub small: Option<u32>,
+    pub letters: Option<u32>,
+    pub digits: Option<u32>,
+    /// Neither letters nor digits.
+    pub others: Option<u32>,
+    /// How many characters must differ from each other.
+    pub different: Option<u32>,
+    /// A list of characters, of which the password needs `of_characters`.
+    pub characters: String,
+    /// One, if it is not set.
+    pub of_characters: Option<u32>,
+}
+
+/// The characters that a password must not have.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct DisallowedRule {
+    pub capitals: bool,
+    pub small: bool,
+    pub digits: bool,
+    /// Neither letters nor digits.
+    pub others: bool,
+    pub spaces: bool,
+    /// Characters outside ASCII, which many keyboards and programs lack.
+    pub non_ascii: bool,
+    /// A list of characters.
+    pub characters: String,
+    /// How many characters of each kind, and of the list, are accepted all the same.
+    pub tolerated: u32,
+}
+
+/// How often a password may contain the same character.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RepetitionRule {
+    /// In a row: 2 allows `AA` and refuses `AAA`.
+    #[serde(default)]
+    pub in_a_row: Option<u32>,
+    /// Anywhere: 2 allows `ABCA` and refuses `ABACA`.
+    #[serde(default)]
+    pub anywhere: Option<u32>,
+    /// Whether `a` and `A` count as different characters.
+    #[serde(default)]
+    pub case_sensitive: bool,
+}
+
+/// How many letters or digits may be in sequence, up or down, such as `ABC` and `321`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SequenceRule {
+    /// The longest allowed sequence; at least 2.
+    pub longest: u32,
+    /// If set, `aB` is not a sequence.
+    #[serde(default)]
+    pub case_sensitive: bool,
+}
+
+/// How many keys may follow each other in a straight line, such as `qwer` and `1qaz`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct KeyboardRule {
+    /// The longest allowed line; at least 2.
+    pub longest: u32,
+    /// The keyboards on which lines count.
+    #[serde(default = "Layout::all")]
+    pub layouts: BTreeSet<Layout>,
+}
+
+/// Limits on palindromes in a password.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SymmetryRule {
+    /// Refuse a password that is a palindrome as a whole, such as `pass8ssap`.
+    #[serde(default)]
+    pub refuse_whole: bool,
+    /// How many characters of its start may be repeated in reverse at its end: 3 allows `pas47sap`.
+    #[serde(default)]
+    pub ends: Option<u32>,
+    /// The longest palindrome that it may contain: 4 allows `pass4554word`.
+    #[serde(default)]
+    pub part: Option<u32>,
+    /// Whether `a` and `A` count as different characters.
+    #[serde(default)]
+    pub case_sensitive: bool,
+}
+
+/// Words that are refused, ignoring case.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct DictionaryRule {
+    /// The words of this rule alone.
+    #[serde(with = "crate::words::one_by_one")]
+    pub words: Words,
+    /// The names of shared word lists.
+    pub lists: BTreeSet<String>,
+    /// Refuse a password that contains a word anywhere, and not only one that is a word.
+    pub anywhere: bool,
+    /// How many first characters of a word are accepted: 5 allows `passw` and refuses `passwo`. Without it, only
+    /// whole words count.
+    pub beginning: Option<u32>,
+    /// Also find words that are written backwards.
+    pub reversed: bool,
+    /// Also find words in which other characters stand for letters, such as `p@ssw0rd`.
+    pub substitutions: bool,
+}
+
+impl DictionaryRule {
+    pub(crate) fn matching(&self) -> Matching {
+        let Self { anywhere, beginning, reversed, substitutions, .. } = *self;
+        Matching { anywhere, beginning, reversed, substitutions }
+    }
+}
+
+/// Account details that the user's password must not contain.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PropertiesRule {
+    /// Each value is split at characters other than letters and digits: `Peter_US` gives `Peter` and `US`.
+    pub attributes: BTreeSet<Attribute>,
+    /// Parts with fewer characters than this are ignored.
+    pub shortest: u32,
+    /// Also find parts that are written backwards.
+    #[serde(default)]
+    pub reversed: bool,
+    /// Also find parts in which other characters stand for letters.
+    #[serde(default)]
+    pub substitutions: bool,
+}
+
+impl PropertiesRule {
+    /// The dictionary of what this user's password must not contain.
+    #[must_use]
+    pub fn dictionary(&self, owner: &Owner) -> DictionaryRule {
+        let values = self.attributes.iter().flat_map(|attribute| owner.values(attribute));
+        let parts = values.flat_map(|value| value.split(|c: char| !c.is_alphanumeric()));
+        let words = parts.filter(|part| part.chars().count() >= self.shortest.max(1) as usize).collect();
+        let Self { reversed, substitutions, .. } = *self;
+        DictionaryRule { words, anywhere: true, reversed, substitutions, ..DictionaryRule::default() }
+    }
+}
+
+/// Refuses what is on the list of breached passwords ([`crate::breaches`]).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BreachedRule {}
+
+/// How much of the present password a new one may keep.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SimilarityRule {
+    /// The most characters in a row that both may share, forwards or backwards, ignoring case.
+    pub longest: u32,
+}
+
+/// Refuses passwords that the user has set at the sites before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct HistoryRule {
+    /// How many of the latest passwords.
+    pub remembered: u32,
+}
+
+/// How long a user must keep a password, and may keep it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct AgeRule {
+    /// The user cannot change a younger password. A reset is always possible.
+    pub least_days: Option<u32>,
+    /// The user must change an older password.
+    pub most_days: Option<u32>,
+    /// Longer passwords may be kept longer than `most_days`.
+    pub by_length: Vec<LongerAge>,
+}
+
+/// Passwords of at least `length` characters may be kept for `days`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct LongerAge {
+    pub length: u32,
+    pub days: u32,
+}
+
+impl AgeRule {
+    /// For how many days a password may be kept. One of unknown length gets the shortest time.
+    #[must_use]
+    pub fn days_for(&self, length: Option<u32>) -> Option<u32> {
+        let reached = self.by_length.iter().filter(|step| length.is_some_and(|length| length >= step.length));
+        Some(reached.map(|step| step.days).fold(self.most_days?, u32::max))
+    }
+}
+
+impl Rule {
+    /// The rule's name in events, reports and forms.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        match self {
+            Self::Length(_) => "length",
+            Self::Complexity(_) => "complexity",
+            Self::Required(_) => "required",
+            Self::Disallowed(_) => "disallowed",
+            Self::Repetition(_) => "repetition",
+            Self::Sequence(_) => "sequence",
+            Self::Keyboard(_) => "keyboard",
+            Self::Symmetry(_) => "symmetry",
+            Self::Dictionary(_) => "dictionary",
+            Self::Properties(_) => "properties",
+            Self::Breached(_) => "breached",
+            Self::Similarity(_) => "similarity",
+            Self::History(_) => "history",
+            Self::Age(_) => "age",
+        }
+    }
+
+    /// Whether a domain controller can check it. A controller's filter learns nothing about earlier passwords.
+    #[must_use]
+    pub fn can_hold_everywhere(&self) -> bool {
+        !matches!(self, Self::Similarity(_) | Self::History(_) | Self::Age(_))
+    }
+
+    /// Whether the password meets all of its requirements.
+    #[must_use]
+    pub fn accepts(&self, password: &str, facts: &Facts<'_>) -> bool {
+        self.requirements().iter().all(|requirement| requirement.is_met(password, facts))
+    }
+
+    /// What it demands of a new password. A page shows one line for each.
+    #[must_use]
+    pub fn requirements(&self) -> Vec<Requirement> {
+        use Requirement as R;
+        let all = match self {
+            Self::Length(LengthRule { min, max }) => {
+                vec![Some(R::MinLength(*min)), (*max < LONGEST).then_some(R::MaxLength(*max))]
+            }
+            Self::Complexity(ComplexityRule { min_kinds, forbid_names }) => {
+                vec![Some(R::Kinds(*min_kinds)), forbid_names.then_some(R::NoNames)]
+            }
+            Self::Required(rule) => rule.requirements(),
+            Self::Disallowed(rule) => rule.requirements(),
+            &Self::Repetition(RepetitionRule { in_a_row, anywhere, case_sensitive }) => vec![
+                in_a_row.map(|most| R::InARow { most, case_sensitive }),
+                anywhere.map(|most| R::Anywhere { most, case_sensitive }),
+            ],
+            Self::Sequence(rule) => vec![Some(R::Sequence(*rule))],
+            Self::Keyboard(rule) => vec![Some(R::Keyboard(rule.clone()))],
+            &Self::Symmetry(SymmetryRule { refuse_whole, ends, part, case_sensitive }) => vec![
+                refuse_whole.then_some(R::NoPalindrome { case_sensitive }),
+                ends.map(|most| R::MirroredEnds { most, case_sensitive }),
+                part.map(|most| R::PalindromeInside { most, case_sensitive }),
+            ],
+            Self::Dictionary(rule) => vec![Some(R::NoWords(rule.clone()))],
+            Self::Properties(rule) => vec![Some(R::NoProperties(rule.clone()))],
+            Self::Breached(BreachedRule {}) => vec![Some(R::NotBreached)],
+            Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.longest))],
+            Self::History(rule) => vec![Some(R::NotUsedBefore(rule.remembered))],
+            Self::Age(rule) => vec![rule.least_days.map(R::MinAge)],
+        };
+        all.into_iter().flatten().collect()
+    }
+}
+
+impl RequiredRule {
+    fn requirements(&self) -> Vec<Option<Requirement>> {
+        let at_least = |kind, least: Option<u32>| least.map(|least| Requirement::AtLeast { kind, least });
+        let listed = (!self.characters.is_empty()).then(|| self.of_characters.unwrap_or(1));
+        vec![
+            at_least(CharacterKind::Capital, self.capitals),
+            at_least(CharacterKind::Small, self.small),
+            at_least(CharacterKind::Letter, self.letters),
+            at_least(CharacterKind::Digit, self.digits),
+            at_least(CharacterKind::Other, self.others),
+            at_least(CharacterKind::Listed(self.characters.clone()), listed),
+            self.different.map(Requirement::Different),
+        ]
+    }
+}
+
+impl DisallowedRule {
+    fn requirements(&self) -> Vec<Option<Requirement>> {
+        let kinds = [
+            (self.capitals, CharacterKind::Capital),
+            (self.small, CharacterKind::Small),
+            (self.digits, CharacterKind::Digit),
+            (self.others, CharacterKind::Other),
+            (self.spaces, CharacterKind::Space),
+            (self.non_ascii, CharacterKind::NonAscii),
+            (!self.characters.is_empty(), CharacterKind::Listed(self.characters.clone())),
+        ];
+        let most = self.tolerated;
+        kinds.map(|(is_set, kind)| is_set.then_some(Requirement::AtMost { kind, most })).into()
+    }
+}
+
+/// The attributes that these rules read.
+pub fn attributes<'a>(rules: impl IntoIterator<Item = &'a Rule>) -> BTreeSet<Attribute> {
+    let of_rule = |rule: &'a Rule| match rule {
+        Rule::Properties(rule) => Some(&rule.attributes),
+        _ => None,
+    };
+    rules.into_iter().filter_map(of_rule).flatten().cloned().collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_longer_password_may_be_kept_longer_and_one_of_unknown_length_may_not() {
+        let by_length = vec![LongerAge { length: 20, days: 730 }, LongerAge { length: 15, days: 365 }];
+        let rule = AgeRule { least_days: None, most_days: Some(90), by_length };
+        let days = [None, Some(14), Some(15), Some(19), Some(20)].map(|length| rule.days_for(length));
+        assert_eq!(days, [90, 90, 365, 365, 730].map(Some));
+        assert_eq!(AgeRule { most_days: None, ..rule }.days_for(Some(20)), None);
+    }
+}
