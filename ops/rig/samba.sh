@@ -18,6 +18,7 @@
 # Clients must then connect by IP address, since the domain's DNS still returns the other one. No second controller
 # can join such a domain.
 # RIG_SETTINGS has more lines for the section [global] of smb.conf.
+# RIG_SMB=yes also starts smbd and winbindd, for clients that need SMB, such as smbpasswd.
 # Every call for a second controller needs RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
 set -euo pipefail
 
@@ -39,6 +40,8 @@ first_name=${RIG_FIRST_DC_NAME:-dc1}
 made_at=${RIG_MADE_AT:-$dc_ip}
 # A controller that stays alone needs no replication, whose upkeep starts a Python program every few seconds.
 without_replication=${RIG_MADE_AT:+-drepl -kcc -dnsupdate}
+without_smb='-s3fs -winbindd'
+[[ ${RIG_SMB:-} != yes ]] || without_smb=
 cache=${RIG_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/passquorum-rig}
 workgroup=${realm%%.*}
 domain=${realm,,}
@@ -58,6 +61,11 @@ in_domain() {
     unshare --mount --propagation private bash -c '
         mount --bind "$0/etc/resolv.conf" /etc/resolv.conf
         mount --bind "$0/etc/hosts" /etc/hosts
+        # smbd looks for winbindd at a path that is compiled in.
+        if [[ ${RIG_SMB:-} == yes ]]; then
+            mkdir -p -m 755 "$0/run/winbindd" /run/samba/winbindd
+            mount --bind "$0/run/winbindd" /run/samba/winbindd
+        fi
         exec "$@"' "$dir" "$@"
 }
 
@@ -90,7 +98,7 @@ CONF
     interfaces = $dc_ip/8
     bind interfaces only = yes
     disable netbios = yes
-    server services = -nbt -s3fs -winbindd $without_replication
+    server services = -nbt $without_smb $without_replication
     dns forwarder = 127.0.0.1
     rpc server dynamic port range = 49152-49252
     ldap server require strong auth = yes
@@ -195,6 +203,8 @@ answers() {
         defaultNamingContext | grep --quiet "defaultNamingContext: $base"
 }
 
+smb_answers() { [[ -S $dir/run/winbindd/pipe ]] && (: <>"/dev/tcp/$dc_ip/445"); }
+
 up() {
     if runs "$pid_file" samba; then
         echo "rig: $dir is running already" >&2
@@ -210,9 +220,15 @@ up() {
     in_domain env KRB5_CONFIG="$dir/etc/krb5.conf" \
         samba --configfile="$dir/etc/smb.conf" --daemon </dev/null >"$dir/log/start.log" 2>&1
     wait_until 60 "LDAPS answers at $dc_ip (see $dir/log)" answers || { down; return 1; }
+    [[ -n $without_smb ]] || wait_until 60 "SMB answers at $dc_ip (see $dir/log)" smb_answers || { down; return 1; }
 }
 
-down() { stop_group "$pid_file" samba; }
+down() {
+    stop_group "$pid_file" samba
+    # These two lead process groups of their own.
+    stop_group "$dir/run/smbd.pid" smbd
+    stop_group "$dir/run/winbindd.pid" winbindd
+}
 
 kill_at_once() {
     local pid

@@ -41,6 +41,15 @@ pub enum Bind {
     Refused(String),
 }
 
+/// What a controller does beyond the default.
+#[derive(Debug, Clone, Default)]
+pub struct Options {
+    /// More lines for the section `[global]` of `smb.conf`.
+    pub settings: Vec<String>,
+    /// Whether it also serves SMB, which takes longer to start.
+    pub smb: bool,
+}
+
 /// A running, freshly seeded domain; it stops when dropped.
 pub struct Samba {
     script: Script,
@@ -63,13 +72,48 @@ impl Samba {
     /// # Errors
     /// [`RigError::Failed`] with the script's output: not root, a package missing, the address taken.
     pub async fn start(dir: &Path, address: Ipv4Addr) -> Result<Self, RigError> {
-        let addresses = [("RIG_DC_IP", address), ("RIG_MADE_AT", Self::ADDRESS)];
-        let addresses = addresses.map(|(name, address)| (name, address.to_string()));
-        let script = Script::new("samba.sh", dir, addresses.into());
-        let samba = Self { script, address };
+        Self::start_with(dir, address, &Options::default()).await
+    }
+
+    /// The same with options.
+    ///
+    /// # Errors
+    /// As for [`Samba::start`].
+    pub async fn start_with(dir: &Path, address: Ipv4Addr, options: &Options) -> Result<Self, RigError> {
+        let samba = Self::stopped(dir, address, options, vec![("RIG_MADE_AT", Self::ADDRESS.to_string())]);
         samba.script.run("restore").await?;
         samba.script.run("up").await?;
         Ok(samba)
+    }
+
+    /// A controller that does not run yet. `environment` has more variables for the script.
+    pub(super) fn stopped(
+        dir: &Path,
+        address: Ipv4Addr,
+        options: &Options,
+        mut environment: Vec<(&'static str, String)>,
+    ) -> Self {
+        environment.extend([
+            ("RIG_DC_IP", address.to_string()),
+            ("RIG_SETTINGS", options.settings.join("\n")),
+            ("RIG_SMB", if options.smb { "yes" } else { "no" }.to_owned()),
+        ]);
+        Self { script: Script::new("samba.sh", dir, environment), address }
+    }
+
+    /// The address of all its services, also of its name server.
+    pub fn address(&self) -> Ipv4Addr {
+        self.address
+    }
+
+    /// The folder with all its files, such as `etc/smb.conf`, `private/sam.ldb` and `log/`.
+    pub fn dir(&self) -> &Path {
+        self.script.dir()
+    }
+
+    /// The socket at which root speaks LDAP with the rights of the system, without a bind.
+    pub fn privileged_socket(&self) -> PathBuf {
+        self.dir().join("private/ldap_priv/ldapi")
     }
 
     /// Where it answers, for the configuration of the product.
