@@ -3,9 +3,10 @@
 use crate::workspace::packages;
 
 /// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
-const OURS: [(&str, &[&str]); 14] = [
+const OURS: [(&str, &[&str]); 15] = [
     ("passquorum-text", &[]),
     ("passquorum-rules", &[]),
+    ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),
     ("passquorum-domain", &["passquorum-text"]),
     ("passquorum-containment", &[]),

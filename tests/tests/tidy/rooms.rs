@@ -5,13 +5,14 @@ use crate::workspace::{Source, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The folders of the crates to which these rules apply.
-const ROOMED: [&str; 10] = [
+const ROOMED: [&str; 11] = [
     "ad-sync",
     "containment",
     "factors",
     "node",
     "raft",
     "raft/domain",
+    "samr",
     "sites",
     "sites/engine",
     "storage",
