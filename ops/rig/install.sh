@@ -8,6 +8,7 @@ packages=(
     samba samba-ad-provision samba-dsdb-modules samba-vfs-modules winbind # the domain controller
     ldap-utils ldb-tools tdb-tools                                        # to seed and to question it
     krb5-user                                                             # to get a ticket from it
+    samba-common-bin python3-samba                                        # to change a password by SMB and SAMR
     haproxy keepalived tinyproxy-bin curl                                 # in front of the nodes
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out

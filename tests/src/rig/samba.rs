@@ -252,7 +252,7 @@ impl Samba {
         self.script.run("down").await
     }
 
-    async fn ldap(
+    pub(super) async fn ldap(
         &self,
         tool: &str,
         user: &str,
@@ -268,17 +268,7 @@ impl Samba {
             command.arg("-f").arg(file);
         }
         command.args(arguments).env("LDAPTLS_CACERT", self.authority());
-        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = command.spawn().map_err(RigError::io(tool))?;
-        if let Some(mut input) = child.stdin.take() {
-            input.write_all(password.as_bytes()).await.map_err(RigError::io(tool))?;
-        }
-        let output = child.wait_with_output().await.map_err(RigError::io(tool))?;
-        Ok(Answer {
-            code: output.status.code().unwrap_or(-1),
-            output: String::from_utf8_lossy(&output.stdout).into_owned(),
-            errors: String::from_utf8_lossy(&output.stderr).into_owned(),
-        })
+        Answer::of(command, password).await
     }
 }
 
@@ -315,13 +305,30 @@ impl Object {
     }
 }
 
-struct Answer {
-    code: i32,
-    output: String,
-    errors: String,
+/// How a tool ended, and what it printed.
+pub(super) struct Answer {
+    pub(super) code: i32,
+    pub(super) output: String,
+    pub(super) errors: String,
 }
 
 impl Answer {
+    /// Runs a tool with this standard input.
+    pub(super) async fn of(mut command: Command, input: &str) -> Result<Self, RigError> {
+        let tool = command.as_std().get_program().display().to_string();
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
+        let mut child = command.spawn().map_err(RigError::io(&tool))?;
+        if let Some(mut pipe) = child.stdin.take() {
+            pipe.write_all(input.as_bytes()).await.map_err(RigError::io(&tool))?;
+        }
+        let output = child.wait_with_output().await.map_err(RigError::io(&tool))?;
+        Ok(Self {
+            code: output.status.code().unwrap_or(-1),
+            output: String::from_utf8_lossy(&output.stdout).into_owned(),
+            errors: String::from_utf8_lossy(&output.stderr).into_owned(),
+        })
+    }
+
     fn into_error(self, what: &str) -> RigError {
         RigError::Failed { what: what.to_owned(), output: self.errors }
     }
