@@ -8,12 +8,13 @@ use std::process::Command;
 use serde::Deserialize;
 
 /// The folders to whose files the rules apply.
-const FOLDERS: [&str; 13] = [
+const FOLDERS: [&str; 14] = [
     "factors",
     "node",
     "raft",
     "storage",
     "ad-sync",
+    "samr",
     "sites",
     "simulation",
     "tests",
