@@ -338,6 +338,7 @@ impl Directory for DemoDirectory {
                 account: user.account.clone(),
                 created: None,
                 password_expires: None,
+                password_set: None,
             };
             Ok(domain.users.iter().filter(is_meant).map(listed).collect::<Vec<_>>())
         });

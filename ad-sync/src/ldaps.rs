@@ -1,6 +1,7 @@
 //! The `Directory` port over LDAPS. It picks the domain controller for each task; the tasks themselves are in `users`
 //! and `rights`.
 
+pub mod controllers;
 mod push;
 
 use crate::connection::names::Names;
@@ -16,7 +17,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{
-    AdSite, ClientController, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, PersonQuery,
+    AdSite, ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery,
     Server, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
@@ -27,6 +28,7 @@ use passquorum_domain::ports::{
     ResetOptions, RightsAsked, RightsReport, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_rules::facts::Attribute;
 use secrecy::SecretString;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -170,6 +172,18 @@ impl Directory for Ldaps {
             .await
     }
 
+    async fn values(
+        &self,
+        user: &UserRef,
+        wanted: &BTreeSet<Attribute>,
+    ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
+        self.pool
+            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+                find::values(&lease.connection, user.guid, wanted).await
+            })
+            .await
+    }
+
     async fn belonging(
         &self,
         user: &UserRecord,
@@ -259,6 +273,14 @@ impl Directory for Ldaps {
         self.pool
             .run("read password rules", Prefer::This(&user.dc), |lease| async move {
                 password_rules::read(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
+    async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
+        self.pool
+            .run("read password rules", Prefer::This(&user.dc), |lease| async move {
+                password_rules::ages(&lease.connection, user.guid).await
             })
             .await
     }

@@ -1,7 +1,8 @@
-//! A node's work apart from answering requests: it sends mails and webhook messages while it leads, runs
-//! administrators' scripts and commands in separate processes, and makes backups.
+//! A node's work apart from answering requests: while it leads it sends mails and webhook messages and looks after the
+//! domain controllers. It runs administrators' scripts and commands in separate processes, and makes backups.
 
 pub mod backup;
+pub mod controllers;
 pub mod extensions;
 pub mod mail;
 pub(crate) mod webhooks;

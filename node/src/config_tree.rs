@@ -6,6 +6,7 @@
 //! mail.toml                            how mail is sent, and texts in further languages; only where it is
 //! webhooks.toml                        webhooks, which get audit records; only if there are any
 //! factors.toml                         the services behind factors, and the sign-in of staff; only if there are any
+//! passwords.toml                       password policies, word lists, domain controllers; only if there are any
 //! looks.toml                           the branding of the pages; only if there is any
 //! connections/NAME.toml                one domain connection
 //! policies/NAME/policy.toml            scope, lockout, the order of the workflows
@@ -50,6 +51,9 @@ const WEBHOOKS_FILE: &str = "webhooks.toml";
 
 /// The file of the settings for factors, which is there only where there are some.
 const FACTORS_FILE: &str = "factors.toml";
+
+/// The file of the password policies, which is there only where there are some.
+const PASSWORDS_FILE: &str = "passwords.toml";
 
 /// The form of a tree that this program writes and reads.
 const FORMAT: u32 = 1;

@@ -806,6 +806,17 @@ class Recipes:
             raise Untrue(f"explainUser: alice and nobody-at-all are {found}")
         self.get("explainUser", body={"name": "alice"}, headers={"Content-Type": "text/xml"})
 
+    def getControllers(self): self.get("getControllers")
+
+    def explainPasswordRules(self):
+        if not self.get("explainPasswordRules", body={"name": "alice"}).json()["rules"]:
+            raise Untrue("explainPasswordRules: alice has no rule")
+        self.get("explainPasswordRules", body={"name": "nobody-at-all"})
+
+    def whatIfPasswordRules(self):
+        config = self.config()[0]
+        self.get("whatIfPasswordRules", body={"group": config["administrators"][0]["group"], "config": config})
+
     def domain(self):
         return self.connection()["alias"]
 

@@ -32,6 +32,7 @@ mod looks;
 mod mail;
 mod mail_texts;
 mod password_form;
+mod passwords;
 mod persons;
 mod picks;
 mod picture;
@@ -63,10 +64,11 @@ use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
 /// The path and label of each entry in the navigation.
-const NAVIGATION: [(&str, &str); 15] = [
+const NAVIGATION: [(&str, &str); 16] = [
     ("/admin/", "Cluster"),
     ("/admin/instances", "Realm Instances"),
     ("/admin/policies", "Policies"),
+    (passwords::PART, "Passwords"),
     ("/admin/scripts", "Scripts"),
     ("/admin/connections", "Domains"),
     ("/admin/directory", "Legacy clients"),
@@ -154,6 +156,16 @@ pub const ROUTES: &[Route] = &[
         .takes(Permission::EditPolicy),
     Route::post("/admin/policies/{id}/workflows/{workflow}/remove", || routing::post(workflows::remove))
         .takes(Permission::EditPolicy),
+    Route::get(passwords::PART, || routing::get(passwords::overview)).takes(Permission::SeeSettings),
+    Route::post("/admin/passwords/explain", || routing::post(passwords::of_user)).takes(Permission::SeeSettings),
+    Route::get(passwords::policy::NEW, || routing::get(passwords::policy::new)).takes(Permission::Administer),
+    Route::get("/admin/passwords/policies/{id}", || routing::get(passwords::policy::show)).takes(Permission::SeeSettings),
+    Route::post("/admin/passwords/policies/{id}", || routing::post(passwords::policy::save)).takes(Permission::Administer),
+    Route::post("/admin/passwords/policies/{id}/remove", || routing::post(passwords::policy::remove)).takes(Permission::Administer),
+    Route::get(passwords::word_lists::PATH, || routing::get(passwords::word_lists::show)).takes(Permission::SeeSettings),
+    Route::post(passwords::word_lists::PATH, || routing::post(passwords::word_lists::save)).takes(Permission::Administer),
+    Route::get(passwords::controllers::PATH, || routing::get(passwords::controllers::show)).takes(Permission::SeeSettings),
+    Route::post(passwords::controllers::PATH, || routing::post(passwords::controllers::save)).takes(Permission::Administer),
     Route::get("/admin/scripts", || routing::get(scripts::page)).takes(Permission::SeePolicies),
     Route::get("/admin/connections", || routing::get(connections::list)).takes(Permission::SeeSettings),
     Route::get("/admin/connections/new", || routing::get(connections::new))

@@ -29,6 +29,7 @@ mod mail;
 mod methods;
 mod monitors;
 mod nodes;
+mod passwords;
 mod problem;
 mod profiles;
 mod request;
@@ -156,6 +157,9 @@ pub const ROUTES: &[Route] = &[
     route(Method::DELETE, "/api/v1/webhooks/{id}", CONFIGURE, SMALL, || routing::delete(webhooks::remove)),
     route(Method::GET, "/api/v1/factors", READ, SMALL, || routing::get(factors::show)),
     route(Method::PUT, "/api/v1/factors", CONFIGURE, CONFIG, || routing::put(factors::put)),
+    route(Method::GET, "/api/v1/passwords/controllers", READ, SMALL, || routing::get(passwords::controllers)),
+    route(Method::POST, "/api/v1/passwords/explain", PROFILES, SMALL, || routing::post(passwords::explain)),
+    route(Method::POST, "/api/v1/passwords/what-if", CONFIGURE, CONFIG, || routing::post(passwords::what_if)),
     route(Method::GET, "/api/v1/tasks", READ, SMALL, || routing::get(tasks::show)),
     route(Method::POST, "/api/v1/tasks/run", CONFIGURE, SMALL, || routing::post(tasks::run)),
     route(Method::GET, "/api/v1/scripts/runs", CONFIGURE, SMALL, || routing::get(scripts::runs)),

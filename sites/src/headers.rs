@@ -30,6 +30,12 @@ static PAGE: HeaderValue = HeaderValue::from_static(
      form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
 );
 
+/// The same for pages that ask for a new password. Only they may run WebAssembly.
+static PASSWORD_PAGE: HeaderValue = HeaderValue::from_static(
+    "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; connect-src 'self'; \
+     form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+);
+
 /// The Content Security Policy of all other responses: the browser may load, run and frame nothing.
 static NO_PAGE: HeaderValue = HeaderValue::from_static("default-src 'none'; frame-ancestors 'none'");
 
@@ -119,7 +125,8 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     if for_people {
         tell_language(response.headers_mut(), &visit);
     }
-    secure(response.headers_mut(), &visit);
+    let policy = if response.extensions().get::<view::RunsRules>().is_some() { &PASSWORD_PAGE } else { &PAGE };
+    secure(response.headers_mut(), policy, &visit);
     response
 }
 
@@ -170,8 +177,8 @@ fn tell_language(headers: &mut HeaderMap, visit: &Visit) {
     }
 }
 
-fn secure(headers: &mut HeaderMap, visit: &Visit) {
-    fill(headers, &PAGE);
+fn secure(headers: &mut HeaderMap, policy: &HeaderValue, visit: &Visit) {
+    fill(headers, policy);
     if let Ok(id) = HeaderValue::try_from(visit.request.to_string()) {
         headers.insert(HeaderName::from_static("x-request-id"), id);
     }

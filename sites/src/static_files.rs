@@ -6,9 +6,11 @@ use axum::routing::get;
 use http::header;
 use passquorum_sites_engine::ports::app::App;
 
-const FILES: [(&str, &str, &[u8]); 11] = [
+const FILES: [(&str, &str, &[u8]); 13] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
     ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
+    ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
+    ("/static/rules.wasm", "application/wasm", include_bytes!("../static/rules.wasm")),
     ("/static/strength.js", "text/javascript; charset=utf-8", include_bytes!("../static/strength.js")),
     (
         "/static/zxcvbn-ts/core.js",

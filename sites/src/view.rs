@@ -12,6 +12,7 @@ use crate::extract::door::Door;
 use crate::page_error::{self, PageError};
 use crate::view::branding::Branding;
 use askama::Template;
+use axum::Extension;
 use axum::response::{Html, IntoResponse, Response};
 use http::{HeaderValue, Method, StatusCode, header};
 use passquorum_domain::state::audit::Site;
@@ -265,9 +266,18 @@ fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<Offer> {
     app.settings.locales.all().map(offer).collect()
 }
 
+/// The tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
+const RULES_SCRIPT: &str = r#"<script type="module" src="/static/rules.js">"#;
+
+/// Marks the response of a page that needs WebAssembly.
+#[derive(Clone)]
+pub(crate) struct RunsRules;
+
 /// Renders a page.
 pub(crate) fn render(template: &impl Template) -> Result<Response, PageError> {
-    Ok(Html(template.render().map_err(Failure::internal)?).into_response())
+    let html = template.render().map_err(Failure::internal)?;
+    let runs_rules = html.contains(RULES_SCRIPT).then_some(Extension(RunsRules));
+    Ok((runs_rules, Html(html)).into_response())
 }
 
 /// Renders a page with another status than 200: 422 for a form that has problems.

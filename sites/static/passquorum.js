@@ -1,60 +1,5 @@
-// Conveniences for pages that also work without scripts: reveal typed secrets, check password rules while the user
-// types, prevent a second submit. Input leaves the page only through the form.
-
-const kinds = [/\p{Lu}/u, /\p{Ll}/u, /[\p{Lt}\p{Lm}\p{Lo}]/u, /\p{N}/u, /[^\p{L}\p{N}]/u];
-
-// The characters as a rule compares them; the rules are those of raft/domain/src/policy/password_rules/patterns.rs.
-const characters = (text, exact) => [...(exact ? text : text.toLowerCase())];
-
-const longestRun = (text, follows) => {
-  let longest = 0;
-  let run = 0;
-  text.forEach((next, place) => {
-    run = place > 0 && follows(text[place - 1], next) ? run + 1 : 1;
-    longest = Math.max(longest, run);
-  });
-  return longest;
-};
-
-const follows = (one, next) =>
-  /^[\p{Alphabetic}\p{N}]$/u.test(one) && /^[\p{Alphabetic}\p{N}]$/u.test(next) && one.codePointAt(0) + 1 === next.codePointAt(0);
-
-const mirroredEnds = (text) => {
-  const half = Math.floor(text.length / 2);
-  let ends = 0;
-  while (ends < half && text[ends] === text[text.length - 1 - ends]) ends += 1;
-  return ends;
-};
-
-const longestPalindrome = (text) => {
-  let longest = 0;
-  for (let middle = 0; middle < text.length; middle += 1) {
-    for (const odd of [0, 1]) {
-      let around = 0;
-      while (middle - 1 - around >= 0 && middle + odd + around < text.length && text[middle - 1 - around] === text[middle + odd + around]) around += 1;
-      longest = Math.max(longest, 2 * around + odd);
-    }
-  }
-  return longest;
-};
-
-const pattern = (measure) => (text, rule, exact) => text !== "" && measure(characters(text, exact)) <= Number(rule);
-
-const checks = {
-  row: pattern((text) => longestRun(text, (one, next) => one === next)),
-  often: pattern((text) => Math.max(...text.map((one) => text.filter((other) => other === one).length))),
-  sequence: pattern((text) => Math.max(longestRun(text, follows), longestRun(text, (one, next) => follows(next, one)))),
-  palindrome: (text, _, exact) => {
-    const all = characters(text, exact);
-    return text !== "" && (all.length < 2 || mirroredEnds(all) < Math.floor(all.length / 2));
-  },
-  ends: pattern(mirroredEnds),
-  part: pattern(longestPalindrome),
-  min: (text, rule) => [...text].length >= Number(rule),
-  max: (text, rule) => text !== "" && [...text].length <= Number(rule),
-  kinds: (text, rule) => kinds.filter((kind) => kind.test(text)).length >= Number(rule),
-  names: (text, rule) => text !== "" && !rule.split("\n").some((name) => name && text.toLowerCase().includes(name)),
-};
+// Conveniences for pages that also work without scripts: reveal typed secrets, show local times, prevent a second
+// submit. Input leaves the page only through the form.
 
 const words = document.getElementById("main").dataset;
 
@@ -76,20 +21,6 @@ function addReveal(input, shown) {
   row.className = "secret";
   input.replaceWith(row);
   row.append(input, button);
-}
-
-function followRules(list) {
-  const input = document.getElementById(list.dataset.rules);
-  const confirm = document.getElementById(list.dataset.confirm);
-  const update = () => {
-    for (const item of list.children) {
-      const { rule, value, exact } = item.dataset;
-      const met = rule === "same" ? input.value !== "" && confirm.value === input.value : checks[rule]?.(input.value, value, exact !== undefined);
-      item.classList.toggle("met", Boolean(met));
-    }
-  };
-  input?.addEventListener("input", update);
-  confirm?.addEventListener("input", update);
 }
 
 // Times come in UTC: a browser knows its reader's zone, and the server does not.
@@ -128,7 +59,6 @@ for (const input of document.querySelectorAll("[data-masks]")) addReveal(input, 
 for (const input of document.querySelectorAll("input[type=password]")) {
   if (!input.closest(".secret")) addReveal(input, false);
 }
-for (const list of document.querySelectorAll("[data-rules]")) followRules(list);
 for (const item of document.querySelectorAll("[data-script-only]")) item.hidden = false;
 document.querySelector("[data-focus]")?.focus();
 

@@ -4,7 +4,8 @@
 const shown = document.querySelector("[data-strength]");
 const input = document.getElementById(shown.dataset.strength);
 const meter = shown.querySelector("meter");
-const names = document.querySelector("[data-rule=names]")?.dataset.value.split("\n") ?? [];
+const requirements = [...document.querySelectorAll("[data-requires]")].flatMap((line) => JSON.parse(line.dataset.requires));
+const names = requirements.flatMap((requirement) => requirement["no-words"]?.words ?? []);
 
 const run = (source) =>
   new Promise((done, failed) => {

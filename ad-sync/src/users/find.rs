@@ -10,6 +10,7 @@ use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{Candidate, DirectoryReason, Found};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_rules::facts::Attribute;
 use std::collections::{BTreeMap, BTreeSet};
 
 const ATTRIBUTES: &[&str] = &[
@@ -109,6 +110,19 @@ pub(crate) async fn attributes(
     let entry = entry.ok_or(Fault::Because(DirectoryReason::NotFound))?;
     let value = |attribute: &UserAttribute| Some((*attribute, entry.text(attribute.name())?.to_owned()));
     Ok(wanted.iter().filter_map(value).collect())
+}
+
+/// Reads all values of these attributes that are text.
+pub(crate) async fn values(
+    connection: &Connection,
+    guid: ObjectGuid,
+    wanted: &BTreeSet<Attribute>,
+) -> Result<BTreeMap<Attribute, Vec<String>>, Fault> {
+    let names: Vec<_> = wanted.iter().map(Attribute::as_str).collect();
+    let entry = connection.read(&dn_of(guid), filter::USER, &names).await?;
+    let entry = entry.ok_or(Fault::Because(DirectoryReason::NotFound))?;
+    let all = wanted.iter().map(|attribute| (attribute.clone(), entry.texts(attribute.as_str()).to_vec()));
+    Ok(all.filter(|(_, values)| !values.is_empty()).collect())
 }
 
 async fn record(connection: &Connection, origin: Origin<'_>, entry: &Entry) -> Result<UserRecord, Fault> {

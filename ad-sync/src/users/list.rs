@@ -23,7 +23,7 @@ pub(crate) struct List {
     /// The place where the next page begins.
     place: Place,
     empty: u32,
-    /// Whether to read when each password expires.
+    /// Whether to read when each password was set and expires.
     expiry: bool,
 }
 
@@ -87,7 +87,8 @@ impl List {
             Place::End => return Ok(None),
         };
         let always = ["objectGUID", "sAMAccountName", "whenCreated"];
-        let attributes: Vec<&str> = always.into_iter().chain(self.expiry.then_some(EXPIRY)).collect();
+        let of_password = [EXPIRY, "pwdLastSet", "userAccountControl"].into_iter().filter(|_| self.expiry);
+        let attributes: Vec<&str> = always.into_iter().chain(of_password).collect();
         let page =
             self.connection.page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE, cookie).await?;
         if !page.cookie.is_empty() {
@@ -108,12 +109,14 @@ fn listed(entry: &Entry, (connection, dc): (ConnectionId, &str)) -> Option<Liste
     let read = || {
         let user = UserRef { connection, guid: entry.guid()?, dc: dc.to_owned() };
         let dn = DistinguishedName::parse(entry.dn()).ok()?;
+        let can_be_demanded = entry.number("userAccountControl").is_some_and(|bits| bits & find::NEVER_DEMANDED == 0);
         Some(ListedUser {
             user,
             dn,
             account: entry.text("sAMAccountName")?.to_owned(),
             created: entry.text("whenCreated").and_then(find::instant),
             password_expires: entry.number(EXPIRY).and_then(find::instant_of),
+            password_set: entry.number("pwdLastSet").and_then(find::instant_of).filter(|_| can_be_demanded),
         })
     };
     let listed = read();

@@ -4,8 +4,9 @@
 use crate::connection::{Connection, Entry, dn_of, filter};
 use crate::error::Fault;
 use crate::users::find;
-use passquorum_domain::directory::{DistinguishedName, DomainPasswordRules, ObjectGuid, RulesSource};
+use passquorum_domain::directory::{DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource};
 use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::types::time::Span;
 
 /// DOMAIN_PASSWORD_COMPLEX (MS-SAMR 2.2.3.5).
 const COMPLEX: i64 = 0x1;
@@ -29,16 +30,33 @@ pub(crate) async fn is_too_young(connection: &Connection, guid: ObjectGuid) -> R
     let (user, pso) = user(connection, guid).await?;
     // Zero means that the user must change the password, which is allowed at any age.
     let Some(set) = user.number("pwdLastSet").filter(|set| *set != 0) else { return Ok(false) };
+    let Some(age) = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await? else { return Ok(false) };
+    Ok(find::now(connection).await?.is_some_and(|now| now < set.saturating_add(age)))
+}
+
+pub(crate) async fn ages(connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordAges, Fault> {
+    let (_, pso) = user(connection, guid).await?;
+    let least = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?;
+    let most = age(connection, pso.as_ref(), ["msDS-MaximumPasswordAge", "maxPwdAge"]).await?;
+    let span = |ticks: i64| Span(ticks.unsigned_abs() / 10_000);
+    Ok(DomainPasswordAges { least: least.map(span), most: most.map(span) })
+}
+
+/// An age of the PSO in units of 100 ns, or that of the domain if the PSO cannot be read.
+async fn age(
+    connection: &Connection,
+    pso: Option<&DistinguishedName>,
+    [of_pso, of_domain]: [&str; 2],
+) -> Result<Option<i64>, Fault> {
     let mut age = None;
     if let Some(pso) = pso {
-        age = number(connection, pso.as_str(), "msDS-MinimumPasswordAge").await?;
+        age = number(connection, pso.as_str(), of_pso).await?;
     }
     if age.is_none() {
-        age = number(connection, connection.domain(), "minPwdAge").await?;
+        age = number(connection, connection.domain(), of_domain).await?;
     }
-    // An age is a negative number of 100 ns.
-    let Some(age) = age.filter(|age| *age < 0) else { return Ok(false) };
-    Ok(find::now(connection).await?.is_some_and(|now| now < set.saturating_sub(age)))
+    // An age is stored as a negative number. Zero and the least number both mean that there is none.
+    Ok(age.and_then(i64::checked_neg).filter(|age| *age > 0))
 }
 
 /// The user, and the DN of the PSO that applies to them.

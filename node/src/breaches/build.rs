@@ -5,7 +5,8 @@
 
 mod words;
 
-use super::{BreachFile, HEAD, Head, PasswordHash, place};
+use super::BreachFile;
+use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
 use passquorum_text::{Line, LineError, Lines, NotText};
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek as _, SeekFrom, Write as _};
@@ -125,8 +126,9 @@ struct Made {
 
 /// Looks the sample up in the new file. Returns whether the list lacks the most common passwords.
 fn look_again(list: &Path, made: &Path, sample: &Sample) -> Result<bool, BuildError> {
-    let (file, head) = BreachFile(made.to_owned()).open().map_err(BuildError::io(made))?;
-    let holds = |key| BreachFile::look_up(&file, head, key).map_err(BuildError::io(made));
+    let mut file = BreachFile(made.to_owned()).open().map_err(BuildError::io(made))?;
+    let head = file.head();
+    let mut holds = |key| file.holds_key(key).map_err(BuildError::io(made));
     for key in &sample.keys {
         if !holds(*key)? {
             return Err(BuildError::Lost(made.to_owned()));
@@ -179,7 +181,7 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
         let Some((hash, key)) = hash_of(line.as_bytes()) else { return Err(source.wrong(NOT_A_HASH)) };
         let (sort, last, writer) = match &mut begun {
             Some(begun) => begun,
-            None => begun.insert((hash, key, Writer::create(to, hash, source.length / hash.line())?)),
+            None => begun.insert((hash, key, Writer::create(to, hash, source.length / shortest_line(hash))?)),
         };
         if *sort != hash || key < *last {
             return Err(source.wrong(NOT_SORTED));
@@ -191,13 +193,11 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
     Ok(begun.map(|(.., writer)| Made { writer, sample, unread: 0 }))
 }
 
-impl PasswordHash {
-    /// The shortest line of a published list, in bytes.
-    fn line(self) -> u64 {
-        match self {
-            Self::Sha1 => 43,
-            Self::Ntlm => 35,
-        }
+/// The shortest line of a published list, in bytes.
+fn shortest_line(hash: PasswordHash) -> u64 {
+    match hash {
+        PasswordHash::Sha1 => 43,
+        PasswordHash::Ntlm => 35,
     }
 }
 
@@ -277,7 +277,7 @@ impl Writer {
 
     /// Adds the next hash in order. A hash with the same entry as the last one is skipped.
     fn put(&mut self, key: u64) -> Result<(), BuildError> {
-        let (bucket, entry) = place(key, self.head.bits);
+        let (bucket, entry) = self.head.place(key);
         if self.last.replace((bucket, entry)) == Some((bucket, entry)) {
             return Ok(());
         }

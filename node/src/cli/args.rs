@@ -11,6 +11,7 @@ mod legacy;
 mod mail;
 mod methods;
 mod node;
+mod passwords;
 mod policy;
 mod profiles;
 mod spe;
@@ -23,7 +24,7 @@ pub use backup::{
     BackupArgs, BackupCommand, ImportArgs, KeygenArgs, OpenArgs, RecoverArgs, RestoreArgs, SealArgs,
     VerifyArgs,
 };
-pub use breaches::{BreachesCommand, BuildArgs, FindArgs};
+pub use breaches::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
 pub use directory::{
     AccountArgs, AccountName, CheckArgs, DelegateArgs, DelegationForm, DirectoryCommand, MirrorCommand,
     PointsCommand, PushTo, RemovePointArgs,
@@ -35,6 +36,7 @@ pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
 pub use methods::{ListMethodsArgs, MethodsCommand, RemoveMethodsArgs};
 pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
+pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, WhoArgs};
 pub use spe::{DiagnoseArgs, SpeCommand};
@@ -120,6 +122,9 @@ pub enum Command {
     /// Build the file in which nodes look up breached passwords.
     #[command(subcommand)]
     Breaches(BreachesCommand),
+    /// Explain password rules, and enforce them on domain controllers.
+    #[command(subcommand)]
+    Passwords(PasswordsCommand),
     /// Add a policy, count the users of each policy, and explain which policy serves a user.
     #[command(subcommand)]
     Policy(PolicyCommand),

@@ -21,6 +21,7 @@ mod mail;
 mod node;
 mod open_file;
 mod ownership;
+mod passwords;
 mod profiles;
 mod recover;
 mod restore;
@@ -155,6 +156,7 @@ async fn dispatch(cli: Cli) -> Exit {
         Command::Profiles(command) => profiles::run(command).await,
         Command::Methods(command) => profiles::methods::run(command).await,
         Command::Breaches(command) => return ended(breaches::run(&command)),
+        Command::Passwords(command) => passwords::run(command).await,
         Command::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
         Command::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         Command::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,

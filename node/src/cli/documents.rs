@@ -162,6 +162,7 @@ fn each_part_of_a_tree_makes_a_valid_configuration() {
     let mut whole = Tree::of(&realm).unwrap();
     whole.0.insert("mail.toml".to_owned(), MAIL.to_owned());
     whole.0.insert("factors.toml".to_owned(), String::new());
+    whole.0.insert("passwords.toml".to_owned(), String::new());
     for (of, example) in settings().filter(|(of, _)| of != "node.toml") {
         let mut tree = whole.clone();
         let found = tree.0.iter_mut().find(|(path, _)| path.ends_with(&of));

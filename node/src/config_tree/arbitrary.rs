@@ -3,6 +3,7 @@
 mod factors;
 mod general;
 mod helpdesk;
+mod passwords;
 
 use general::{looks, mail, schedules, webhooks};
 use helpdesk::helpdesk;
@@ -403,7 +404,7 @@ fn admin_role(number: u8, place: usize, policies: &[ManagementPolicy]) -> AdminR
 
 /// Any valid configuration.
 pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
-    factors::added_to(without_factors().boxed())
+    passwords::added_to(factors::added_to(without_factors().boxed()).boxed())
         .prop_filter("not valid", |config| config.problems().is_empty())
 }
 
@@ -486,6 +487,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     webhooks,
                     leavers: leavers.into_iter().collect(),
                     factors: Box::default(),
+                    passwords: Box::default(),
                 },
                 connections,
             }

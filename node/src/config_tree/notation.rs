@@ -83,6 +83,11 @@ pub(super) const FACTORS: Form = Form {
     order: &[],
 };
 
+pub(super) const PASSWORDS: Form = Form {
+    notes: &[("controllers.connection", Notation::Alias), ("policies.scope.connection", Notation::Alias)],
+    order: &[],
+};
+
 pub(super) const WORKFLOW: Form = Form {
     notes: &[("activities.AuthenticationMethods.privileged.groups.connection", Notation::Alias)],
     order: &[],

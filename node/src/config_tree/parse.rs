@@ -9,7 +9,7 @@ use super::files::{
 use super::locate::{Places, PolicyPlaces, line_of, located};
 use super::notation::{self, Form};
 use super::{
-    Described, FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, Tree, TreeProblem, TreeProblems,
+    Described, FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree, TreeProblem, TreeProblems,
     WEBHOOKS_FILE,
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
@@ -142,6 +142,8 @@ impl<'a> Reader<'a> {
         let mail = self.mail();
         let webhooks = self.webhooks();
         let factors = self.factors();
+        let has_passwords = self.tree.0.contains_key(PASSWORDS_FILE);
+        let passwords = if has_passwords { self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS) } else { Some(Box::default()) };
         let has_looks = self.tree.0.contains_key(LOOKS_FILE);
         let looks = if has_looks { self.file(LOOKS_FILE, "it is there") } else { Some(Looks::default()) };
         let helpdesk = self.operators(NEEDED);
@@ -160,6 +162,7 @@ impl<'a> Reader<'a> {
                     looks: looks?,
                     webhooks: webhooks?,
                     factors: Box::new(factors?),
+                    passwords: passwords?,
                     ..general?
                 },
             },
@@ -332,6 +335,7 @@ impl<'a> Reader<'a> {
             ("looks", LOOKS_FILE),
             ("webhooks", WEBHOOKS_FILE),
             ("factors", FACTORS_FILE),
+            ("passwords", PASSWORDS_FILE),
         ] {
             if let Some(line) = self.line(PATH, field) {
                 self.refuse(PATH, Some(line), format!("{field}: write this into a file of its own, {file}"));

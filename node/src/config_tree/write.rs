@@ -6,7 +6,7 @@ use super::files::{
     PolicyFile, RolesFile, TreeFile, WebhooksFile,
 };
 use super::notation::{self, Form};
-use super::{FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, NotWritable, Tree, WEBHOOKS_FILE, print};
+use super::{FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, NotWritable, Tree, WEBHOOKS_FILE, print};
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, GeneralSettings, Looks, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
@@ -23,6 +23,8 @@ realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\
 sign-ins, accounts, lockouts, configuration, nodes, or everything.";
 const FACTORS: &str = "The services behind factors, and the sign-in of staff. Secrets are never here: \"kept\" leaves one as it is in the
 realm; `passquorum factors set-secret` enters another. Changing the domain of passkeys makes all passkeys useless.";
+const PASSWORDS: &str = "Password policies in their order, their word lists, and the domains whose controllers enforce them. A user whom
+none of them is for gets the rules in password.toml of the policy that serves them.";
 const LOOKS: &str = "The branding of the pages. The logo is a PNG, JPEG or SVG picture in base64.";
 const ADMINISTRATORS: &str = "Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor, or
 policy-administrator with the names of its `policies`.";
@@ -48,12 +50,13 @@ pub(super) fn tree(config: &RealmConfig) -> Result<Tree, NotWritable> {
     for (name, policy) in policies.iter().zip(&config.policies) {
         writer.policy(&format!("policies/{name}"), policy)?;
     }
-    let GeneralSettings { mail, webhooks, looks, factors, .. } = &config.general;
+    let GeneralSettings { mail, webhooks, looks, factors, passwords, .. } = &config.general;
     let general = GeneralSettings {
         mail: None,
         webhooks: Vec::new(),
         looks: Looks::default(),
         factors: Box::default(),
+        passwords: Box::default(),
         ..config.general.clone()
     };
     writer.put("general.toml".to_owned(), GENERAL, &notation::GENERAL, &general)?;
@@ -66,6 +69,9 @@ pub(super) fn tree(config: &RealmConfig) -> Result<Tree, NotWritable> {
     }
     if !factors.is_usual() {
         writer.put(FACTORS_FILE.to_owned(), FACTORS, &notation::FACTORS, factors)?;
+    }
+    if !passwords.is_usual() {
+        writer.put(PASSWORDS_FILE.to_owned(), PASSWORDS, &notation::PASSWORDS, passwords)?;
     }
     if !looks.is_usual() {
         writer.put(LOOKS_FILE.to_owned(), LOOKS, &notation::PLAIN, looks)?;

@@ -9,7 +9,7 @@ mod chain;
 mod text;
 
 pub use chain::verify;
-pub use text::{has_signed, signer_of, signer_of_pem};
+pub use text::{has_signed, public_key_of_pem, signer_of, signer_of_pem};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

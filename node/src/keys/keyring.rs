@@ -230,6 +230,7 @@ fn label(purpose: Purpose) -> &'static [u8] {
         Purpose::Credential => b"passquorum/1/credential",
         Purpose::Exchange => b"passquorum/1/exchange",
         Purpose::ServiceSecret => b"passquorum/1/service-secret",
+        Purpose::EarlierPassword => b"passquorum/1/earlier-password",
     }
 }
 

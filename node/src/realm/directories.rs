@@ -8,7 +8,10 @@ use async_trait::async_trait;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
 use passquorum_ad_sync::mirror::Containers;
 use passquorum_ad_sync::{Names, ProfileAttributes, container, ldaps, points};
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings};
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_ad_sync::ldaps::controllers::Controllers;
+use passquorum_rules::controller::published::breaches_container;
 use passquorum_domain::ports::{
     ConnectionPoints, Consensus, Container, ContainerError, Directories, Directory, DirectoryError,
     DirectoryReason, PointsError, Retry, Vault,
@@ -28,6 +31,7 @@ pub struct RealmDirectories {
     names: Arc<Names>,
     open: Mutex<BTreeMap<ConnectionId, Open>>,
     container: Mutex<Option<OpenContainer>>,
+    controller_domains: Mutex<BTreeMap<ConnectionId, Arc<ControllerDomain>>>,
 }
 
 struct Open {
@@ -42,6 +46,14 @@ struct OpenContainer {
     points: Option<Arc<dyn ConnectionPoints>>,
 }
 
+/// A domain whose controllers get the password rules.
+pub struct ControllerDomain {
+    opened_for: (DomainConnection, DistinguishedName),
+    pub rules: Arc<dyn Container>,
+    pub breaches: Arc<dyn Container>,
+    pub controllers: Controllers,
+}
+
 impl RealmDirectories {
     /// Opens nothing yet. `demo_file` is the file of the embedded directory, if this host has one.
     #[must_use]
@@ -52,7 +64,8 @@ impl RealmDirectories {
         names: Names,
     ) -> Self {
         let names = Arc::new(names);
-        Self { consensus, vault, demo_file, names, open: Mutex::default(), container: Mutex::default() }
+        let (open, container, controller_domains) = Default::default();
+        Self { consensus, vault, demo_file, names, open, container, controller_domains }
     }
 
     fn connect(&self, connection: &DomainConnection) -> Result<Arc<dyn Directory>, DirectoryError> {
@@ -123,6 +136,39 @@ impl RealmDirectories {
             points: self.connect_points(realm.id, connection)?,
         };
         Ok(Some(look(open.insert(opened))))
+    }
+
+    /// Opens the containers and controllers of a domain, unless they are open with these settings.
+    pub fn controller_domain(
+        &self,
+        realm: RealmId,
+        config: &RealmConfig,
+        id: ConnectionId,
+        rules: &DistinguishedName,
+    ) -> Result<Arc<ControllerDomain>, DirectoryError> {
+        let not_found = || refused(DirectoryReason::NotFound);
+        let connection = config.connection(id).ok_or_else(not_found)?;
+        let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
+        let opened_for = (connection.clone(), rules.clone());
+        let mut open = self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(present) = open.get(&id).filter(|present| present.opened_for == opened_for) {
+            return Ok(Arc::clone(present));
+        }
+        let password = self.bind_password(id, settings)?;
+        let container = |dn| container::open(realm, id, settings, Arc::clone(&self.names), password.clone(), dn);
+        let breaches = DistinguishedName::parse(&breaches_container(rules.as_str())).map_err(|_| not_found())?;
+        let domain = Arc::new(ControllerDomain {
+            opened_for,
+            rules: container(rules)?,
+            breaches: container(&breaches)?,
+            controllers: Controllers::open(id, settings, Arc::clone(&self.names), password.clone())?,
+        });
+        open.insert(id, Arc::clone(&domain));
+        Ok(domain)
+    }
+
+    pub fn close_controller_domain(&self, id: ConnectionId) {
+        self.controller_domains.lock().unwrap_or_else(PoisonError::into_inner).remove(&id);
     }
 
     fn bind_password(
@@ -225,8 +271,7 @@ mod tests {
     use crate::keys::bootstrap::Bootstrap;
     use crate::keys::node_keys::NewKeys;
     use passquorum_ad_sync::demo;
-    use passquorum_domain::config::{ConfigChange, RealmConfig};
-    use passquorum_domain::directory::DistinguishedName;
+    use passquorum_domain::config::ConfigChange;
     use passquorum_domain::ports::{Clock, Entropy, fresh_uuid};
     use passquorum_domain::state::audit::Actor;
     use passquorum_domain::state::command::{Action, Command, NewNode};

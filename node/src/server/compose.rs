@@ -377,6 +377,7 @@ impl Parts<'_> {
             status,
             points,
         };
+        let controllers = self.controller_watch(Arc::clone(&directories));
         let ports = self.ports(directories, Arc::clone(self.extensions) as _);
         let sites = Sites::new(ports, self.settings());
         let keyring = Arc::clone(self.keyring);
@@ -392,7 +393,7 @@ impl Parts<'_> {
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let monitoring = monitoring::router(self.scraped(&health));
         let router = sites.router_with(monitoring).merge(health::probes(Arc::clone(&health)));
-        let duties = Duties { mirror, daily, postman: self.postman(), messenger: self.messenger() };
+        let duties = Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
         (Served { health, public: router.clone(), local: router }, duties)
     }
 

@@ -14,7 +14,7 @@ use axum::{Json, Router};
 use http::StatusCode;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::ports::{BreachList, ClusterStatus, Consensus, Fingerprint};
 use passquorum_domain::rate_limit::Refusals;
 use passquorum_domain::state::instance::{Instance, Role};
@@ -82,6 +82,9 @@ pub struct NodeStatus {
     /// The names of the policies that served no users at the last count.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub idle_policies: Vec<String>,
+    /// The domains whose controllers get the password rules.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub controllers: Vec<DomainControllers>,
 }
 
 /// Whether a node can look up breached passwords.
@@ -173,6 +176,7 @@ impl Health {
         let idle = state.config().map(|config| config.idle_policies(state.statistics())).unwrap_or_default();
         NodeStatus {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
+            controllers: DomainControllers::of(&state),
             cluster: self.consensus.status(),
             mirror: self.mirrored.borrow().clone(),
             points: self.published.borrow().clone(),
@@ -194,7 +198,7 @@ impl Health {
 
 fn breach_status(list: &dyn BreachList, config: Option<&Arc<RealmConfig>>) -> BreachStatus {
     let is_needed =
-        || config.is_some_and(|config| config.policies.iter().any(ManagementPolicy::refuses_breached));
+        || config.is_some_and(|config| config.refuses_breached());
     match list.check() {
         Ok(known) => BreachStatus::Known(known),
         Err(error) if is_needed() => BreachStatus::Missing(error.to_string()),

@@ -8,7 +8,7 @@ use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
-    ClientController, DistinguishedName, DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
+    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
@@ -23,6 +23,7 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, TicketId};
+use passquorum_rules::facts::Attribute;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use tokio::time::Instant;
@@ -207,6 +208,18 @@ impl Directory for ObservedDirectory {
         wanted: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
         self.count("attributes", self.inner.attributes(user, wanted)).await
+    }
+
+    async fn values(
+        &self,
+        user: &UserRef,
+        wanted: &BTreeSet<Attribute>,
+    ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
+        self.count("attributes", self.inner.values(user, wanted)).await
+    }
+
+    async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
+        self.count("password-rules", self.inner.password_ages(user)).await
     }
 
     async fn belonging(

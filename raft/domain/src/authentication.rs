@@ -7,5 +7,6 @@ pub mod exchange;
 pub mod lockout;
 pub mod mail_code;
 pub mod passcode;
+pub mod password_record;
 pub mod secret;
 pub mod session;

@@ -22,6 +22,7 @@ pub mod log_rule;
 mod logon;
 mod looks;
 mod mail;
+pub mod passwords;
 mod personal_data;
 mod roles;
 pub mod schedule;
@@ -309,6 +310,7 @@ impl RealmConfig {
         check.webhooks("general.webhooks", &self.general.webhooks);
         check.factor_settings("general.factors", &self.general.factors);
         check.leavers("general.leavers", &self.general.leavers);
+        check.passwords("general.passwords", self);
         check.at_most_100("general.monitors", self.general.monitors.len());
         check.at_most_100("general.logging", self.general.logging.len());
         let (mut aliases, mut ids) = (BTreeSet::new(), BTreeSet::new());

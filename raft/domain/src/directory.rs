@@ -13,7 +13,7 @@ pub use server::{Address, AddressError, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, S
 pub use spelling::Misspelling;
 
 use crate::types::ids::ConnectionId;
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -244,11 +244,13 @@ pub struct ListedUser {
     pub created: Option<Timestamp>,
     /// When the password expires by the rules of the domain or a PSO, if that was requested and it ever does.
     pub password_expires: Option<Timestamp>,
+    /// When the password was set, if that was requested and the domain can demand a change of it.
+    pub password_set: Option<Timestamp>,
 }
 
 impl From<UserRecord> for ListedUser {
     fn from(UserRecord { user, dn, account, .. }: UserRecord) -> Self {
-        Self { user, dn, account, created: None, password_expires: None }
+        Self { user, dn, account, created: None, password_expires: None, password_set: None }
     }
 }
 
@@ -311,6 +313,13 @@ pub struct DomainPasswordRules {
     pub complexity: bool,
     /// How many earlier passwords cannot be used again.
     pub history: u32,
+}
+
+/// How long the domain or a PSO makes one user keep a password, and lets them keep it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct DomainPasswordAges {
+    pub least: Option<Span>,
+    pub most: Option<Span>,
 }
 
 /// Which object set the rules.

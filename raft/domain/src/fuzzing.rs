@@ -6,9 +6,9 @@
 use crate::authentication::secret::{Answer, Password};
 use crate::config::{ConfigChange, RealmConfig};
 use crate::directory::{DistinguishedName, LoginName};
-use crate::policy::password_rules::{
-    ComplexityRule, LengthRule, PasswordOwner, PasswordRule, check_password,
-};
+use passquorum_rules::corpus::Corpus;
+use passquorum_rules::facts::{Facts, Owner};
+use passquorum_rules::words::WordLists;
 use crate::state::command::NewNode;
 use crate::state::label::LabelKey;
 use crate::types::ids::{Revision, TicketId};
@@ -75,13 +75,12 @@ pub fn names(data: &[u8]) {
         assert!(!normalized.starts_with(' ') && !normalized.ends_with(' '));
     }
     if let Ok(password) = Password::parse(first.to_owned()) {
-        let rules = [
-            PasswordRule::Length(LengthRule { min: 8, max: 64 }),
-            PasswordRule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }),
-        ];
         let (account, display_name) = (second.to_owned(), text.to_owned());
-        let owner = PasswordOwner { account, display_name, ..PasswordOwner::default() };
-        let _ = check_password(&rules, &password, &owner);
+        let (owner, lists) = (Owner { account, display_name, ..Owner::default() }, WordLists::new());
+        let facts = Facts { present: Some(second), ..Facts::of(&owner, &lists) };
+        for rule in Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules) {
+            let _ = rule.accepts(password.expose(), &facts);
+        }
     }
 }
 
@@ -93,6 +92,7 @@ mod replay;
 pub(crate) mod tests {
     use super::replay::replay;
     use super::*;
+    use crate::policy::password_rules::{LengthRule, PasswordRule};
     use crate::authentication::lockout::LockoutSettings;
     use crate::config::{DirectoryEndpoint, DomainConnection};
     use crate::policy::ManagementPolicy;

@@ -1,12 +1,13 @@
 //! Management policies: whom each serves, what these users can do, and by which rules.
 //!
 //! [`workflow`] is what they can do, step by step. [`qa`] has the security questions, whose answers are kept in a
-//! [`profile`]. [`password_rules`] and [`generated_password`] are about new passwords. [`helpdesk`] is what
-//! operators may do for the users.
+//! [`profile`]. [`password_policy`], [`password_rules`] and [`generated_password`] are about new passwords.
+//! [`helpdesk`] is what operators may do for the users.
 
 pub mod enforcement;
 pub mod generated_password;
 pub mod helpdesk;
+pub mod password_policy;
 pub mod password_rules;
 pub mod profile;
 pub mod qa;
@@ -40,7 +41,7 @@ pub struct ManagementPolicy {
     pub qa: QaPolicy,
     /// When wrong answers lock a user out.
     pub lockout: LockoutSettings,
-    /// Password rules in addition to the domain's.
+    /// Password rules in addition to the domain's, for the users whom no password policy is for.
     pub password_rules: Vec<PasswordRule>,
     /// What users can do.
     pub workflows: Vec<Workflow>,

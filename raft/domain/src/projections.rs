@@ -1,5 +1,6 @@
 //! What legacy clients and operators are shown: the realm in Active Directory, and findings about the cluster.
 
+pub mod controllers;
 pub mod findings;
 pub mod mirror;
 pub mod points;

@@ -8,6 +8,7 @@ pub mod audit;
 mod cell;
 pub mod command;
 pub mod config_history;
+pub mod controllers;
 pub mod daily_task;
 pub mod drill;
 pub mod instance;
@@ -22,6 +23,7 @@ pub use cell::{Cell, CellKey, MismatchedCell};
 
 use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
+use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
@@ -41,7 +43,7 @@ use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::feature_level::{FeatureLevel, RealmTooOld};
 use crate::types::ids::{
-    ApiTokenId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId, RequestId,
+    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId, RequestId,
     Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
@@ -132,6 +134,9 @@ pub struct State {
     pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Credential>,
     /// Recent exchanges, by subject.
     pub(crate) exchanges: OrdMap<(KeyedHash, ExchangeId), Exchange>,
+    /// What password policies need to know about earlier passwords, by subject.
+    pub(crate) password_records: OrdMap<KeyedHash, PasswordRecord>,
+    pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

@@ -19,7 +19,6 @@ mod form;
 mod kinds;
 mod mail_code;
 pub mod new_password;
-pub mod password_rules;
 mod private_address;
 mod register_methods;
 mod reset_password;

@@ -1,4 +1,4 @@
-//! The daily tasks, which the leader runs: invite and remind users, count them, and remove the profiles of users who have left.
+//! The daily tasks, which the leader runs: invite and remind users, count them, expire old passwords, and remove the profiles of users who have left.
 //!
 //! The state of a run is in the log. The command that queues the mails of a run also moves its place forward. So a new leader continues
 //! where the last one stopped, and a node that only believes that it leads is refused. Each user is read again right before a mail to
@@ -7,6 +7,7 @@
 
 mod leavers;
 mod overview;
+mod password_age;
 mod reminders;
 mod statistics;
 
@@ -98,6 +99,7 @@ impl DailyTasks {
                 leader_run.write_to_people(connection, &run).await
             }
             DailyTask::Leavers(connection) => leader_run.forget_leavers(connection).await,
+            DailyTask::PasswordAge(connection) => leader_run.expire_passwords(connection).await,
         };
         match done {
             Ok(()) => {}
@@ -162,6 +164,12 @@ impl LeaderRun<'_> {
     async fn forget_leavers(&self, connection: ConnectionId) -> Result<(), Failure> {
         let leads = || self.tasks.leads(self.term);
         let counted = leavers::unregister(&self.tasks.ports, connection, leads).await?;
+        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
+    }
+
+    async fn expire_passwords(&self, connection: ConnectionId) -> Result<(), Failure> {
+        let leads = || self.tasks.leads(self.term);
+        let counted = password_age::expire(&self.tasks.ports, connection, leads).await?;
         self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
     }
 

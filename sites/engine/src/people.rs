@@ -7,6 +7,7 @@ pub mod methods;
 pub mod notify;
 pub mod openid;
 pub mod passcodes;
+pub mod passwords;
 pub mod permission;
 pub mod sign_in;
 

@@ -193,6 +193,29 @@ rule-word = Kein gebräuchliches Wort
 rule-properties = Keine Angaben aus Ihrem Konto, etwa Ihre Mailadresse
 rule-properties-of-user = Keine Angaben aus dem Konto dieses Benutzers, etwa die Mailadresse
 rule-breached = Nicht aus einem Datenleck bekannt. Das prüfen wir beim Absenden.
+rule-at-least = { $kind }: mindestens { $count }
+rule-at-most = { $kind }: höchstens { $count }
+rule-none = { $kind }: keine
+kind-capitals = Großbuchstaben
+kind-small = Kleinbuchstaben
+kind-letters = Buchstaben
+kind-digits = Ziffern
+kind-others = Andere Zeichen als Buchstaben und Ziffern
+kind-spaces = Leerzeichen
+kind-non-ascii = Umlaute und andere Zeichen, die eine englische Tastatur nicht hat
+kind-listed = Zeichen aus { $list }
+kind-different = Verschiedene Zeichen
+rule-keyboard = Höchstens { $count } benachbarte Tasten in einer Reihe, etwa asdf
+rule-similar = Höchstens { $count } Zeichen hintereinander aus Ihrem bisherigen Kennwort
+rule-history = { $count ->
+    [one] Nicht das letzte Kennwort
+   *[other] Keines der letzten { $count } Kennwörter
+}
+rule-age = { $count ->
+    [one] Das bisherige Kennwort ist mindestens einen Tag alt
+   *[other] Das bisherige Kennwort ist mindestens { $count } Tage alt
+}
+rule-more = Für Ihr Konto können andere Regeln gelten. Wir prüfen sie, wenn Sie das Formular senden.
 rule-same = Beide Eingaben sind gleich
 strength = Wie schwer zu erraten
 strength-is = { $score ->
@@ -311,6 +334,9 @@ password-part = { $most ->
 }
 password-word = Wählen Sie ein Kennwort ohne gebräuchliches Wort.
 password-properties = Lassen Sie Angaben aus Ihrem Konto weg, etwa Ihre Mailadresse.
+password-breaks-rule = Das Kennwort erfüllt diese Regel nicht: { $rule }
+password-used-before = Dieses Kennwort wurde schon einmal verwendet. Wählen Sie ein anderes.
+password-too-young = Sie haben Ihr Kennwort erst vor Kurzem geändert und können es noch nicht wieder ändern. Falls es jemand kennen könnte, wenden Sie sich an Ihren Helpdesk.
 password-breached = Dieses Kennwort ist aus einem Datenleck bekannt, sodass andere es probieren könnten. Wählen Sie ein anderes.
 
 ## Ein Fehler: die Überschrift, was geschehen ist, und was man tun kann
@@ -578,7 +604,7 @@ credential-used = Hinzugefügt: { $added }. Zuletzt verwendet: { $used }.
 credential-unused = Hinzugefügt: { $added }. Noch nicht verwendet.
 credentials-full = Mehr davon können Sie nicht haben. Entfernen Sie zuerst eines.
 methods-own-title = Ihre Methoden
-methods-own-lead = Damit weisen Sie sich aus, wenn Sie Ihr Passwort vergessen haben. Jede Änderung gilt sofort.
+methods-own-lead = Damit weisen Sie sich aus, wenn Sie Ihr Kennwort vergessen haben. Jede Änderung gilt sofort.
 methods-confirm = Bestätigen Sie vor einer Änderung, dass Sie es sind
 methods-confirm-other = Bestätigen Sie mit einer Methode, die Sie selbst registriert haben.
 methods-least = Registrieren Sie weitere Arten von Methoden, bevor Sie abschließen. Sie brauchen mindestens { $count }.
@@ -597,7 +623,7 @@ add-private-address = Adresse hinzufügen
 change-private-address = Adresse ändern
 add-questions = Fragen wählen
 done-title-methods = Ihre Methoden sind gespeichert
-done-methods = Sie können sie verwenden, wenn Sie Ihr Passwort vergessen haben.
+done-methods = Sie können sie verwenden, wenn Sie Ihr Kennwort vergessen haben.
 
 ## RADIUS, Nachrichten und Telefonnummern
 radius-lead = Geben Sie Ihren Passcode ein. Falls Ihr Telefon um eine Bestätigung bittet, bestätigen Sie, während diese Seite wartet.

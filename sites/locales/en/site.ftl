@@ -185,6 +185,29 @@ rule-word = Not a common word
 rule-properties = None of your account details, such as your mail address
 rule-properties-of-user = None of this user's account details, such as the mail address
 rule-breached = Not known from a data breach. We check this when you send the form.
+rule-at-least = { $kind }: at least { $count }
+rule-at-most = { $kind }: at most { $count }
+rule-none = { $kind }: none
+kind-capitals = Capital letters
+kind-small = Small letters
+kind-letters = Letters
+kind-digits = Digits
+kind-others = Characters other than letters and digits
+kind-spaces = Spaces
+kind-non-ascii = Accented letters and other characters that an English keyboard lacks
+kind-listed = Characters out of { $list }
+kind-different = Different characters
+rule-keyboard = At most { $count } neighbouring keys in a line, such as asdf
+rule-similar = At most { $count } characters in a row from your current password
+rule-history = { $count ->
+    [one] Not the last password
+   *[other] None of the last { $count } passwords
+}
+rule-age = { $count ->
+    [one] The current password is at least 1 day old
+   *[other] The current password is at least { $count } days old
+}
+rule-more = Your account may have other rules. We check them when you send the form.
 rule-same = Both entries are the same
 strength = How hard to guess
 strength-is = { $score ->
@@ -288,6 +311,9 @@ password-part = { $most ->
 }
 password-word = Choose a password without a common word.
 password-properties = Leave out your account details, such as your mail address.
+password-breaks-rule = The password does not meet this rule: { $rule }
+password-used-before = This password was used before. Choose another one.
+password-too-young = You changed your password only recently, so you cannot change it yet. If somebody else may know it, ask your helpdesk.
 password-breached = This password is known from a data breach, so others may try it. Choose another one.
 
 ## A failure: its heading, what happened, and what the visitor can do

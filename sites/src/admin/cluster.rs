@@ -8,6 +8,7 @@ use crate::view::{Page, render};
 use askama::Template;
 use axum::response::Response;
 use passquorum_domain::ports::{ClusterStatus, MemberRole};
+use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{BEHIND, Finding, Severity, findings};
 use passquorum_domain::state::State;
 use passquorum_domain::state::instance::Role;
@@ -39,6 +40,7 @@ struct View {
     /// Each finding with the CSS class and the label of its severity.
     findings: Vec<(&'static str, &'static str, Finding)>,
     rows: Vec<Row>,
+    controllers: Vec<DomainControllers>,
 }
 
 struct Row {
@@ -91,6 +93,10 @@ fn view(status: &ClusterStatus, state: &State) -> View {
         let member = status.members.iter().find(|member| member.id == id);
         role_in_words(state, id, member.map_or(MemberRole::Learner, |member| member.role))
     };
+    let controllers = DomainControllers::of(state);
+    let mut found = findings(status);
+    found.extend(controllers.iter().flat_map(DomainControllers::findings));
+    found.sort_by_key(|finding| finding.severity);
     View {
         quorum: status.quorum,
         leader: status.leader.map_or("none known".to_owned(), named),
@@ -99,8 +105,9 @@ fn view(status: &ClusterStatus, state: &State) -> View {
         level: status.level,
         answering: named(status.node),
         picture: Picture::of(status, role_of),
-        findings: findings(status).into_iter().map(in_words).collect(),
+        findings: found.into_iter().map(in_words).collect(),
         rows: rows.collect(),
+        controllers,
     }
 }
 

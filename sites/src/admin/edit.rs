@@ -91,7 +91,7 @@ impl Desk {
         warnings.extend(former_profiles::in_the_way(&self.app.ports, present, next).await);
         warnings.extend(scripts::not_allowed(&self.app.ports, present, next));
         warnings.extend(saving::warnings(&self.app.ports, present, next).await);
-        Ok(Outlook { differences: differences(present, next), warnings })
+        Ok(Outlook { differences: differences(present, next), warnings, notes: Vec::new() })
     }
 
     /// Warns if the administrator would lose their own full role or access by this edit.
@@ -140,7 +140,7 @@ impl Desk {
         if edit.step != Step::Confirmed {
             let mut outlook = self.outlook(&judged.present, &judged.next).await?;
             outlook.warnings.extend(judged.key_left_out());
-            return Ok(Verdict::Unconfirmed(outlook));
+            return Ok(Verdict::Unconfirmed(Outlook { notes: edit.notes.clone(), ..outlook }));
         }
         let note = format!("{note}, by {}", self.staff.display_name);
         judged
@@ -176,6 +176,8 @@ pub(super) struct Edit {
     pub(super) step: Step,
     /// Whether the edit restores earlier settings unchanged.
     pub(super) is_kept: bool,
+    /// What the administrator has asked to know before confirming.
+    pub(super) notes: Vec<String>,
 }
 
 impl Edit {
@@ -185,7 +187,7 @@ impl Edit {
         let base =
             base.map_err(|_| Failure::bad_input("The form does not say which revision it is based on."))?;
         let (problems, step) = (fields.take_problems(), Step::of(fields));
-        Ok(Self { base, change, problems, step, is_kept: false })
+        Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new() })
     }
 }
 
@@ -196,6 +198,7 @@ pub(super) struct Outlook {
     pub(super) differences: Vec<ObjectDifference>,
     /// Warnings to read before confirming, in whole sentences.
     pub(super) warnings: Vec<String>,
+    pub(super) notes: Vec<String>,
 }
 
 /// How an edit ended.

@@ -12,6 +12,8 @@ pub(super) struct Section {
     pub(super) is_reserved: bool,
     /// Whether it is read-only for this administrator.
     pub(super) is_locked: bool,
+    /// Whether it shows only its title until the administrator opens it.
+    is_folded: bool,
 }
 
 pub(super) struct Input {
@@ -55,7 +57,18 @@ pub(super) enum Control {
 impl Section {
     pub(super) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
         let (title, note) = (title.into(), note.into());
-        Self { title, note, inputs, is_reserved: false, is_locked: false }
+        Self { title, note, inputs, is_reserved: false, is_locked: false, is_folded: false }
+    }
+
+    /// Folds a section that has no effect while its first input is empty.
+    pub(super) fn folded(self) -> Self {
+        Self { is_folded: true, ..self }
+    }
+
+    /// A folded section opens once it is turned on or has a problem.
+    pub(super) fn is_closed(&self) -> bool {
+        let is_on = self.inputs.first().and_then(Input::untouched).is_some_and(|value| !value.is_empty());
+        self.is_folded && !is_on && self.inputs.iter().all(|input| input.problem.is_none())
     }
 
     /// Reserves the section for administrators with the full role.

@@ -57,7 +57,7 @@ pub(super) fn sections(
     }));
     sections.push(Section::new(
         "Password rules",
-        "They apply in addition to the password rules of the domain.",
+        "They apply in addition to the password rules of the domain, unless a policy on the page Passwords is for the user.",
         password_form::inputs(&policy.password_rules),
     ));
     let mail = Section::new(

@@ -66,6 +66,7 @@ fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
         roles::editor(config),
     ];
     editors.extend(factors::editors(config));
+    editors.extend(super::passwords::editors(config, languages));
     for policy in &config.policies {
         editors.push(policies::editor(policy, config, languages));
         editors.push(questions::editor(policy, languages));

@@ -33,6 +33,7 @@ pub(super) fn called(kind: TaskKind) -> &'static str {
         TaskKind::PasswordExpiry => "Reminders to change the password",
         TaskKind::Statistics => "Count of users",
         TaskKind::Leavers => "Profiles of users who have left",
+        TaskKind::PasswordAge => "Passwords that are too old",
     }
 }
 

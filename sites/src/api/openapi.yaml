@@ -47,6 +47,7 @@ tags:
   - {name: directory, description: What the realm keeps in the directory}
   - {name: mail, description: Mail servers and the outbox}
   - {name: webhooks, description: 'HTTP receivers of audit records'}
+  - {name: passwords, description: 'Password rules, and their enforcement on domain controllers'}
   - {name: factors, description: 'The services behind factors, and the sign-in of staff'}
   - {name: tasks, description: What the realm does once a day}
   - {name: profiles, description: Users and their profiles}
@@ -1304,6 +1305,62 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/passwords/controllers:
+    get:
+      operationId: getControllers
+      tags: [passwords]
+      summary: Whether each domain controller enforces the password rules.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200': {description: What the leader found last., content: {application/json: {schema: {$ref: '#/components/schemas/Controllers'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/passwords/explain:
+    post:
+      operationId: explainPasswordRules
+      tags: [passwords]
+      summary: Each password rule of a user with its source.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The rules in force., content: {application/json: {schema: {$ref: '#/components/schemas/ExplainedRules'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/passwords/what-if:
+    post:
+      operationId: whatIfPasswordRules
+      tags: [passwords]
+      summary: How many members of a group would get which rules under another configuration. Nothing is changed.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WhatIf'}}}}
+      responses:
+        '200': {description: The effects with the largest first., content: {application/json: {schema: {$ref: '#/components/schemas/Effects'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/webhooks:
     get:
       operationId: listWebhooks
@@ -1702,6 +1759,7 @@ components:
         authority_begins: {$ref: '#/components/schemas/Time', description: 'The same of the certificate of the realm''s authority.'}
         authority: {$ref: '#/components/schemas/Fingerprint'}
         lenders: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+        controllers: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
         breached_passwords: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {known: {type: integer}, not-needed: {type: string}, missing: {type: string}}, description: 'How many the node knows, or why it knows none; missing when a policy refuses them.'}
     LogPositions:
       type: object
@@ -1773,7 +1831,7 @@ components:
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged]}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -2105,6 +2163,217 @@ components:
       properties:
         properties: {type: array, items: {enum: [account-name, display-name, principal-name, mail]}, title: 'Details of the user to refuse'}
         shortest: {type: integer, title: 'Shortest part to refuse', description: 'Characters. Names and addresses are split at every character that is not a letter or a digit.'}
+    Passwords:
+      type: object
+      additionalProperties: false
+      description: 'A user whom no policy here is for gets the password_rules of the management policy that serves them.'
+      properties:
+        controllers: {type: array, items: {$ref: '#/components/schemas/ControllerSettings'}}
+        policies: {type: array, items: {$ref: '#/components/schemas/PasswordPolicy'}}
+        word_lists: {type: object, additionalProperties: {type: string, description: A word on each line.}}
+    PasswordPolicy:
+      type: object
+      additionalProperties: false
+      required: [id, name, mode, scope, rules]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        name: {type: string}
+        mode: {enum: ['off', shadow, 'on']}
+        scope: {type: array, items: {$ref: '#/components/schemas/PasswordScope'}}
+        rules: {type: array, items: {$ref: '#/components/schemas/PolicyRule'}}
+        message: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PolicyMessage'}]}
+    PasswordScope:
+      type: object
+      additionalProperties: false
+      required: [connection]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+        ous: {type: array, items: {$ref: '#/components/schemas/Name'}}
+        groups: {type: array, items: {$ref: '#/components/schemas/Name'}}
+    PolicyRule:
+      type: object
+      additionalProperties: false
+      required: [rule]
+      properties:
+        rule: {$ref: '#/components/schemas/Rule'}
+        sites_only: {type: boolean, default: false}
+        text: {type: string}
+        texts: {$ref: '#/components/schemas/Translations'}
+    PolicyMessage:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: {type: string}
+        texts: {$ref: '#/components/schemas/Translations'}
+        hides_rules: {type: boolean, default: false}
+    Rule:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      maxProperties: 1
+      properties:
+        Length: {$ref: '#/components/schemas/LengthRule'}
+        Complexity: {$ref: '#/components/schemas/ComplexityRule'}
+        Required: {$ref: '#/components/schemas/RequiredRule'}
+        Disallowed: {$ref: '#/components/schemas/DisallowedRule'}
+        Repetition: {$ref: '#/components/schemas/RepetitionRule'}
+        Sequence: {$ref: '#/components/schemas/SequenceRule'}
+        Keyboard: {$ref: '#/components/schemas/KeyboardRule'}
+        Symmetry: {$ref: '#/components/schemas/SymmetryRule'}
+        Dictionary: {$ref: '#/components/schemas/WordRule'}
+        Properties: {$ref: '#/components/schemas/AttributeRule'}
+        Breached: {$ref: '#/components/schemas/Nothing'}
+        Similarity: {$ref: '#/components/schemas/SimilarityRule'}
+        History: {$ref: '#/components/schemas/HistoryRule'}
+        Age: {$ref: '#/components/schemas/AgeRule'}
+    RequiredRule:
+      type: object
+      additionalProperties: false
+      properties:
+        capitals: {type: [integer, 'null']}
+        small: {type: [integer, 'null']}
+        letters: {type: [integer, 'null']}
+        digits: {type: [integer, 'null']}
+        others: {type: [integer, 'null']}
+        different: {type: [integer, 'null']}
+        characters: {type: string}
+        of_characters: {type: [integer, 'null']}
+    DisallowedRule:
+      type: object
+      additionalProperties: false
+      properties:
+        capitals: {type: boolean, default: false}
+        small: {type: boolean, default: false}
+        digits: {type: boolean, default: false}
+        others: {type: boolean, default: false}
+        spaces: {type: boolean, default: false}
+        non_ascii: {type: boolean, default: false}
+        characters: {type: string}
+        tolerated: {type: integer}
+    KeyboardRule:
+      type: object
+      additionalProperties: false
+      required: [longest]
+      properties:
+        longest: {type: integer}
+        layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}}
+    WordRule:
+      type: object
+      additionalProperties: false
+      properties:
+        words: {type: array, items: {type: string}}
+        lists: {type: array, items: {type: string}}
+        anywhere: {type: boolean, default: false}
+        beginning: {type: [integer, 'null']}
+        reversed: {type: boolean, default: false}
+        substitutions: {type: boolean, default: false}
+    AttributeRule:
+      type: object
+      additionalProperties: false
+      required: [attributes, shortest]
+      properties:
+        attributes: {type: array, items: {type: string}}
+        shortest: {type: integer}
+        reversed: {type: boolean, default: false}
+        substitutions: {type: boolean, default: false}
+    SimilarityRule:
+      type: object
+      additionalProperties: false
+      required: [longest]
+      properties:
+        longest: {type: integer}
+    HistoryRule:
+      type: object
+      additionalProperties: false
+      required: [remembered]
+      properties:
+        remembered: {type: integer}
+    AgeRule:
+      type: object
+      additionalProperties: false
+      properties:
+        least_days: {type: [integer, 'null']}
+        most_days: {type: [integer, 'null']}
+        by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}}
+    ControllerSettings:
+      type: object
+      additionalProperties: false
+      required: [connection, container]
+      properties:
+        connection: {$ref: '#/components/schemas/Id'}
+        container: {$ref: '#/components/schemas/Name'}
+        on_failure: {enum: [open, closed]}
+        without_proof: {type: boolean, default: false}
+    Controllers:
+      type: object
+      additionalProperties: false
+      required: [realm, authority, domains]
+      properties:
+        realm: {$ref: '#/components/schemas/Id'}
+        authority: {type: string, description: The PEM certificate of the authority that signs the rules.}
+        domains: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
+    DomainControllers:
+      type: object
+      additionalProperties: false
+      required: [domain, container, version, issued, trouble, controllers]
+      properties:
+        domain: {type: string}
+        container: {$ref: '#/components/schemas/Name'}
+        version: {type: [string, 'null']}
+        issued: {$ref: '#/components/schemas/TimeOrNone'}
+        trouble: {type: [string, 'null']}
+        controllers: {type: array, items: {$ref: '#/components/schemas/ControllerStatus'}}
+    ControllerStatus:
+      type: object
+      additionalProperties: false
+      required: [name, enforcement, agent_runs, problems]
+      properties:
+        name: {type: string}
+        enforcement: {enum: [enforces, old-rules, does-not-enforce, refuses-everything, not-proved]}
+        agent_runs: {type: boolean}
+        problems: {type: array, items: {type: string}}
+    ExplainedRules:
+      oneOf:
+        - {type: object, additionalProperties: false, required: [found], properties: {found: {enum: [nobody, several]}}}
+        - type: object
+          additionalProperties: false
+          required: [found, dn, rules, shadow, remarks]
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, rules: {type: array, items: {$ref: '#/components/schemas/ExplainedRule'}}, shadow: {type: [string, 'null']}, remarks: {type: array, items: {type: string}}}
+    ExplainedRule:
+      type: object
+      additionalProperties: false
+      required: [text, source, from, everywhere, decides]
+      properties:
+        text: {type: string}
+        source: {enum: [domain, pso, password-policy, management-policy]}
+        from: {type: string}
+        everywhere: {type: boolean}
+        decides: {type: boolean, description: False if another rule is as strict or stricter.}
+    WhatIf:
+      type: object
+      additionalProperties: false
+      required: [group, config]
+      properties:
+        group: {$ref: '#/components/schemas/Name'}
+        config: {$ref: '#/components/schemas/RealmConfig'}
+    Effects:
+      type: object
+      additionalProperties: false
+      required: [effects]
+      properties:
+        effects: {type: array, items: {$ref: '#/components/schemas/Effect'}}
+    Effect:
+      type: object
+      additionalProperties: false
+      required: [users, before, after, added, dropped, differs_in_detail]
+      properties:
+        users: {type: integer}
+        before: {type: [string, 'null']}
+        after: {type: [string, 'null']}
+        added: {type: array, items: {type: string}}
+        dropped: {type: array, items: {type: string}}
+        differs_in_detail: {type: boolean}
     Workflow:
       type: object
       additionalProperties: false
@@ -2307,6 +2576,7 @@ components:
         looks: {$ref: '#/components/schemas/Looks'}
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
         factors: {$ref: '#/components/schemas/Factors'}
+        passwords: {$ref: '#/components/schemas/Passwords'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
     MirrorSettings:
@@ -2766,7 +3036,7 @@ components:
     # Mail.
     TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
     QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
-    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers]}
+    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age]}
     AskedTask:
       type: object
       additionalProperties: false

@@ -16,9 +16,12 @@ struct Asked {
     name: String,
 }
 
-pub(super) async fn why(State(ports): State<Shared>, body: Body) -> Result<Json<Explained>, ApiProblem> {
+/// The user whom a request asks about.
+pub(super) fn name_in(body: &Body) -> Result<LoginName, ApiProblem> {
     let Asked { name } = body.json()?;
-    let name =
-        LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
-    Ok(Json(explain(&ports, &name).await?))
+    LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))
+}
+
+pub(super) async fn why(State(ports): State<Shared>, body: Body) -> Result<Json<Explained>, ApiProblem> {
+    Ok(Json(explain(&ports, &name_in(&body)?).await?))
 }

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
 mod credentials;
+mod password_age;
 
 use crate::browser::register;
 use crate::fakes::{CONNECTION, Controller, Quorum, World};

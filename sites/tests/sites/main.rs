@@ -34,6 +34,7 @@ mod notify;
 mod openid;
 mod outage;
 mod own_tasks;
+mod password_policies;
 mod password_rules;
 mod perimeter;
 mod person_search;

@@ -65,17 +65,17 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
     *world.breaches.0.lock().unwrap() = Some(vec!["Tr0ub4dor&3"]);
     let (mut browser, page) = asked(&world).await;
     for told in [
-        "data-rule=\"row\" data-value=\"2\">No character more than 2 times in a row",
-        "data-rule=\"often\" data-value=\"4\"",
-        "data-rule=\"sequence\" data-value=\"3\" data-exact>",
-        "data-rule=\"palindrome\"",
-        "data-rule=\"ends\" data-value=\"2\"",
-        "data-rule=\"part\" data-value=\"5\"",
-        "data-rule=\"names\" data-value=\"alice",
+        r#"data-requires="[{"in-a-row":{"most":2,"case_sensitive":false}}]">No character more than 2 times in a row"#,
+        r#"{"anywhere":{"most":4"#,
+        r#"{"sequence":{"longest":3,"case_sensitive":true}}"#,
+        r#"{"no-palindrome""#,
+        r#"{"mirrored-ends":{"most":2"#,
+        r#"{"palindrome-inside":{"most":5"#,
+        r#"{"no-words":{"words":["alice""#,
         "<li>Does not contain a common word</li>",
         "<li>Not known from a data breach",
     ] {
-        assert!(page.html.contains(told), "{told}: {}", page.html);
+        assert!(page.html.replace("&#34;", "\"").contains(told), "{told}: {}", page.html);
     }
     assert!(!page.html.to_lowercase().contains("quarterly"), "the words stay here");
     for (password, why) in [

@@ -72,7 +72,7 @@ async fn a_display_name_is_shown_to_whoever_has_proved_that_it_is_theirs() {
 async fn what_was_typed_is_shown_as_ever_where_nothing_is_set() {
     let said = reset(PersonalData::Shown).await;
     assert_eq!(said.iter().filter(|line| **line == of("EXAMPLE\\alice")).count(), 5, "{said:#?}");
-    assert!(said.iter().any(|line| line.contains("data-rule=\"names\"")), "{said:#?}");
+    assert!(said.iter().any(|line| line.contains("no-words")), "{said:#?}");
 }
 
 #[tokio::test]

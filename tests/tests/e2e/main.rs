@@ -19,6 +19,7 @@ mod breaches;
 mod client_hint;
 mod config;
 mod config_tree;
+mod controllers;
 mod demo;
 mod designer;
 mod factors;

@@ -78,6 +78,8 @@ fn section(key: &CellKey) -> &'static str {
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",
         CellKey::Credential(..) => "credentials",
         CellKey::Exchange(..) => "exchanges with services",
+        CellKey::PasswordRecord(_) => "earlier passwords",
+        CellKey::Controllers(_) => "states of domain controllers",
     }
 }
 

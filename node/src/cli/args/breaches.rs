@@ -10,6 +10,8 @@ pub enum BreachesCommand {
     Build(BuildArgs),
     /// Check whether such a file contains a password, which is read from standard input.
     Find(FindArgs),
+    /// Name the users whose present password is in such a file, by NT hashes exported from a domain controller.
+    Check(ExportedArgs),
 }
 
 /// `breaches build`.
@@ -30,4 +32,17 @@ pub struct BuildArgs {
 pub struct FindArgs {
     /// The file that `breaches build` made.
     pub file: PathBuf,
+}
+
+/// `breaches check`.
+#[derive(Debug, Clone, Args)]
+pub struct ExportedArgs {
+    /// The file that `breaches build` made from a list of NTLM hashes.
+    pub file: PathBuf,
+    /// The export: NAME:NTHASH or NAME:ID:LMHASH:NTHASH on each line; - is standard input.
+    #[arg(long, value_name = "FILE", default_value = "-")]
+    pub hashes: PathBuf,
+    /// Print the result as JSON.
+    #[arg(long)]
+    pub json: bool,
 }

@@ -1,12 +1,13 @@
 //! `breaches`: builds and searches the file in which nodes look up breached passwords.
 
-use super::{Exit, Failure, answer, secret_input, tell};
-use crate::breaches::{BreachFile, ListForm, build};
-use crate::cli::args::{BreachesCommand, BuildArgs, FindArgs};
+use super::{Exit, Failure, answer, plain, secret_input, tell};
+use crate::breaches::{BreachFile, ListForm, build, check_export};
+use crate::cli::args::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::BreachList as _;
 use secrecy::ExposeSecret as _;
-use std::io::{IsTerminal as _, Write as _, stderr};
+use std::fs::File;
+use std::io::{BufReader, IsTerminal as _, Write as _, stderr, stdin};
 
 const MIB: u64 = 1024 * 1024;
 
@@ -14,6 +15,7 @@ pub(super) fn run(command: &BreachesCommand) -> Result<Exit, Failure> {
     match command {
         BreachesCommand::Build(args) => make(args),
         BreachesCommand::Find(args) => find(args),
+        BreachesCommand::Check(args) => check(args),
     }
 }
 
@@ -57,5 +59,22 @@ fn find(args: &FindArgs) -> Result<Exit, Failure> {
     let password = Password::parse(typed.expose_secret().to_owned())?;
     let is_known = BreachFile(args.file.clone()).holds(&password)?;
     answer(if is_known { "The password is on the list." } else { "The password is not on the list." })?;
+    Ok(Exit::Done)
+}
+
+fn check(ExportedArgs { file, hashes, json }: &ExportedArgs) -> Result<Exit, Failure> {
+    let list = BreachFile(file.clone());
+    let findings = if hashes.as_os_str() == "-" {
+        check_export(&list, stdin().lock())?
+    } else {
+        let export = File::open(hashes).map_err(|error| Failure::usage(format!("--hashes {}: {error}", hashes.display())))?;
+        check_export(&list, BufReader::new(export))?
+    };
+    if *json {
+        answer(&serde_json::to_string(&findings)?)?;
+    } else {
+        findings.breached.iter().try_for_each(|account| answer(&plain(account)))?;
+        tell(&format!("{} of {} users have a password that is on the list", findings.breached.len(), findings.checked));
+    }
     Ok(Exit::Done)
 }

@@ -11,6 +11,7 @@ use passquorum_domain::ports::{Clock as _, MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{
     Finding, MemberStanding, Severity, findings, has_shared_names,
 };
+use passquorum_domain::state::controllers::Enforcement;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -67,6 +68,7 @@ fn in_json(told: &NodeStatus) -> Result<String, Failure> {
 fn all_findings(told: &NodeStatus) -> Vec<Finding> {
     let mut all = findings(&told.cluster);
     all.extend(early_certificates(told, SystemClock.now()));
+    all.extend(told.controllers.iter().flat_map(|domain| domain.findings()));
     all.extend(told.idle_policies.iter().map(|policy| idle(policy)));
     if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
         const WHAT: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
@@ -169,6 +171,11 @@ fn render(told: &NodeStatus) -> String {
     }
     if let Some(BreachStatus::Known(known)) = &told.breached_passwords {
         let _ = write!(out, "\nbreached passwords known here: {known}");
+    }
+    for domain in &told.controllers {
+        let all = &domain.status.controllers;
+        let enforcing = all.iter().filter(|one| one.enforcement == Enforcement::Enforces).count();
+        let _ = write!(out, "\ncontrollers of {} that enforce the password rules: {enforcing} of {}", plain(&domain.domain), all.len());
     }
     for finding in all_findings(told) {
         let _ = write!(out, "\n{}: {}\n    {}", word(finding.severity), finding.what, finding.remedy);

@@ -3,6 +3,7 @@
 
 use super::{Authority, AuthorityError};
 use passquorum_domain::ports::{Fingerprint, Signer};
+use passquorum_rules::controller::published::signed_bytes;
 use rcgen::SigningKey as _;
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
@@ -11,11 +12,6 @@ use x509_parser::asn1_rs::BitString;
 use x509_parser::oid_registry::OID_SIG_ECDSA_WITH_SHA256;
 use x509_parser::prelude::{AlgorithmIdentifier, FromDer, X509Certificate};
 use x509_parser::verify::verify_signature;
-
-/// The purpose ends with a NUL byte, which no purpose contains.
-fn signed_bytes(purpose: &str, text: &str) -> Vec<u8> {
-    ["passquorum: ", purpose, "\0", text].concat().into_bytes()
-}
 
 impl Authority {
     /// Signs a text for a purpose: ECDSA on P-256 with SHA-256, in DER.
@@ -45,6 +41,13 @@ pub fn signer_of(certificate: &CertificateDer<'_>) -> Result<Signer, AuthorityEr
 pub fn signer_of_pem(certificate: &str) -> Result<Signer, AuthorityError> {
     let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| AuthorityError::Damaged)?;
     signer_of(&der)
+}
+
+/// The public key in a PEM certificate, as a point in the form of SEC 1.
+pub fn public_key_of_pem(certificate: &str) -> Result<Vec<u8>, AuthorityError> {
+    let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| AuthorityError::Damaged)?;
+    let (_, parsed) = X509Certificate::from_der(&der).map_err(|_| AuthorityError::Damaged)?;
+    Ok(parsed.public_key().subject_public_key.data.to_vec())
 }
 
 #[cfg(test)]

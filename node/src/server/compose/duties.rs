@@ -2,6 +2,9 @@
 //! key runs these tasks, and each task waits until the node leads.
 
 use super::{Parts, named, until_stop};
+use crate::background::controllers::{ControllerWatch, SharedList};
+use crate::breaches::BreachFile;
+use crate::realm::directories::RealmDirectories;
 use crate::background::mail::{Postman, Smtp};
 use crate::background::webhooks::{Messenger, Timing};
 use crate::host::stop::Stop;
@@ -16,16 +19,18 @@ pub(super) struct Duties {
     pub(super) daily: DailyTasks,
     pub(super) postman: Postman,
     pub(super) messenger: Messenger,
+    pub(super) controllers: ControllerWatch,
 }
 
 impl Duties {
     /// Runs the duties until the signal to stop.
     pub(super) fn begin(self, tasks: &mut JoinSet<&'static str>, stop: &Stop) {
-        let Self { mirror, daily, postman, messenger } = self;
+        let Self { mirror, daily, postman, messenger, controllers } = self;
         tasks.spawn(named("the mirror", until_stop(mirror.run(), stop.clone())));
         tasks.spawn(named("the daily tasks", until_stop(daily.run(), stop.clone())));
         tasks.spawn(named("the mail", until_stop(postman.run(), stop.clone())));
         tasks.spawn(named("the webhooks", until_stop(messenger.run(), stop.clone())));
+        tasks.spawn(named("the domain controllers", until_stop(controllers.run(), stop.clone())));
     }
 }
 
@@ -44,6 +49,22 @@ impl Parts<'_> {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
             transport: Arc::new(Smtp::new(host)),
+        }
+    }
+
+    pub(super) fn controller_watch(&self, directories: Arc<RealmDirectories>) -> ControllerWatch {
+        let (cluster, env) = (self.cluster, self.env);
+        ControllerWatch {
+            node: cluster.node(),
+            leadership: cluster.leadership(),
+            states: cluster.states(),
+            reads: Arc::clone(cluster) as _,
+            consensus: Arc::clone(self.consensus),
+            directories,
+            certifier: Arc::clone(self.certifier),
+            breaches: SharedList::new(self.config.breached_passwords.clone().map(BreachFile)),
+            clock: Arc::clone(&env.clock),
+            entropy: Arc::clone(&env.entropy),
         }
     }
 

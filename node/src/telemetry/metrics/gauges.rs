@@ -11,11 +11,13 @@ use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::rate_limit::Limit;
 use passquorum_domain::state::State;
+use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::state::controllers::Enforcement;
 use passquorum_domain::state::webhook::WebhookStanding;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 
-const HELP: [(&str, &str); 39] = [
+const HELP: [(&str, &str); 42] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
     ("pq_raft_term", "The Raft term."),
@@ -65,6 +67,9 @@ const HELP: [(&str, &str); 39] = [
         "pq_webhook_delivered_timestamp_seconds",
         "When a webhook last accepted a message, in seconds since the Unix epoch.",
     ),
+    ("pq_controller_state", "1 for the state in which the leader last found a domain controller, and 0 for its other states."),
+    ("pq_controller_agent_runs", "1 when the agent on a domain controller runs."),
+    ("pq_controller_rules_failing", "1 when the leader cannot write the password rules to a domain, or cannot list its controllers."),
     ("pq_perimeter_voters", "On a node in the perimeter: the number of connected voters."),
     ("pq_data_key_generation", "Number of the realm's current data key; each rotation increases it."),
     ("pq_data_free_bytes", "Bytes that are free on the disk of the data directory."),
@@ -160,8 +165,21 @@ fn consensus(health: &Health) {
     set("pq_mail_waiting", state.outbox_count().waiting as u64);
     set("pq_mail_most_attempts", u64::from(most));
     webhooks(&state);
+    seen.controllers.iter().for_each(controllers);
     users(&state);
     counter!("pq_audit_records_total").absolute(state.totals().audit_seq);
+}
+
+fn controllers(DomainControllers { domain, status }: &DomainControllers) {
+    gauge!("pq_controller_rules_failing", "domain" => domain.clone()).set(u8::from(status.trouble.is_some()));
+    for controller in &status.controllers {
+        let name = || controller.name.clone();
+        gauge!("pq_controller_agent_runs", "controller" => name()).set(u8::from(controller.agent_runs));
+        for state in Enforcement::ALL {
+            let is_in_it = u8::from(state == controller.enforcement);
+            gauge!("pq_controller_state", "controller" => name(), "state" => state.name()).set(is_in_it);
+        }
+    }
 }
 
 fn webhooks(state: &State) {

@@ -9,15 +9,14 @@ use crate::config::factors::FactorSettings;
 use crate::directory::{CLIENT_CONTROLLER, DistinguishedName};
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::{CallerCheck, HelpdeskPolicy, HelpdeskWorkflow, Verification};
-use crate::policy::password_rules::{
-    BreachedRule, DictionaryRule, PasswordRule, RepetitionRule, SymmetryRule,
-};
+use crate::policy::password_rules::{DictionaryRule, PasswordRule};
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::policy::scope::UserScope;
 use crate::policy::workflow::{Activity, AskedQuestions, QuestionAuthentication, WorkflowKind};
 use crate::types::ids::ConnectionId;
 use crate::types::time::Span;
 use crate::types::translations::Translations;
+use passquorum_rules::words::WordLists;
 use std::collections::BTreeSet;
 
 /// Every change is pushed to up to a dozen controllers per site.
@@ -339,55 +338,18 @@ impl Checker {
 
     pub(super) fn rules(&mut self, at: &str, rules: &[PasswordRule]) {
         for (index, rule) in rules.iter().enumerate() {
+            let at = format!("{at}[{index}]");
             match rule {
-                PasswordRule::Length(rule) => {
-                    if rule.min < 1 || rule.max > 256 || rule.min > rule.max {
-                        self.add(format!("{at}[{index}]"), Fault::PasswordLength);
-                    }
-                }
-                PasswordRule::Complexity(rule) => {
-                    if !(1..=4).contains(&rule.min_kinds) {
-                        self.add(format!("{at}[{index}].min_kinds"), between(1, 4, Things::Kinds));
-                    }
-                }
-                PasswordRule::Repetition(RepetitionRule { in_a_row, anywhere, .. }) => {
-                    self.bounds(
-                        &format!("{at}[{index}]"),
-                        [("in_a_row", *in_a_row), ("anywhere", *anywhere)],
-                    );
-                }
-                PasswordRule::Sequence(rule) => {
-                    if !(2..=256).contains(&rule.longest) {
-                        self.add(format!("{at}[{index}].longest"), between(2, 256, Things::Characters));
-                    }
-                }
-                PasswordRule::Symmetry(SymmetryRule { refuse_whole, ends, part, .. }) => {
-                    if !refuse_whole || ends.is_some() || part.is_some() {
-                        self.bounds(&format!("{at}[{index}]"), [("ends", *ends), ("part", *part)]);
-                    }
-                }
-                PasswordRule::Dictionary(rule) => self.dictionary(&format!("{at}[{index}].words"), rule),
+                PasswordRule::Dictionary(rule) => self.dictionary(&format!("{at}.words"), rule),
                 PasswordRule::Properties(rule) => {
                     if rule.properties.is_empty() {
-                        self.add(format!("{at}[{index}].properties"), Fault::NoProperty);
+                        self.add(format!("{at}.properties"), Fault::NoProperty);
                     }
                     if !(1..=50).contains(&rule.shortest) {
-                        self.add(format!("{at}[{index}].shortest"), between(1, 50, Things::Characters));
+                        self.add(format!("{at}.shortest"), between(1, 50, Things::Characters));
                     }
                 }
-                PasswordRule::Breached(BreachedRule {}) => {}
-            }
-        }
-    }
-
-    /// Requires at least one bound, each from 1 to 256.
-    fn bounds(&mut self, at: &str, bounds: [(&str, Option<u32>); 2]) {
-        if bounds.iter().all(|(_, bound)| bound.is_none()) {
-            self.add(at.to_owned(), Fault::NoBound);
-        }
-        for (name, bound) in bounds {
-            if bound.is_some_and(|bound| !(1..=256).contains(&bound)) {
-                self.add(format!("{at}.{name}"), between(1, 256, Things::Characters));
+                rule => self.password_rule(&at, &rule.into(), &WordLists::new()),
             }
         }
     }

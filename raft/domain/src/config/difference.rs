@@ -12,6 +12,7 @@ use crate::types::time::Span;
 use crate::webhook::WebhookUrl;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 
 /// Lists whose items are compared as separate objects. Other items with an id are fields of their parent.
@@ -211,6 +212,9 @@ impl Content {
             },
             Self::Value(Value::String(url)) if field.starts_with("webhooks[") && field.ends_with("].url") => {
                 url.parse().map_or_else(|_| "(kept)".to_owned(), |url: WebhookUrl| url.without_path().into())
+            }
+            Self::Value(Value::String(words)) if field.starts_with("passwords.word_lists.") => {
+                format!("{} words ({:.8x})", words.lines().count(), Sha256::digest(words))
             }
             Self::Value(Value::String(text)) => text.clone(),
             Self::Value(Value::Number(length)) if SPANS.iter().any(|span| field.ends_with(span)) => {

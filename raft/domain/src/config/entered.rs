@@ -91,6 +91,19 @@ impl RealmConfig {
         for (index, scope) in self.general.leavers.iter().enumerate() {
             add_scope(&mut found, &format!("general.leavers[{index}]"), "people who have left", scope);
         }
+        for (index, policy) in self.general.passwords.policies.iter().enumerate() {
+            for (place, scope) in policy.scope.iter().enumerate() {
+                for (part, names, is_group) in [("ous", &scope.ous, false), ("groups", &scope.groups, true)] {
+                    found.extend(names.iter().enumerate().map(|(number, name)| NamedObject {
+                        field: format!("general.passwords.policies[{index}].scope[{place}].{part}[{number}]"),
+                        whose: format!("the password policy {}", policy.name),
+                        connection: scope.connection,
+                        name,
+                        is_group,
+                    }));
+                }
+            }
+        }
         found
     }
 

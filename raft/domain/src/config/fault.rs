@@ -6,6 +6,7 @@
 use super::Problem;
 use super::factors::FactorFault;
 use super::looks::{LogoFault, LowContrast};
+use super::passwords::PasswordFault;
 use crate::mail::TemplateProblem;
 use crate::policy::helpdesk::CallerQuestions;
 use crate::policy::workflow::{CustomProblem, WorkflowProblem};
@@ -304,4 +305,6 @@ pub enum Fault {
     /// A factor that cannot be used.
     #[error(transparent)]
     Factor(FactorFault),
+    #[error(transparent)]
+    Password(PasswordFault),
 }

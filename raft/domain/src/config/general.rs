@@ -5,6 +5,7 @@ use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::FactorSettings;
 use crate::config::log_rule::LogRule;
+use crate::config::passwords::PasswordSettings;
 use crate::config::schedule::{RunTimes, Schedule, TaskKind};
 use crate::directory::DistinguishedName;
 use crate::mail::MailSettings;
@@ -68,6 +69,9 @@ pub struct GeneralSettings {
     /// The services behind factors, and how staff sign in.
     #[serde(default, with = "document::only", skip_serializing_if = "FactorSettings::is_usual")]
     pub factors: Box<FactorSettings>,
+    /// Password policies, and the domains whose controllers enforce them.
+    #[serde(default, with = "document::only", skip_serializing_if = "PasswordSettings::is_usual")]
+    pub passwords: Box<PasswordSettings>,
 }
 
 fn certificate_life() -> Span {
@@ -108,6 +112,7 @@ impl GeneralSettings {
             leavers: Vec::new(),
             schedules: BTreeMap::new(),
             factors: Box::default(),
+            passwords: Box::default(),
         }
     }
 
@@ -119,11 +124,14 @@ impl GeneralSettings {
 
     /// The lowest feature level that allows these settings.
     pub(super) fn needs(&self) -> FeatureLevel {
-        let factors = if self.factors.is_usual() { FeatureLevel::START } else { FeatureLevel::SEVENTH };
+        let is_of_first_release = self.factors.is_usual()
+            && self.passwords.is_usual()
+            && !self.schedules.contains_key(&TaskKind::PasswordAge);
+        let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail
             .as_ref()
             .map_or(FeatureLevel::START, |mail| mail.needs())
             .max(self.looks.needs())
-            .max(factors)
+            .max(later)
     }
 }

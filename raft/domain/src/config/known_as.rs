@@ -2,6 +2,7 @@
 
 use super::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use crate::directory::{DistinguishedName, LoginName, UserRecord, implicit_upn};
+use crate::types::ids::ConnectionId;
 
 impl RealmConfig {
     /// Resolves the domain in `DOMAIN\name`. Tries the alias, then the DNS name, then the first label of the DNS name,
@@ -23,6 +24,13 @@ impl RealmConfig {
         that(&|connection| {
             connection.dns_domain().is_some_and(|own| own.split('.').next() == Some(domain.as_str()))
         })
+    }
+
+    /// Whether two connections lead to the same domain.
+    #[must_use]
+    pub fn is_one_domain(&self, one: ConnectionId, other: ConnectionId) -> bool {
+        let domain = |id| self.connection(id).and_then(DomainConnection::dns_domain);
+        one == other || domain(one).is_some_and(|name| Some(name) == domain(other))
     }
 }
 
@@ -71,7 +79,6 @@ mod tests {
     use super::*;
     use crate::directory::{AccountStatus, ObjectGuid, UserRef};
     use crate::types::blob::Blob;
-    use crate::types::ids::ConnectionId;
     use crate::types::sealed::Sealed;
     use uuid::Uuid;
 

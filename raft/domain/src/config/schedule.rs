@@ -28,10 +28,12 @@ pub enum TaskKind {
     Statistics,
     /// The profiles of users who have left.
     Leavers,
+    /// Passwords that are older than a password policy allows.
+    PasswordAge,
 }
 
 impl TaskKind {
-    pub const ALL: [Self; 4] = [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers];
+    pub const ALL: [Self; 5] = [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers, Self::PasswordAge];
 
     /// Its name in the API and in logs.
     #[must_use]
@@ -41,6 +43,7 @@ impl TaskKind {
             Self::PasswordExpiry => "password-expiry",
             Self::Statistics => "statistics",
             Self::Leavers => "leavers",
+            Self::PasswordAge => "password-age",
         }
     }
 }

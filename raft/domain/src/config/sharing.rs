@@ -22,6 +22,8 @@ pub enum ConnectionUse<'a> {
     Leavers,
     /// The sign-in of staff names the domain or one of its groups.
     StaffSignIn,
+    /// A password policy names the domain, or its controllers get the rules.
+    Passwords,
 }
 
 impl RealmConfig {
@@ -45,12 +47,16 @@ impl RealmConfig {
         let signs_in = names(&staff.emergency)
             || staff.kerberos.iter().any(|domain| domain.connection == id)
             || issuers.iter().flat_map(|issuer| &issuer.groups).any(|group| group.connection == id);
+        let passwords = &self.general.passwords;
+        let has_rules = passwords.controllers.iter().any(|domain| domain.connection == id)
+            || passwords.policies.iter().flat_map(|policy| &policy.scope).any(|scope| scope.connection == id);
         let others = [
             (administers, ConnectionUse::Administrators),
             (names(&self.helpdesk), ConnectionUse::Helpdesk),
             (mirrored, ConnectionUse::Mirror),
             (has_leavers, ConnectionUse::Leavers),
             (signs_in, ConnectionUse::StaffSignIn),
+            (has_rules, ConnectionUse::Passwords),
         ];
         let others = others.into_iter().filter(|(is_used, _)| *is_used).map(|(_, one)| one);
         uses.map(|policy| ConnectionUse::Policy(policy.id, &policy.name)).chain(others).collect()

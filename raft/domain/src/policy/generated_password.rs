@@ -1,7 +1,8 @@
 //! Generated passwords: drawn from random bytes, easy to read aloud, and valid by the user's rules.
 
 use crate::authentication::secret::Password;
-use crate::policy::password_rules::{PasswordOwner, PasswordRule, check_password};
+use passquorum_rules::facts::Facts;
+use passquorum_rules::requirement::{CharacterKind, Requirement};
 use zeroize::Zeroizing;
 
 /// The number of random bytes for one password.
@@ -15,47 +16,65 @@ const SMALL: &[u8] = b"abcdefghijkmnpqrstuvwxyz";
 const DIGIT: &[u8] = b"23456789";
 const ANY: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnpqrstuvwxyz23456789";
 
-/// Each group has a capital letter, a small one and a digit, and no characters that look alike. Hyphens
-/// separate the groups. So the password has every kind of character.
+/// Each group has a capital letter, a small one and a digit, and no characters that look alike. A separator stands
+/// between the groups. So the password has every kind of character.
 const GROUP: [&[u8]; 4] = [CAPITAL, SMALL, DIGIT, ANY];
+
+/// The separators in order of preference. The last one is for rules that allow only letters and digits.
+const SEPARATORS: [char; 4] = ['-', '.', '+', 'x'];
 
 /// A password from these bytes. `None` if the rules refuse it, for example because it contains a name, or if
 /// no password of this form can satisfy them.
 #[must_use]
-pub fn made_of(random: &[u8; RANDOM], rules: &[PasswordRule], owner: &PasswordOwner) -> Option<Password> {
-    let (mut least, mut most) = (0, u32::MAX);
-    for rule in rules {
-        if let PasswordRule::Length(length) = rule {
-            (least, most) = (least.max(length.min), most.min(length.max));
+pub fn made_of(random: &[u8; RANDOM], requirements: &[Requirement], facts: &Facts<'_>) -> Option<Password> {
+    let (mut least, mut most, mut listed) = (0, u32::MAX, None);
+    for requirement in requirements {
+        match requirement {
+            Requirement::MinLength(min) => least = least.max(*min),
+            Requirement::MaxLength(max) => most = most.min(*max),
+            Requirement::AtLeast { kind: CharacterKind::Listed(list), .. } => listed = list.chars().next(),
+            _ => {}
         }
     }
     let groups_of = |characters: u32| (characters as usize).saturating_add(1);
     let groups = USUAL_GROUPS.max(groups_of(least).div_ceil(5)).min(groups_of(most) / 5);
-    let mut text = Zeroizing::new(String::with_capacity(groups.saturating_mul(5)));
+    listed.into_iter().chain(SEPARATORS).find_map(|separator| {
+        let password = drawn(random, groups, separator)?;
+        requirements.iter().all(|requirement| requirement.is_met(password.expose(), facts)).then_some(password)
+    })
+}
+
+fn drawn(random: &[u8; RANDOM], groups: usize, separator: char) -> Option<Password> {
+    let mut text = Zeroizing::new(String::with_capacity(groups.saturating_mul(8)));
     let mut draws =
         random.chunks_exact(2).map(|two| two.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte)));
     for group in 0..groups {
         if group > 0 {
-            text.push('-');
+            text.push(separator);
         }
         for alphabet in GROUP {
             let letter = alphabet.get(draws.next()?.checked_rem(alphabet.len())?)?;
             text.push(char::from(*letter));
         }
     }
-    let password = Password::parse(text.as_str().to_owned()).ok()?;
-    check_password(rules, &password, owner).is_empty().then_some(password)
+    Password::parse(text.as_str().to_owned()).ok()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::password_rules::{ComplexityRule, LengthRule};
+    use passquorum_rules::facts::Owner;
+    use passquorum_rules::words::WordLists;
     use proptest::prelude::*;
 
-    fn rules(min: u32, max: u32) -> [PasswordRule; 2] {
-        let complexity = ComplexityRule { min_kinds: 4, forbid_names: true };
-        [PasswordRule::Length(LengthRule { min, max }), PasswordRule::Complexity(complexity)]
+    fn usual(min: u32, max: u32) -> Vec<Requirement> {
+        vec![Requirement::MinLength(min), Requirement::MaxLength(max), Requirement::Kinds(4), Requirement::NoNames]
+    }
+
+    fn made(bytes: &[u8; RANDOM], account: &str, requirements: &[Requirement]) -> Option<String> {
+        let owner = Owner { account: account.into(), ..Owner::default() };
+        let made = made_of(bytes, requirements, &Facts::of(&owner, &WordLists::new()));
+        made.map(|password| password.expose().to_owned())
     }
 
     fn bytes() -> impl Strategy<Value = [u8; RANDOM]> {
@@ -64,22 +83,25 @@ mod tests {
 
     #[test]
     fn a_name_in_it_and_rules_that_no_such_password_meets_give_none() {
-        let made = |owner: &str, rules: &[PasswordRule]| {
-            let owner = PasswordOwner { account: owner.into(), ..PasswordOwner::default() };
-            made_of(&[0; RANDOM], rules, &owner).map(|password| password.expose().to_owned())
-        };
-        assert_eq!(made("alice", &rules(8, 64)).as_deref(), Some("Aa2A-Aa2A-Aa2A-Aa2A"));
-        assert_eq!(made("aa2a", &rules(8, 64)), None);
-        assert_eq!(made("alice", &rules(1, 3)), None);
+        assert_eq!(made(&[0; RANDOM], "alice", &usual(8, 64)).as_deref(), Some("Aa2A-Aa2A-Aa2A-Aa2A"));
+        assert_eq!(made(&[0; RANDOM], "aa2a", &usual(8, 64)), None);
+        assert_eq!(made(&[0; RANDOM], "alice", &usual(1, 3)), None);
+    }
+
+    #[test]
+    fn the_separator_follows_the_characters_that_the_rules_require_or_refuse() {
+        let with = |requirement| made(&[0; RANDOM], "alice", &[Requirement::MaxLength(9), requirement]).unwrap();
+        assert_eq!(with(Requirement::AtLeast { kind: CharacterKind::Listed("!?".into()), least: 1 }), "Aa2A!Aa2A");
+        assert_eq!(with(Requirement::AtMost { kind: CharacterKind::Listed("-".into()), most: 0 }), "Aa2A.Aa2A");
+        assert_eq!(with(Requirement::AtMost { kind: CharacterKind::Other, most: 0 }), "Aa2AxAa2A");
     }
 
     proptest! {
         #[test]
-        fn it_meets_the_rules_and_is_as_long_as_they_ask(bytes in bytes(), min in 1_u32..=240, more in 9_u32..16) {
-            let rules = rules(min, min + more);
-            let made = made_of(&bytes, &rules, &PasswordOwner::default()).unwrap();
-            prop_assert!(check_password(&rules, &made, &PasswordOwner::default()).is_empty());
-            prop_assert!(!made.expose().contains(['0', 'O', '1', 'l', 'I', 'o']));
+        fn it_is_as_long_as_the_rules_ask_and_has_no_lookalikes(bytes in bytes(), min in 1_u32..=240, more in 9_u32..16) {
+            let made = made(&bytes, "", &usual(min, min + more)).unwrap();
+            prop_assert!((min..=min + more).contains(&u32::try_from(made.len()).unwrap()));
+            prop_assert!(!made.contains(['0', 'O', '1', 'l', 'I', 'o']));
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
 use crate::directory::{
-    ClientController, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord,
+    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord,
     UserRef,
 };
 use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
@@ -14,6 +14,7 @@ use crate::ports::{ConnectionPoints, Container, ContainerError};
 use crate::types::error_code::ErrorCode;
 use crate::types::ids::ConnectionId;
 use async_trait::async_trait;
+use passquorum_rules::facts::Attribute;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -219,7 +220,7 @@ pub struct Listing {
     pub profile: HavingProfile,
     /// Users who have a foreign value in this attribute, which prevents a profile there.
     pub foreign_in: Option<String>,
-    /// Whether to find out when their passwords expire, which costs the controller work for each user.
+    /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
     pub expiry: bool,
 }
 
@@ -292,6 +293,19 @@ pub trait Directory: Send + Sync {
         Ok(wanted.iter().filter_map(|attribute| Some((*attribute, known(attribute)?))).collect())
     }
 
+    /// Reads all values of any attributes, omitting those that are not set or cannot be read. The default
+    /// implementation knows only the attributes of [`UserAttribute`].
+    async fn values(
+        &self,
+        user: &UserRef,
+        wanted: &BTreeSet<Attribute>,
+    ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
+        let named = |known: UserAttribute| wanted.iter().find(|one| one.as_str().eq_ignore_ascii_case(known.name()));
+        let known = UserAttribute::NAMES.iter().filter_map(|name| name.parse().ok()).filter(|known| named(*known).is_some()).collect();
+        let found = self.attributes(user, &known).await?.into_iter();
+        Ok(found.filter_map(|(known, value)| Some((named(known)?.clone(), vec![value]))).collect())
+    }
+
     /// Which of these groups the user is a member of (directly, through nested groups or as the primary
     /// group), and which of these containers the user is in, in any notation of the names. Missing objects
     /// are reported: a denied group or OU that was renamed must not let its users in.
@@ -340,6 +354,11 @@ pub trait Directory: Send + Sync {
 
     /// The rules that the domain or a PSO sets for this user.
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError>;
+
+    /// The ages that the domain or a PSO sets for this user's password; none in directories without ages.
+    async fn password_ages(&self, _: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
+        Ok(DomainPasswordAges::default())
+    }
 
     /// Reads the profile attribute, and how often it was written if the directory reports that.
     /// [`DirectoryReason::ForeignValue`] if it has another content.

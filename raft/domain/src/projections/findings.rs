@@ -79,7 +79,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn new(severity: Severity, what: impl Into<String>, remedy: impl Into<String>) -> Self {
+    pub(super) fn new(severity: Severity, what: impl Into<String>, remedy: impl Into<String>) -> Self {
         Self { severity, what: what.into(), remedy: remedy.into() }
     }
 }

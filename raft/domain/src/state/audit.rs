@@ -8,6 +8,7 @@ mod group;
 use crate::authentication::credential::CredentialKind;
 use crate::authentication::exchange::ExchangeKind;
 use crate::mail::MailResult;
+use crate::state::controllers::Enforcement;
 use crate::state::daily_task::DailyTask;
 use crate::state::drill::DrillName;
 use crate::state::instance::Role;
@@ -227,6 +228,10 @@ pub enum AuditEvent {
         /// When the verification expires for this operator.
         until: Timestamp,
     },
+    /// A password policy in shadow mode would have refused a new password; the detail names the rules.
+    PasswordWouldBeRefused(PolicyId),
+    /// The leader has found a domain controller in another state than before.
+    ControllerChanged { controller: String, enforcement: Enforcement },
 }
 
 /// What is done to many profiles.
@@ -257,6 +262,8 @@ impl AuditEvent {
             | Self::CredentialUsed(_)
             | Self::ExchangeBegun(_)
             | Self::ExchangeFailed(_)
+            | Self::PasswordWouldBeRefused(_)
+            | Self::ControllerChanged { .. }
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

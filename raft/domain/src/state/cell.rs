@@ -3,6 +3,8 @@
 use super::{Realm, Remembered, State, Totals};
 use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
+use crate::authentication::password_record::PasswordRecord;
+use crate::state::controllers::DomainStatus;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
@@ -22,7 +24,7 @@ use crate::state::webhook::WebhookProgress;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RequestId, Revision,
+    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RequestId, Revision,
     TicketId, WebhookId,
 };
 use crate::types::time::Timestamp;
@@ -81,6 +83,10 @@ pub enum CellKey {
     Credential(KeyedHash, CredentialId),
     /// An exchange for a user.
     Exchange(KeyedHash, ExchangeId),
+    /// The earlier passwords of a user.
+    PasswordRecord(KeyedHash),
+    /// The status of a domain's controllers.
+    Controllers(ConnectionId),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -139,6 +145,8 @@ pub enum Cell {
     MailDocument(Document<QueuedMail>),
     Credential(Credential),
     Exchange(Exchange),
+    PasswordRecord(PasswordRecord),
+    Controllers(Document<DomainStatus>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -187,6 +195,8 @@ impl State {
             .chain(self.api_token_records.keys().map(|id| CellKey::ApiTokenRecord(*id)))
             .chain(self.credentials.keys().map(|(subject, id)| CellKey::Credential(*subject, *id)))
             .chain(self.exchanges.keys().map(|(subject, id)| CellKey::Exchange(*subject, *id)))
+            .chain(self.password_records.keys().map(|subject| CellKey::PasswordRecord(*subject)))
+            .chain(self.controllers.keys().map(|id| CellKey::Controllers(*id)))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -226,6 +236,8 @@ impl State {
             CellKey::Exchange(subject, id) => {
                 self.exchanges.get(&(*subject, *id)).cloned().map(Cell::Exchange)
             }
+            CellKey::PasswordRecord(subject) => self.password_records.get(subject).cloned().map(Cell::PasswordRecord),
+            CellKey::Controllers(id) => self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status))),
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }
@@ -288,6 +300,12 @@ impl State {
             }
             (CellKey::Exchange(subject, id), Cell::Exchange(exchange)) => {
                 self.exchanges.insert((subject, id), exchange);
+            }
+            (CellKey::PasswordRecord(subject), Cell::PasswordRecord(record)) => {
+                self.password_records.insert(subject, record);
+            }
+            (CellKey::Controllers(id), Cell::Controllers(Document(status))) => {
+                self.controllers.insert(id, status);
             }
             (key, _) => return Err(MismatchedCell { key }),
         }

@@ -3,6 +3,8 @@
 
 use crate::authentication::credential::{Credential, CredentialUse, ResealedCredential};
 use crate::authentication::exchange::ExchangeKind;
+use crate::authentication::password_record::LongPassword;
+use crate::state::controllers::DomainStatus;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::mail_code::NewMailCode;
 use crate::authentication::session::SessionId;
@@ -21,7 +23,7 @@ use crate::types::blob::Blob;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, AttemptId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId,
+    ApiTokenId, AttemptId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId,
     RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
@@ -303,6 +305,20 @@ pub enum Action {
         id: ExchangeId,
         result: Sealed,
     },
+    /// Remembers passwords that the directory has accepted for a user.
+    RememberPasswords {
+        subject: KeyedHash,
+        /// Their keyed hashes, the latest first.
+        newest: Vec<KeyedHash>,
+        /// How many passwords the user's policy needs.
+        keep: u32,
+        long: Option<LongPassword>,
+    },
+    /// Commits what the leader has found out about the controllers of a domain; `None` once they have no rules.
+    RecordControllers {
+        connection: ConnectionId,
+        status: Option<Document<DomainStatus>>,
+    },
 }
 
 impl Action {
@@ -367,7 +383,10 @@ impl Action {
             | Self::UseCredential { .. }
             | Self::ResealCredentials(_)
             | Self::BeginExchange { .. }
-            | Self::EndExchange { .. } => FeatureLevel::SEVENTH,
+            | Self::EndExchange { .. }
+            | Self::DailyTask { task: DailyTask::PasswordAge(_), .. }
+            | Self::RememberPasswords { .. }
+            | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }
     }

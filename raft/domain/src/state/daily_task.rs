@@ -12,6 +12,7 @@ use crate::config::RealmConfig;
 use crate::config::schedule::TaskKind;
 use crate::policy::ManagementPolicy;
 use crate::policy::enforcement::ReminderRule;
+use crate::policy::password_policy::PasswordPolicy;
 use crate::policy::profile::RequirementsDigest;
 use crate::types::document::Document;
 use crate::types::ids::{ConnectionId, KeyedHash, MailId, PolicyId};
@@ -32,6 +33,8 @@ pub enum DailyTask {
     Statistics,
     /// Removes the profiles of users of a domain who have left.
     Leavers(ConnectionId),
+    /// Makes users of a domain change passwords that are too old for their password policy.
+    PasswordAge(ConnectionId),
 }
 
 impl DailyTask {
@@ -39,7 +42,7 @@ impl DailyTask {
     #[must_use]
     pub fn connection(self) -> Option<ConnectionId> {
         match self {
-            Self::Registration(connection) | Self::PasswordExpiry(connection) | Self::Leavers(connection) => {
+            Self::Registration(connection) | Self::PasswordExpiry(connection) | Self::Leavers(connection) | Self::PasswordAge(connection) => {
                 Some(connection)
             }
             Self::Statistics => None,
@@ -53,6 +56,7 @@ impl DailyTask {
             Self::PasswordExpiry(_) => TaskKind::PasswordExpiry,
             Self::Statistics => TaskKind::Statistics,
             Self::Leavers(_) => TaskKind::Leavers,
+            Self::PasswordAge(_) => TaskKind::PasswordAge,
         }
     }
 
@@ -85,6 +89,10 @@ impl DailyTask {
             }
             if config.general.leavers.iter().any(|scope| scope.connection == connection) {
                 tasks.push(Self::Leavers(connection));
+            }
+            let limits_age = |policy: &PasswordPolicy| policy.age().is_some_and(|age| age.most_days.is_some());
+            if config.password_scopes(connection).any(|(policy, _)| limits_age(policy)) {
+                tasks.push(Self::PasswordAge(connection));
             }
         }
         tasks
@@ -237,7 +245,7 @@ impl TaskPlan {
         let settled = now.minus(Self::SETTLING);
         let until = match task {
             DailyTask::Registration(_) => Some(settled).filter(|until| *until > after)?,
-            DailyTask::Statistics | DailyTask::Leavers(_) => settled.max(after),
+            DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => settled.max(after),
             DailyTask::PasswordExpiry(_) => {
                 let next = config.general.times_of(task.kind()).next(now).unwrap_or_default();
                 now.plus(Span::hours(24)).max(next).max(after)
@@ -257,7 +265,7 @@ impl TaskPlan {
         };
         let rounds = match task {
             DailyTask::Registration(_) => config.policies.iter().filter_map(round).collect(),
-            DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) => BTreeMap::new(),
+            DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => BTreeMap::new(),
         };
         Some(Self { number, after, until, rounds })
     }

@@ -76,4 +76,6 @@ pub enum Purpose {
     Exchange,
     /// Secrets for RADIUS servers, message providers and identity providers; context: the server.
     ServiceSecret,
+    /// Keyed hash of an earlier password, stretched and salted.
+    EarlierPassword,
 }

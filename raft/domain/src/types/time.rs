@@ -47,6 +47,12 @@ impl Span {
         Self::seconds(minutes.saturating_mul(60))
     }
 
+    /// A span of whole days.
+    #[must_use]
+    pub const fn days(days: u32) -> Self {
+        Self::hours(24 * days as u64)
+    }
+
     /// A span of whole hours.
     #[must_use]
     pub const fn hours(hours: u64) -> Self {

@@ -1,8 +1,7 @@
 //! *Change password*: the current password and the new one on one page. The current one proves who the user is. It
 //! counts as an attempt and is never carried from page to page.
 //!
-//! Until the current password is verified, the page shows only the policy's rules: the domain's may differ from user to
-//! user.
+//! Until the user has proved who they are, the page shows only rules that are the same for every name.
 
 use super::around::Taken;
 use super::check_password::{self, Checked};
@@ -11,12 +10,11 @@ use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
-use crate::ports::breaches;
+use crate::people::passwords::UserRules;
 use crate::run::{Context, StepView, under_ticket};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
-use passquorum_domain::policy::password_rules::{PasswordOwner, effective_rules};
 use passquorum_domain::policy::workflow::ChangePassword;
 use passquorum_domain::state::ticket::TicketKind;
 
@@ -43,9 +41,12 @@ impl ActivityHandler for ChangePassword {
     }
 
     async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        let rules = effective_rules(&context.policy()?.password_rules, None);
-        breaches::can_check(context.app, &rules).await?;
-        Ok(new_password::page(true, &rules, &PasswordOwner::default()))
+        let rules = match context.user().filter(|_| context.has_proved() && new_password::has_password_policies(context)) {
+            Some(user) => new_password::rules_for(context, user).await?,
+            None => UserRules::before_proof(context.config(), context.policy()?),
+        };
+        rules.can_check(context.app).await?;
+        new_password::page(context, true, &rules)
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
@@ -60,8 +61,12 @@ impl ActivityHandler for ChangePassword {
         if current.expose() == new.expose() {
             problems.add("new", text::SAME_AS_CURRENT);
         }
-        let rules = effective_rules(&context.policy()?.password_rules, None);
-        if !new_password::meets(context.app, &rules, &new, &PasswordOwner::default(), &mut problems).await? {
+        // A refusal before the proof costs no attempt, but it may use only rules that hold for every name.
+        if !new_password::has_password_policies(context) {
+            let rules = UserRules::before_proof(context.config(), context.policy()?);
+            rules.judge(context.app, (&new, None), context.language(), &mut problems).await?;
+        }
+        if !problems.is_empty() {
             return Ok(Taken::Wrong(problems));
         }
         if let Checked::Wrong(counted) = check_password::check(context, &current).await? {
@@ -72,12 +77,12 @@ impl ActivityHandler for ChangePassword {
             return Ok(Taken::Wrong(problems));
         }
         let user = context.known_user()?.clone();
-        let (rules, owner) = new_password::rules_for(context, &user).await?;
-        if !new_password::meets(context.app, &rules, &new, &owner, &mut problems).await? {
+        let rules = new_password::rules_for(context, &user).await?;
+        let Some(accepted) = rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await? else {
             return Ok(Taken::Wrong(problems));
-        }
-        let directory = context.directory(&user).await?;
-        let work = async move { directory.change_password(&user, &current, &new).await };
+        };
+        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
+        let work = async move { accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await };
         Ok(Taken::right(under_ticket(context, TicketKind::Change, work)?, new_password::verdict))
     }
 }

@@ -1,21 +1,22 @@
 //! The choice of a new password, shared by *Reset password* and *Change password*.
 
 use super::Sample;
-use super::password_rules::{self, Reader};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::ports::app::App;
-use crate::ports::breaches;
+use crate::people::passwords::UserRules;
+use crate::people::passwords::wording::{self, Reader};
 use crate::run::{Context, StepView, TicketEnd, Verdict};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, StepForm, Typing};
+use crate::visitor::step_form::{Button, Field, RuleText, StepForm, Typing};
 use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::policy::password_rules::{
-    PasswordOwner, PasswordRule, Violation, check_password, effective_rules,
-};
+use passquorum_domain::policy::password_policy::PasswordPolicy;
+use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
 use passquorum_domain::ports::DirectoryReason;
+use passquorum_rules::requirement::Requirement;
+use passquorum_rules::rule::{DictionaryRule, Rule};
 
 /// Reads the new password. Returns none unless it is valid and its confirmation matches.
 pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
@@ -29,67 +30,70 @@ pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
     Some(new)
 }
 
-/// The rules for a known user, and the names that the password must not hold.
-pub(super) async fn rules_for(
-    context: &Context<'_>,
-    user: &UserRef,
-) -> Result<(Vec<PasswordRule>, PasswordOwner), Failure> {
+/// The rules for a known user.
+pub(super) async fn rules_for(context: &Context<'_>, user: &UserRef) -> Result<UserRules, Failure> {
     let directory = context.directory(user).await?;
     // Read both concurrently: the user waits for them, and then for the change itself.
-    let (record, domain) = tokio::try_join!(directory.read(user), directory.password_rules(user))?;
-    Ok((effective_rules(&context.policy()?.password_rules, Some(&domain)), record.into()))
+    let known = tokio::try_join!(directory.read(user), directory.password_rules(user))?;
+    Ok(UserRules::of(context.config(), Some(context.policy()?), &*directory, known).await?)
 }
 
-/// The page that asks for a new password, with the rules and the names that the browser needs to check them.
-pub(super) fn page(ask_current: bool, rules: &[PasswordRule], owner: &PasswordOwner) -> StepView {
-    let names = must_not_hold(rules, owner);
-    StepView::NewPassword { ask_current, rules: rules.iter().map(PasswordRule::told).collect(), names }
+/// Whether the rules may differ between the users of one management policy.
+pub(super) fn has_password_policies(context: &Context<'_>) -> bool {
+    context.config().general.passwords.active().next().is_some()
+}
+
+fn reader(ask_current: bool) -> Reader {
+    if ask_current { Reader::ChangingUser } else { Reader::ResettingUser }
+}
+
+/// The page that asks for a new password.
+pub(super) fn page(context: &Context<'_>, ask_current: bool, rules: &UserRules) -> Result<StepView, Failure> {
+    let shows_names = context.config().general.personal_data == PersonalData::Shown;
+    if has_password_policies(context) {
+        let texts = context.texts();
+        let mut lines = rules.lines(reader(ask_current), shows_names, &texts);
+        lines.extend(rules.domain().is_none().then(|| RuleText { text: texts.text("rule-more"), check: None }));
+        return Ok(StepView::Drawn(with_lines(ask_current, lines, &texts)));
+    }
+    let carried = for_first_release(&context.policy()?.password_rules, rules.domain());
+    let requirements = carried.iter().flat_map(|rule| Rule::from(rule).requirements());
+    let owner = Some(rules.owner()).filter(|_| shows_names);
+    let names = requirements.filter_map(|requirement| match requirement.standalone(owner)? {
+        Requirement::NoWords(names) => Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>()),
+        _ => None,
+    });
+    Ok(StepView::NewPassword { ask_current, names: names.flatten().collect(), rules: carried })
 }
 
 /// A preview of that page.
 pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepView {
-    let rules = effective_rules(&sample.policy.password_rules, None);
-    page(ask_current, &rules, &PasswordOwner::default())
+    let rules = for_first_release(&sample.policy.password_rules, None);
+    StepView::NewPassword { ask_current, rules, names: Vec::new() }
 }
 
+/// The page for the rules of a management policy, and the names that the password must not contain.
 pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], texts: &Texts) -> StepForm {
+    let policy = PasswordPolicy { rules: rules.iter().map(|rule| Rule::from(rule).into()).collect(), ..PasswordPolicy::none() };
+    let words = names.iter().map(String::as_str).collect();
+    let no_names = Requirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
+    let for_browser = |requirement: &Requirement| match requirement {
+        Requirement::NoNames | Requirement::NoProperties(_) => (!names.is_empty()).then(|| no_names.clone()),
+        other => other.standalone(None),
+    };
+    let lines = wording::lines(&policy, policy.with_domain(None).into_iter(), for_browser, reader(ask_current), texts);
+    with_lines(ask_current, lines, texts)
+}
+
+fn with_lines(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> StepForm {
     let field = |name, Key(label), typing| Field::typed(name, texts.text(label), typing);
     let current = ask_current.then(|| field("current", Key("label-current-password"), Typing::Password));
-    let rules = password_rules::in_words(rules, names, Reader::User, texts);
     let new = Field { rules, ..field("new", Key("label-new-password"), Typing::NewPassword) };
     let confirm = field("confirm", Key("label-new-password-again"), Typing::NewPassword);
     let kind = if ask_current { "ChangePassword" } else { "ResetPassword" };
     StepForm::new(kind, texts.text("new-password-title"), texts)
         .asking(current.into_iter().chain([new, confirm]))
         .ending_with([Button::new("", texts.text("set-new-password"))])
-}
-
-/// The names and account details that the rules forbid in this user's password.
-pub fn must_not_hold(rules: &[PasswordRule], owner: &PasswordOwner) -> Vec<String> {
-    let of_rule = |rule: &PasswordRule| match rule {
-        PasswordRule::Complexity(rule) if rule.forbid_names => owner.names().collect(),
-        PasswordRule::Properties(rule) => rule.parts(owner).collect(),
-        _ => Vec::new(),
-    };
-    rules.iter().flat_map(of_rule).collect()
-}
-
-/// Adds a problem for each rule that the password breaks. Returns whether the whole form is free of problems.
-pub async fn meets(
-    app: &App,
-    rules: &[PasswordRule],
-    new: &Password,
-    owner: &PasswordOwner,
-    problems: &mut Problems,
-) -> Result<bool, Failure> {
-    let mut violations = check_password(rules, new, owner);
-    if breaches::refuses(app, rules, new).await? {
-        violations.push(Violation::Breached);
-    }
-    for violation in violations {
-        problems.add("new", text::violation(&violation));
-    }
-    Ok(problems.is_empty())
 }
 
 /// The verdict for the directory's answer. If the domain's policy refuses the password, the user may try another.

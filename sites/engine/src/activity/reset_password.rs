@@ -13,13 +13,10 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
 use crate::people;
 use crate::people::sign_in;
-use crate::ports::breaches;
 use crate::run::{Context, StepView, under_ticket};
 use crate::visitor::Form;
 use async_trait::async_trait;
-use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::policy::password_rules::PasswordOwner;
 use passquorum_domain::policy::workflow::ResetPassword;
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::ticket::TicketKind;
@@ -70,15 +67,9 @@ impl ActivityHandler for ResetPassword {
 
     async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
         permit(context, context.known_user()?).await?;
-        let (rules, owner) = new_password::rules_for(context, context.known_user()?).await?;
-        breaches::can_check(context.app, &rules).await?;
-        // With the user's names the browser can check at once whether a password contains one. Without them the user
-        // learns that after submitting.
-        let owner = match context.config().general.personal_data {
-            PersonalData::Shown => owner,
-            PersonalData::DisplayName | PersonalData::Hidden => PasswordOwner::default(),
-        };
-        Ok(new_password::page(false, &rules, &owner))
+        let rules = new_password::rules_for(context, context.known_user()?).await?;
+        rules.can_check(context.app).await?;
+        new_password::page(context, false, &rules)
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
@@ -90,13 +81,13 @@ impl ActivityHandler for ResetPassword {
         permit(context, &user).await?;
         let mut problems = Problems::default();
         let Some(new) = new_password::chosen(form, &mut problems) else { return Ok(Taken::Wrong(problems)) };
-        let (rules, owner) = new_password::rules_for(context, &user).await?;
-        if !new_password::meets(context.app, &rules, &new, &owner, &mut problems).await? {
+        let rules = new_password::rules_for(context, &user).await?;
+        let Some(accepted) = rules.judge(context.app, (&new, None), context.language(), &mut problems).await? else {
             return Ok(Taken::Wrong(problems));
-        }
-        let directory = context.directory(&user).await?;
+        };
+        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
-        let work = async move { directory.reset_password(&user, &new, options).await };
+        let work = async move { accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await };
         Ok(Taken::right(under_ticket(context, TicketKind::Reset, work)?, new_password::verdict))
     }
 }

@@ -5,6 +5,7 @@
 
 use crate::failure::Failure;
 use crate::people::notify;
+use crate::people::passwords::age;
 use crate::people::{self, DirectoryMatch};
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
@@ -19,12 +20,16 @@ use passquorum_domain::state::daily_task::{Call, DailyTask, Lack, TaskMail, Task
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 
+const NEVER: Timestamp = Timestamp(u64::MAX);
+
 /// A user who may be due for a mail.
 pub(super) struct Person {
     pub(super) subject: KeyedHash,
     guid: ObjectGuid,
-    /// When the account was created, or when the password expires.
+    /// When the account was created, or when the domain lets the password expire.
     at: Timestamp,
+    /// Whether a password policy can let the password expire too.
+    can_age: bool,
 }
 
 /// The result of looking at one user.
@@ -42,7 +47,7 @@ fn rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
     match task {
         DailyTask::Registration(_) => policy.enforcement.registration.as_ref(),
         DailyTask::PasswordExpiry(_) => policy.enforcement.password_expiry.as_ref(),
-        DailyTask::Statistics | DailyTask::Leavers(_) => None,
+        DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => None,
     }
 }
 
@@ -59,13 +64,16 @@ pub(super) async fn due(
     let mut pages = directory.list(&Listing { expiry, ..Listing::default() }).await?;
     let mut people = Vec::new();
     while let Some(page) = pages.next().await? {
-        for ListedUser { user, created, password_expires, .. } in page {
+        for ListedUser { user, created, password_expires, password_set, .. } in page {
             // An account without a creation date counts as old.
             let at = if expiry { password_expires } else { Some(created.unwrap_or_default()) };
-            let Some(at) = at.filter(|at| may_be_due(&config, task, &run.plan, *at)) else { continue };
+            let by_policies = password_set.into_iter().flat_map(|set| age::possible_ends(&config, set));
+            if !at.into_iter().chain(by_policies).any(|at| may_be_due(&config, task, &run.plan, at)) {
+                continue;
+            }
             let subject = people::subject(ports, user.guid)?;
             if Some(subject) > run.place {
-                people.push(Person { subject, guid: user.guid, at });
+                people.push(Person { subject, guid: user.guid, at: at.unwrap_or(NEVER), can_age: password_set.is_some() });
             }
         }
     }
@@ -156,19 +164,21 @@ async fn judged(
     if is_left_out(rule, matched).await? {
         return Ok(Seen::Nothing);
     }
+    let by_policy = if person.can_age { age::ends(ports, &config, matched).await?.enforced } else { None };
+    let ends = person.at.min(by_policy.unwrap_or(NEVER));
     let template = match task {
-        DailyTask::PasswordExpiry(_) if person.at > ports.now() && plan.reminds_of(rule, person.at) => {
+        DailyTask::PasswordExpiry(_) if ends > ports.now() && plan.reminds_of(rule, ends) => {
             Some(MailTemplate::PasswordExpiry)
         }
         DailyTask::Registration(_) => called(ports, plan, (policy, rule), matched, person).await?,
-        DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) => None,
+        DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => None,
     };
     let Some(template) = template else { return Ok(Seen::Nothing) };
     if !notify::wants_reminders(ports, policy, person.subject) {
         return Ok(Seen::Nothing);
     }
     let Some(to) = notify::address(record) else { return Ok(Seen::WithoutAddress) };
-    let expires = (template == MailTemplate::PasswordExpiry).then_some(person.at);
+    let expires = (template == MailTemplate::PasswordExpiry).then_some(ends);
     let id = task.mail(plan.number, person.subject);
     let content = notify::reminder(ports, settings, (record, to), (id, template, expires))?;
     let latest = ports.now().plus(QueuedMail::LONGEST);

@@ -3,8 +3,8 @@
 use super::by_method::{self, Offered};
 use super::caller::{self, Caller, Person as Asked};
 use super::desk::Desk;
-use crate::activity::new_password;
-use crate::activity::password_rules::{self, Reader};
+use crate::people::passwords::UserRules;
+use crate::people::passwords::wording::Reader;
 use crate::failure::Failure;
 use crate::locale::audit_text;
 use crate::locale::text;
@@ -20,7 +20,6 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
-use passquorum_domain::policy::password_rules::{PasswordOwner, PasswordRule, effective_rules};
 use passquorum_domain::state::State;
 use passquorum_domain::state::apply::AUDIT_WINDOW;
 use passquorum_domain::state::outcome::Rejection;
@@ -73,9 +72,8 @@ pub struct PersonStatus {
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<Offered>,
     pub credentials: Vec<Listed>,
-    /// The rules for a new password. Empty if the operator may not set one.
-    pub rules: Vec<PasswordRule>,
-    pub owner: PasswordOwner,
+    /// The rules for a new password. None if the operator may not set one.
+    pub rules: Option<UserRules>,
     /// The latest audit records about the user: time, actor, event.
     pub history: Vec<(Timestamp, String, String)>,
     /// Whether the audit has earlier records.
@@ -190,7 +188,6 @@ async fn status_of(
     let held = directory.read_profile(&record.user).await?;
     let stored = profile_store::open(ports, guid, &held);
     let is_staff = sign_in::is_staff(config, matches).await?;
-    let owner = PasswordOwner::from((**record).clone());
     let target = AttemptTarget::User(subject);
     let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
     let logon_name = |record: &UserRecord| {
@@ -227,8 +224,7 @@ async fn status_of(
         caller: caller::caller(desk, policy, subject, is_staff, asked(stored))?,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
-        rules: Vec::new(),
-        owner,
+        rules: None,
         history,
         has_earlier,
         record: (**record).clone(),
@@ -238,7 +234,8 @@ async fn status_of(
     let mut places = std::iter::once(None).chain(workflows);
     if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
         let domain = directory.password_rules(&status.record.user).await?;
-        status.rules = effective_rules(&policy.password_rules, Some(&domain));
+        let known = (status.record.clone(), domain);
+        status.rules = Some(UserRules::of(config, Some(policy), &**directory, known).await?);
     }
     Ok(status)
 }
@@ -309,8 +306,7 @@ impl PersonStatus {
 
     /// The rules for a new password, in words for the operator.
     pub fn rule_texts(&self, texts: &Texts) -> Vec<RuleText> {
-        let names = new_password::must_not_hold(&self.rules, &self.owner);
-        password_rules::in_words(&self.rules, &names, Reader::Operator, texts)
+        self.rules.as_ref().map(|rules| rules.lines(Reader::Operator, true, texts)).unwrap_or_default()
     }
 
     /// What keeps the user from logging on to the domain.

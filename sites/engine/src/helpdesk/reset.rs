@@ -9,24 +9,21 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
 use crate::locale::{Key, Message};
-use crate::ports::Ports;
+use crate::people::passwords::{Accepted, UserRules};
 use crate::run::TicketEnd;
 use crate::visitor::Form;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::mail::MailTemplate;
-use passquorum_domain::policy::generated_password::{self, RANDOM};
 use passquorum_domain::policy::helpdesk::MustChange;
 use passquorum_domain::ports::{DirectoryReason, ResetOptions};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use zeroize::Zeroizing;
 
-/// How often a password is generated at most. One that happens to contain the user's name is rejected.
-const DRAWS: usize = 20;
-
 /// A password that meets the rules.
 pub struct NewPassword {
     new: Password,
+    accepted: Accepted,
     /// Whether it was generated, so that the operator has to see it.
     is_made: bool,
     must_change: bool,
@@ -45,26 +42,27 @@ impl NewPassword {
         user: &PersonStatus,
         problems: &mut Problems,
     ) -> Result<Option<Self>, Failure> {
+        let rules = user.rules.as_ref().ok_or_else(|| Failure::new(ErrorCode::Forbidden))?;
         let is_made = is_made(form);
         let new = if is_made {
-            made(&desk.app.ports, user).or_else(|| {
+            rules.generated(&desk.app.ports).map(|new| (new, Accepted::default())).or_else(|| {
                 problems.add("", text::NO_PASSWORD_CAN_BE_MADE);
                 None
             })
         } else {
-            typed(desk, form, user, problems).await?
+            typed(desk, form, rules, problems).await?
         };
         let must_change = match user.policy.helpdesk.must_change {
             MustChange::Always => true,
             MustChange::OperatorChooses => form.text("must-change") == Some("on"),
         };
-        Ok(new.map(|new| Self { new, is_made, must_change }))
+        Ok(new.map(|(new, accepted)| Self { new, accepted, is_made, must_change }))
     }
 }
 
 pub(crate) async fn reset(
     help: &Help<'_>,
-    NewPassword { new, is_made, must_change }: NewPassword,
+    NewPassword { new, accepted, is_made, must_change }: NewPassword,
     shown: &mut Shown,
 ) -> Result<Message, Failure> {
     // Unlocking the account is a task of its own.
@@ -76,7 +74,8 @@ pub(crate) async fn reset(
         task: "Helpdesk: reset password",
         mail: MailTemplate::HelpdeskReset,
     };
-    let work = async move { directory.reset_password(&who, &new, options).await };
+    let ports = help.desk.app.ports.clone();
+    let work = async move { accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await };
     let end = help.under_ticket(known, work).await?;
     match &end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {
@@ -95,19 +94,10 @@ pub(crate) async fn reset(
 async fn typed(
     desk: &Desk,
     form: &Form,
-    user: &PersonStatus,
+    rules: &UserRules,
     problems: &mut Problems,
-) -> Result<Option<Password>, Failure> {
+) -> Result<Option<(Password, Accepted)>, Failure> {
     let Some(new) = new_password::chosen(form, problems) else { return Ok(None) };
-    let meets = new_password::meets(&desk.app, &user.rules, &new, &user.owner, problems).await?;
-    Ok(meets.then_some(new))
-}
-
-/// Generates a password. It needs no check against breached passwords, since it is random.
-fn made(ports: &Ports, user: &PersonStatus) -> Option<Password> {
-    let mut random = Zeroizing::new([0; RANDOM]);
-    (0..DRAWS).find_map(|_| {
-        ports.entropy.fill(&mut *random);
-        generated_password::made_of(&random, &user.rules, &user.owner)
-    })
+    let accepted = rules.judge(&desk.app, (&new, None), Some(desk.texts.language()), problems).await?;
+    Ok(accepted.map(|accepted| (new, accepted)))
 }

@@ -122,6 +122,8 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::CallerVerifiedAnotherWay { until } => {
             format!("Caller verified in another way, until {}", crate::locale::text::utc(*until))
         }
+        AuditEvent::PasswordWouldBeRefused(_) => "A password policy in shadow mode would have refused the new password".to_owned(),
+        AuditEvent::ControllerChanged { controller, enforcement } => format!("Domain controller {controller} {enforcement}"),
         AuditEvent::KeyRetired(generation) => format!("Data key {generation} retired"),
     }
 }
@@ -141,6 +143,7 @@ fn daily(task: DailyTask) -> &'static str {
         DailyTask::PasswordExpiry(_) => "reminders to change the password",
         DailyTask::Statistics => "count of users",
         DailyTask::Leavers(_) => "profiles of users who have left",
+        DailyTask::PasswordAge(_) => "passwords that are too old",
     }
 }
 

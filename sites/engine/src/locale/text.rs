@@ -2,7 +2,6 @@
 
 use crate::locale::{Key, Message};
 use passquorum_domain::config::daily_time::DailyTime;
-use passquorum_domain::policy::password_rules::Violation;
 use passquorum_domain::policy::qa::ProfileProblem;
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::Site;
@@ -61,25 +60,6 @@ pub fn profile_problem(problem: &ProfileProblem) -> Message {
         }
         ProfileProblem::OptionalCount { wanted } => Key("optional-count").with("wanted", *wanted),
         ProfileProblem::UserDefinedCount { wanted } => Key("own-count").with("wanted", *wanted),
-    }
-}
-
-/// A rule that a new password breaks.
-pub fn violation(violation: &Violation) -> Message {
-    match violation {
-        Violation::TooShort { min } => Key("password-too-short").with("min", *min),
-        Violation::TooLong { max } => Key("password-too-long").with("max", *max),
-        Violation::TooFewKinds { min_kinds } => Key("password-kinds").with("kinds", *min_kinds),
-        Violation::HoldsName => Key("password-holds-name").into(),
-        Violation::RepeatedInARow { most } => Key("password-row").with("most", *most),
-        Violation::RepeatedAnywhere { most } => Key("password-often").with("most", *most),
-        Violation::Sequence { most } => Key("password-sequence").with("most", *most),
-        Violation::Palindrome => Key("password-palindrome").into(),
-        Violation::MirroredEnds { most } => Key("password-ends").with("most", *most),
-        Violation::PalindromeInside { most } => Key("password-part").with("most", *most),
-        Violation::HoldsWord => Key("password-word").into(),
-        Violation::HoldsProperty => Key("password-properties").into(),
-        Violation::Breached => Key("password-breached").into(),
     }
 }
 

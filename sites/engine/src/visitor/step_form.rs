@@ -2,6 +2,7 @@
 
 use crate::locale::Texts;
 use crate::visitor::Form;
+use passquorum_rules::requirement::Requirement;
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -231,16 +232,16 @@ pub struct Choice {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct RuleText {
     pub text: String,
-    pub check: Option<RuleCheck>,
+    /// What a browser must find met to tick the line. None if only the node can tell.
+    pub check: Option<Vec<Requirement>>,
 }
 
-/// One of the checks of `passquorum.js`.
-#[derive(Debug, Serialize, Deserialize)]
-pub struct RuleCheck {
-    pub name: String,
-    pub value: String,
-    /// Whether the check is case-sensitive.
-    pub is_exact: bool,
+impl RuleText {
+    /// The check as the browser's copy of the rules reads it.
+    #[must_use]
+    pub fn check_as_json(&self) -> Option<String> {
+        serde_json::to_string(self.check.as_ref()?).ok()
+    }
 }
 
 impl Field {

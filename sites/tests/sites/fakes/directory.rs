@@ -341,6 +341,7 @@ impl Directory for FakeDirectory {
             account: user.record.account.clone(),
             created: user.created,
             password_expires: user.password_expires.filter(|_| listing.expiry),
+            password_set: user.record.password_set.filter(|_| listing.expiry),
         };
         let users: Vec<_> = lock(&self.users).values().filter(is_meant).map(listed).collect();
         Ok(Box::new(vec![users].into_iter()))

@@ -65,13 +65,13 @@ impl State {
     }
 
     /// The task's next scheduled start comes after this time: its last start, or the last configuration change if it
-    /// never ran. A task that removes profiles also waits after every later change.
+    /// never ran. A task that changes accounts also waits after every later change.
     fn begins_after(&self, task: DailyTask, config: &RealmConfig) -> Option<Timestamp> {
         let begun = self.tasks.get(&task).and_then(|record| record.run.as_ref()).map(|run| run.begun_at);
         let origin = self.revisions.get(&config.revision).and_then(|kept| kept.origin.as_ref());
         let changed = || origin.map(|origin| origin.at).or(self.realm.as_ref().map(|realm| realm.created_at));
         match task {
-            DailyTask::Leavers(_) => begun.max(changed()),
+            DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => begun.max(changed()),
             _ => begun.or_else(changed),
         }
     }

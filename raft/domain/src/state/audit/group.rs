@@ -33,6 +33,7 @@ impl AuditEvent {
             | Self::CredentialUsed(_)
             | Self::ExchangeBegun(_)
             | Self::ExchangeFailed(_)
+            | Self::PasswordWouldBeRefused(_)
             | Self::AnswersShown { .. }
             | Self::NotificationsChosen => EventGroup::Accounts,
             Self::AttemptCounted { .. }
@@ -68,6 +69,7 @@ impl AuditEvent {
             | Self::KeyInUse(_)
             | Self::KeyRetired(_)
             | Self::LevelRaised(_)
+            | Self::ControllerChanged { .. }
             | Self::DrillBegun { .. }
             | Self::DrillEnded { .. } => EventGroup::Nodes,
             Self::Refused(_)

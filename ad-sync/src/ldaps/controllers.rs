@@ -1,0 +1,179 @@
+//! Finds the writable controllers of a domain, reads what their agents report, and asks each of them the questions of
+//! the probe. Nothing is changed in the directory.
+
+use crate::connection::names::Names;
+use crate::connection::{Connection, Entry, filter, tls};
+use crate::error::{self, Fault};
+use crate::pool::{self, Pool, Prefer, ReadOnly};
+use futures::{StreamExt as _, stream};
+use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::Address;
+use passquorum_domain::ports::{DirectoryError, DirectoryReason, Entropy};
+use passquorum_domain::state::controllers::{Answers, Sighting};
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_rules::controller::probe::{self, Question};
+use passquorum_rules::controller::published::Version;
+use passquorum_rules::controller::report::{self, AgentReport};
+use passquorum_samr::{Account, ENDPOINT_MAPPER, RpcError, Samr, Validation, find_port};
+use rustls::ClientConfig;
+use secrecy::{ExposeSecret as _, SecretString};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::TcpStream;
+use tokio::time::timeout;
+
+/// How many controllers are asked at a time.
+const AT_A_TIME: usize = 32;
+/// The time limit for all questions to one controller, and for reading its report there.
+const LIMIT: Duration = Duration::from_secs(10);
+
+pub struct Controllers {
+    pool: Arc<Pool>,
+    names: Arc<Names>,
+    tls: Arc<ClientConfig>,
+    bind_name: String,
+    bind_password: SecretString,
+}
+
+/// A controller as its computer account shows it.
+struct Listed {
+    host: String,
+    is_samba: bool,
+    report_dn: String,
+}
+
+/// The access account as NTLM names it.
+struct Logon {
+    domain: String,
+    user: String,
+}
+
+impl Controllers {
+    /// Sends nothing yet.
+    ///
+    /// # Errors
+    /// As [`super::open`].
+    pub fn open(
+        connection: ConnectionId,
+        settings: &LdapsSettings,
+        names: Arc<Names>,
+        bind_password: SecretString,
+    ) -> Result<Self, DirectoryError> {
+        let servers = pool::servers(connection, settings)?;
+        let pool = pool::open(connection, settings, servers, ReadOnly::PassedOver, Arc::clone(&names), bind_password.clone())?;
+        let untrusted = |_| error::because("the domain connection", "open", DirectoryReason::UntrustedCertificate);
+        let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
+        Ok(Self { pool, names, tls, bind_name: settings.bind_name.clone(), bind_password })
+    }
+
+    /// Looks at each writable controller. With `asked`, each gets the questions about that version of the rules.
+    ///
+    /// # Errors
+    /// The controllers cannot be listed.
+    pub async fn sightings(&self, asked: Option<&Version>, entropy: &dyn Entropy) -> Result<Vec<Sighting>, DirectoryError> {
+        // One bind first: with an outdated password, a logon at every controller would lock the access account.
+        self.pool.check("list the controllers").await?;
+        let list = self.pool.run("list the controllers", Prefer::First, |lease| async move {
+            Ok((listed(&lease.connection).await?, self.logon(&lease.connection).await?))
+        });
+        let (listed, logon) = list.await?;
+        let logon = &logon;
+        let sight = |listed: Listed| async move {
+            let answers = async { Some(self.answers(&listed.host, logon, asked?, entropy).await) };
+            let (report, answers) = tokio::join!(self.report(&listed), answers);
+            Sighting { name: listed.host, is_samba: listed.is_samba, report, answers }
+        };
+        Ok(stream::iter(listed).map(sight).buffered(AT_A_TIME).collect().await)
+    }
+
+    async fn logon(&self, connection: &Connection) -> Result<Logon, Fault> {
+        if !self.bind_name.contains('=') {
+            let (domain, user) = self.bind_name.split_once('\\').unwrap_or(("", &self.bind_name));
+            return Ok(Logon { domain: domain.to_owned(), user: user.to_owned() });
+        }
+        let account = connection.read(&self.bind_name, filter::ANY, &["sAMAccountName"]).await?;
+        let user = account.as_ref().and_then(|account| account.text("sAMAccountName"));
+        let domain = passquorum_domain::directory::DistinguishedName::parse(&self.bind_name).ok();
+        let domain = domain.and_then(|name| name.dns_domain()).unwrap_or_default();
+        Ok(Logon { domain, user: user.ok_or(Fault::Because(DirectoryReason::AccessDenied))?.to_owned() })
+    }
+
+    /// Reads the report on the controller itself, where it is newest. Otherwise reads the copy on another controller.
+    async fn report(&self, listed: &Listed) -> Option<AgentReport> {
+        let there = async {
+            let address = Address::parse(&format!("ldaps://{}", listed.host)).ok()?;
+            let password = self.bind_password.expose_secret();
+            let connection = Connection::open(&address, &self.names, &self.tls, &self.bind_name, password).await.ok()?;
+            report_on(&connection, listed).await.ok()
+        };
+        if let Ok(Some(report)) = timeout(LIMIT, there).await {
+            return report;
+        }
+        let copy = self.pool.run("read an agent's report", Prefer::First, |lease| async move {
+            report_on(&lease.connection, listed).await
+        });
+        copy.await.ok()?
+    }
+
+    async fn answers(&self, host: &str, logon: &Logon, version: &Version, entropy: &dyn Entropy) -> Result<Answers, String> {
+        let mut random = [0; 24];
+        entropy.fill(&mut random);
+        let ask = async {
+            let port = find_port(self.connect(host, ENDPOINT_MAPPER).await?).await?;
+            let account = Account { domain: &logon.domain, user: &logon.user, password: self.bind_password.expose_secret() };
+            let mut samr = Samr::bind(self.connect(host, port).await?, host, account, random).await?;
+            let mut validations = Vec::new();
+            for question in [Question::Acceptable, Question::Unacceptable, Question::HasVersion(version.clone()), Question::AgentRuns] {
+                validations.push(samr.validate(probe::ACCOUNT, &question.password()).await?);
+            }
+            Ok::<_, RpcError>(validations)
+        };
+        let why = match timeout(LIMIT, ask).await {
+            Ok(Ok(validations)) => match answers_in(&validations) {
+                Some(answers) => return Ok(answers),
+                None => "the domain's own rules refuse the passwords that the leader asks about".to_owned(),
+            },
+            Ok(Err(error)) => error.to_string(),
+            Err(_) => "it did not answer in time; open TCP port 135 and the dynamic RPC ports for the voters".to_owned(),
+        };
+        Err(format!("The leader cannot ask it for a proof: {why}."))
+    }
+
+    async fn connect(&self, host: &str, port: u16) -> std::io::Result<TcpStream> {
+        let address = Address::parse(&format!("ldaps://{host}:{port}")).map_err(std::io::Error::other)?;
+        self.names.connect(&address).await
+    }
+}
+
+/// `None` if a rule of the domain, and no filter, has decided.
+fn answers_in(validations: &[Validation]) -> Option<Answers> {
+    let is_accepted = |validation: &Validation| match validation {
+        Validation::Accepted => Some(true),
+        // Samba reports the refusal of its check as a lack of complexity.
+        Validation::NotComplex | Validation::FilterRefused => Some(false),
+        Validation::Other(_) => None,
+    };
+    let accepted: Vec<_> = validations.iter().map(is_accepted).collect::<Option<_>>()?;
+    let [acceptable, unacceptable, has_version, agent_runs] = accepted.try_into().ok()?;
+    Some(Answers { acceptable, unacceptable, has_version, agent_runs })
+}
+
+async fn listed(connection: &Connection) -> Result<Vec<Listed>, Fault> {
+    let attributes = ["dNSHostName", "operatingSystem"];
+    let accounts = connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
+    let one = |account: &Entry| {
+        Some(Listed {
+            host: account.text("dNSHostName")?.to_lowercase(),
+            is_samba: account.text("operatingSystem").is_some_and(|system| system.starts_with("Samba")),
+            report_dn: format!("{},{}", report::RDN, account.dn()),
+        })
+    };
+    let mut listed: Vec<_> = accounts.iter().filter_map(one).collect();
+    listed.sort_by(|one, other| one.host.cmp(&other.host));
+    Ok(listed)
+}
+
+async fn report_on(connection: &Connection, listed: &Listed) -> Result<Option<AgentReport>, Fault> {
+    let entry = connection.read(&listed.report_dn, filter::ANY, &[report::ATTRIBUTE]).await?;
+    Ok(entry.and_then(|entry| serde_json::from_str(entry.text(report::ATTRIBUTE)?).ok()))
+}

@@ -1,0 +1,201 @@
+//! The leader's work for the domain controllers: it keeps the signed password rules in each domain, asks the controllers
+//! whether they enforce them, and commits what changes.
+//!
+//! As for the mirror, a node writes only what it has just read linearizably in its own term, under that fence.
+
+mod breach_list;
+mod publish;
+
+pub use breach_list::SharedList;
+
+use crate::keys::authority::has_signed;
+use crate::keys::certifier::RealmCertifier;
+use crate::realm::directories::{ControllerDomain, RealmDirectories};
+use futures::future::join_all;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::passwords::{ControllerSettings, no_rules};
+use passquorum_domain::ports::{Clock, Consensus, Entropy, Fence, LeaderRead, LeaderReads, Leadership, fresh_uuid};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::controllers::DomainStatus;
+use passquorum_domain::state::{Realm, State};
+use passquorum_domain::types::document::Document;
+use passquorum_domain::types::ids::{ConnectionId, NodeId, RequestId};
+use passquorum_domain::types::time::Timestamp;
+use passquorum_rules::controller::published::{PURPOSE, Published, RuleSet};
+use passquorum_rules::rule::Rule;
+use publish::{Signer, publish};
+use rustls_pki_types::CertificateDer;
+use rustls_pki_types::pem::PemObject as _;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::watch;
+
+/// The pause between two looks at a domain. With an agent's heartbeat of 20 s, a fault shows within a minute.
+const ROUND: Duration = Duration::from_secs(15);
+
+pub struct ControllerWatch {
+    pub node: NodeId,
+    pub leadership: watch::Receiver<Leadership>,
+    pub states: watch::Receiver<Arc<State>>,
+    pub reads: Arc<dyn LeaderReads>,
+    pub consensus: Arc<dyn Consensus>,
+    pub directories: Arc<RealmDirectories>,
+    pub certifier: Arc<RealmCertifier>,
+    pub breaches: SharedList,
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+}
+
+/// The realm's authority as the signer of rules.
+struct RealmSigner<'a> {
+    certifier: &'a RealmCertifier,
+    realm: &'a Realm,
+}
+
+impl Signer for RealmSigner<'_> {
+    fn sign(&self, text: &str) -> Result<Vec<u8>, String> {
+        self.certifier.sign_text(self.realm, PURPOSE, text).map_err(|error| error.to_string())
+    }
+
+    fn has_signed(&self, text: &str, signature: &[u8]) -> bool {
+        let authority = CertificateDer::from_pem_slice(self.realm.authority.as_bytes());
+        authority.is_ok_and(|authority| has_signed(&authority, PURPOSE, text, signature))
+    }
+}
+
+fn has_work(state: &State) -> bool {
+    let is_wanted = state.config().is_some_and(|config| !config.general.passwords.controllers.is_empty());
+    is_wanted || state.controllers().next().is_some()
+}
+
+impl ControllerWatch {
+    /// Runs until the cluster ends. A change of the configuration or of the leader starts a new round at once.
+    pub async fn run(self) {
+        let (mut leadership, mut states) = (self.leadership.clone(), self.states.clone());
+        let revision = |state: &State| state.config().map(|config| config.revision);
+        loop {
+            let term = leadership.borrow_and_update().term_of(self.node);
+            let state = Arc::clone(&states.borrow());
+            let (seen, term_with_work) = (revision(&state), term.filter(|_| has_work(&state)));
+            drop(state);
+            let round = async {
+                if let Some(term) = term_with_work {
+                    self.round(term).await;
+                }
+                tokio::time::sleep(ROUND).await;
+            };
+            let edited = async { states.wait_for(|now| revision(now) != seen).await.is_ok() };
+            let deposed = async { leadership.wait_for(|now| now.term_of(self.node) != term).await.is_ok() };
+            let goes_on = tokio::select! {
+                goes_on = deposed => goes_on,
+                goes_on = edited => goes_on,
+                () = round => true,
+            };
+            if !goes_on {
+                return;
+            }
+        }
+    }
+
+    async fn round(&self, term: u64) {
+        let Some(read) = self.reads.read_as_leader().await.ok().filter(|read| read.term == term) else { return };
+        let (Some(realm), Some(config)) = (read.state.realm(), read.state.config()) else { return };
+        let wanted = &config.general.passwords.controllers;
+        join_all(wanted.iter().map(|domain| self.look_after(&read, realm, config, domain))).await;
+        for (connection, status) in read.state.controllers() {
+            if wanted.iter().all(|domain| domain.connection != connection) {
+                self.withdraw(&read, realm, config, connection, status).await;
+            }
+        }
+    }
+
+    async fn look_after(&self, read: &LeaderRead, realm: &Realm, config: &RealmConfig, settings: &ControllerSettings) {
+        let before = read.state.controllers().find(|(id, _)| *id == settings.connection).map(|(_, status)| status);
+        let mut status = before.cloned().unwrap_or_else(|| DomainStatus::unknown(settings.container.clone()));
+        status.container = settings.container.clone();
+        status.trouble = self.update(read, realm, config, settings, &mut status).await.err();
+        if before != Some(&status) {
+            if let Some(trouble) = &status.trouble {
+                tracing::warn!(container = %status.container, trouble, "the domain controllers do not get the password rules");
+            }
+            self.commit(settings.connection, Some(status)).await;
+        }
+    }
+
+    /// Writes the rules, and then looks at the controllers even if that has failed.
+    async fn update(
+        &self,
+        read: &LeaderRead,
+        realm: &Realm,
+        config: &RealmConfig,
+        settings: &ControllerSettings,
+        status: &mut DomainStatus,
+    ) -> Result<(), String> {
+        let domain = self.directories.controller_domain(realm.id, config, settings.connection, &settings.container);
+        let domain = domain.map_err(|error| error.to_string())?;
+        let mut rules = config.rule_set(realm.id, settings);
+        let written = async {
+            if rules.policies.iter().flat_map(|policy| &policy.rules).any(|rule| matches!(rule, Rule::Breached(_))) {
+                rules.breaches = Some(self.breaches.share(settings.connection, &*domain.breaches, fence(read)).await?);
+            }
+            self.write(read, realm, &domain, &rules, status.issued).await
+        };
+        let written = written.await;
+        if let Ok(published) = &written {
+            (status.version, status.issued) = (Some(published.version.clone()), Some(Timestamp(published.issued)));
+        }
+        // Without a write, the controllers are judged by the rules that they could have got.
+        let version = status.version.clone().unwrap_or_else(|| rules.version());
+        let asked = Some(&version).filter(|_| !settings.without_proof);
+        let sightings = domain.controllers.sightings(asked, &*self.entropy).await.map(|sightings| {
+            status.controllers = sightings.into_iter().map(|one| one.judged(&version, self.clock.now())).collect();
+        });
+        written.and(sightings.map_err(|error| error.to_string()))
+    }
+
+    async fn write(
+        &self,
+        read: &LeaderRead,
+        realm: &Realm,
+        domain: &ControllerDomain,
+        rules: &RuleSet,
+        last: Option<Timestamp>,
+    ) -> Result<Published, String> {
+        // Agents take no document that is older than theirs, and the last leader's clock may have been ahead.
+        let earliest = self.clock.now().0.max(last.map_or(0, |last| last.0.saturating_add(1)));
+        publish(&*domain.rules, fence(read), rules, earliest, &RealmSigner { certifier: &self.certifier, realm }).await
+    }
+
+    /// Gives the controllers of a domain that was turned off an empty set of rules. Their agents would keep the last one.
+    async fn withdraw(&self, read: &LeaderRead, realm: &Realm, config: &RealmConfig, connection: ConnectionId, status: &DomainStatus) {
+        let mut others = config.general.passwords.controllers.iter();
+        let is_taken_over = others.any(|other| other.container.is_same(&status.container));
+        if status.version.is_some()
+            && !is_taken_over
+            && let Ok(domain) = self.directories.controller_domain(realm.id, config, connection, &status.container)
+            && let Err(trouble) = self.write(read, realm, &domain, &no_rules(realm.id, &status.container), status.issued).await
+        {
+            if status.trouble.as_ref() != Some(&trouble) {
+                self.commit(connection, Some(DomainStatus { trouble: Some(trouble), ..status.clone() })).await;
+            }
+            return;
+        }
+        self.directories.close_controller_domain(connection);
+        self.commit(connection, None).await;
+    }
+
+    /// The next round commits it again if this fails.
+    async fn commit(&self, connection: ConnectionId, status: Option<DomainStatus>) {
+        let action = Action::RecordControllers { connection, status: status.map(Document) };
+        let request = RequestId::Internal(fresh_uuid(&*self.entropy));
+        let command = Command { request, at: self.clock.now(), actor: Actor::Realm, detail: None, action };
+        if let Err(error) = self.consensus.propose(command).await {
+            tracing::warn!(%error, "could not record the state of the domain controllers");
+        }
+    }
+}
+
+fn fence(read: &LeaderRead) -> Fence {
+    Fence { term: read.term, index: read.index }
+}

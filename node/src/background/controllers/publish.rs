@@ -1,0 +1,108 @@
+//! Keeps the signed rules in their container.
+
+use passquorum_domain::ports::{Container, ContainerError, Fence};
+use passquorum_domain::types::blob::Blob;
+use passquorum_rules::controller::published::{Published, RuleSet};
+
+pub(super) trait Signer: Sync {
+    fn sign(&self, text: &str) -> Result<Vec<u8>, String>;
+
+    fn has_signed(&self, text: &str, signature: &[u8]) -> bool;
+}
+
+/// The error with its remedy.
+pub(super) fn in_words(error: ContainerError) -> String {
+    match error {
+        ContainerError::Stale { .. } => format!("{error}. If this lasts, as after a restore, delete the object: the leader creates it again"),
+        error => error.to_string(),
+    }
+}
+
+/// Writes the rules unless the container has them. Once in each term it writes all the same, so that the fence keeps
+/// former leaders out. A new document is issued no earlier than `earliest`, and later than the one that it replaces.
+pub(super) async fn publish(
+    container: &dyn Container,
+    own: Fence,
+    rules: &RuleSet,
+    earliest: u64,
+    signer: &dyn Signer,
+) -> Result<Published, String> {
+    let held = container.read().await.map_err(in_words)?;
+    let seen = held.as_ref().map(|held| held.fence);
+    let is_signed = |text: &str, signature: &[u8]| signer.has_signed(text, signature);
+    let found = held.and_then(|held| Published::read(held.document.as_bytes(), is_signed).ok());
+    let issued = earliest.max(found.as_ref().map_or(0, |found| found.issued.saturating_add(1)));
+    if let Some(found) = found.filter(|found| found.rules == *rules && seen.is_some_and(|seen| seen.term == own.term)) {
+        return Ok(found);
+    }
+    let document = rules.document(issued, |text| signer.sign(text))?;
+    container.swap(seen, own, &Blob::from(document.into_bytes())).await.map_err(in_words)?;
+    let version = rules.version();
+    tracing::info!(container = rules.container, %version, fence = %own, "wrote the password rules for the domain controllers");
+    Ok(Published { issued, version, rules: rules.clone() })
+}
+
+#[cfg(test)]
+pub(super) mod tests {
+    use super::*;
+    use async_trait::async_trait;
+    use passquorum_domain::config::passwords::no_rules;
+    use passquorum_domain::directory::DistinguishedName;
+    use passquorum_domain::ports::Held;
+    use passquorum_domain::types::ids::RealmId;
+    use passquorum_rules::controller::published::OnFailure;
+    use sha2::{Digest as _, Sha256};
+    use std::sync::Mutex;
+
+    /// A container in memory, with each content that it has had.
+    #[derive(Default)]
+    pub(in crate::background::controllers) struct Written(pub(in crate::background::controllers) Mutex<Vec<Held>>);
+
+    #[async_trait]
+    impl Container for Written {
+        async fn read(&self) -> Result<Option<Held>, ContainerError> {
+            Ok(self.0.lock().unwrap().last().cloned())
+        }
+
+        async fn remove(&self) -> Result<(), ContainerError> {
+            self.0.lock().unwrap().clear();
+            Ok(())
+        }
+
+        async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
+            fence.may_replace(seen)?;
+            self.0.lock().unwrap().push(Held { fence, document: document.clone() });
+            Ok(())
+        }
+    }
+
+    struct Checksum;
+
+    impl Signer for Checksum {
+        fn sign(&self, text: &str) -> Result<Vec<u8>, String> {
+            Ok(Sha256::digest(text).to_vec())
+        }
+
+        fn has_signed(&self, text: &str, signature: &[u8]) -> bool {
+            self.sign(text).unwrap() == signature
+        }
+    }
+
+    #[tokio::test]
+    async fn rules_are_written_when_they_change_or_are_damaged_and_in_a_new_term_but_not_by_a_former_leader() {
+        let container = Written::default();
+        let open = no_rules(RealmId(uuid::Uuid::nil()), &DistinguishedName::parse("CN=rules,DC=x").unwrap());
+        let closed = RuleSet { on_failure: OnFailure::Closed, ..open.clone() };
+        let issued = async |term, index, rules: &RuleSet, clock| {
+            publish(&container, Fence { term, index }, rules, clock, &Checksum).await.map(|published| published.issued)
+        };
+        assert_eq!(issued(1, 1, &open, 100).await, Ok(100));
+        assert_eq!(issued(1, 2, &open, 200).await, Ok(100), "nothing has changed");
+        assert_eq!(issued(1, 3, &closed, 300).await, Ok(300));
+        assert_eq!(issued(2, 4, &closed, 250).await, Ok(301), "the new leader's clock is behind");
+        assert!(issued(1, 9, &open, 400).await.unwrap_err().contains("under fence 2.4"));
+        container.0.lock().unwrap().last_mut().unwrap().document = Blob::from(&b"damaged"[..]);
+        assert_eq!(issued(2, 5, &closed, 500).await, Ok(500));
+        assert_eq!(container.0.lock().unwrap().len(), 4);
+    }
+}

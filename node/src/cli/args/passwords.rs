@@ -1,0 +1,42 @@
+//! The grammar of `passwords`.
+
+use super::{ExplainArgs, Local, Output};
+use clap::{Args, Subcommand};
+use std::path::PathBuf;
+
+/// `passwords`.
+#[derive(Debug, Subcommand)]
+pub enum PasswordsCommand {
+    /// Show each password rule of a user, where it comes from, and which of two is stricter.
+    Explain(ExplainArgs),
+    /// Show how many members of a group would get which rules if a tree were applied. Nothing is changed.
+    WhatIf(WhatIfArgs),
+    /// Show whether each domain controller enforces the rules.
+    Controllers(Output),
+    /// Print agent.toml for the controllers of a domain.
+    AgentSettings(AgentSettingsArgs),
+}
+
+/// `passwords what-if`.
+#[derive(Debug, Clone, Args)]
+pub struct WhatIfArgs {
+    /// Where to ask and how to answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The folder that `config export --tree` wrote, with your edits.
+    pub tree: PathBuf,
+    /// The group; nested members count.
+    #[arg(long, value_name = "DN")]
+    pub group: String,
+}
+
+/// `passwords agent-settings`.
+#[derive(Debug, Clone, Args)]
+pub struct AgentSettingsArgs {
+    /// Which node to ask.
+    #[command(flatten)]
+    pub local: Local,
+    /// The alias of the domain connection.
+    #[arg(long)]
+    pub alias: String,
+}

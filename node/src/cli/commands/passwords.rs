@@ -1,0 +1,116 @@
+//! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
+
+use super::{Failure, answer, connection_of, data_dir, plain};
+use crate::cli::args::{AgentSettingsArgs, ExplainArgs, Output, PasswordsCommand, WhatIfArgs};
+use crate::cli::client::Client;
+use crate::config_tree::folder;
+use crate::keys::authority::public_key_of_pem;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::types::ids::RealmId;
+use passquorum_sites_engine::people::passwords::explained::Explained;
+use passquorum_sites_engine::people::passwords::what_if::Effect;
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+
+const CONTROLLERS: &str = "/api/v1/passwords/controllers";
+
+#[derive(Deserialize)]
+struct Controllers {
+    realm: RealmId,
+    authority: String,
+    domains: Vec<DomainControllers>,
+}
+
+#[derive(Deserialize)]
+struct Effects {
+    effects: Vec<Effect>,
+}
+
+pub(super) async fn run(command: PasswordsCommand) -> Result<(), Failure> {
+    match command {
+        PasswordsCommand::Explain(args) => explain(&args).await,
+        PasswordsCommand::WhatIf(args) => what_if(&args).await,
+        PasswordsCommand::Controllers(output) => controllers(&output).await,
+        PasswordsCommand::AgentSettings(args) => agent_settings(&args).await,
+    }
+}
+
+/// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
+fn print<T: DeserializeOwned>(
+    output: &Output,
+    answered: Value,
+    in_words: impl FnOnce(T) -> Result<Vec<String>, Failure>,
+) -> Result<(), Failure> {
+    if output.json {
+        return answer(&answered.to_string());
+    }
+    in_words(serde_json::from_value(answered)?)?.iter().try_for_each(|line| answer(&plain(line)))
+}
+
+async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failure> {
+    let client = Client::of(data_dir(&output.local.dir)?);
+    print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| match explained {
+        Explained::Nobody => Err(Failure::not_now("no user of a domain has this name")),
+        Explained::Several => Err(Failure::not_now("more than one user has this name; use DOMAIN\\name or the user principal name")),
+        Explained::One { dn, rules, shadow, remarks } => {
+            let rules = rules.into_iter().map(|rule| {
+                let place = if rule.everywhere { "everywhere" } else { "at the sites only" };
+                let effect = if rule.decides { "" } else { "; another rule is as strict or stricter" };
+                format!("  {} (from {}, {place}{effect})", rule.text, rule.from)
+            });
+            let shadow = shadow.map(|name| format!("The policy {name} is in shadow mode, and would take over if it were on."));
+            Ok(std::iter::once(dn).chain(rules).chain(shadow).chain(remarks).collect())
+        }
+    })
+}
+
+async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), Failure> {
+    let group = DistinguishedName::parse(group).map_err(|error| Failure::usage(format!("--group: {error}")))?;
+    let client = Client::of(data_dir(&output.local.dir)?);
+    let present: RealmConfig = client.get("/api/v1/config").await?;
+    let config = folder::read(tree)?.parse(&present)?.config;
+    let answered = client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
+    print(output, answered, |Effects { effects }| {
+        let none = effects.is_empty().then(|| format!("{group} has no members."));
+        Ok(effects.iter().map(ToString::to_string).chain(none).collect())
+    })
+}
+
+async fn controllers(output: &Output) -> Result<(), Failure> {
+    let client = Client::of(data_dir(&output.local.dir)?);
+    print(output, client.get(CONTROLLERS).await?, |Controllers { domains, .. }| {
+        let mut lines = Vec::new();
+        for domain in &domains {
+            let version = domain.status.version.as_ref().map_or("none yet".to_owned(), ToString::to_string);
+            lines.push(format!("{}: rules {version} in {}", domain.domain, domain.status.container));
+            lines.extend(domain.status.controllers.iter().map(|one| format!("  {} {}", one.name, one.enforcement)));
+            lines.extend(domain.findings().map(|finding| format!("{} {}", finding.what, finding.remedy)));
+        }
+        lines.extend(domains.is_empty().then(|| "No domain's controllers get the password rules; see docs/controllers.md.".to_owned()));
+        Ok(lines)
+    })
+}
+
+async fn agent_settings(AgentSettingsArgs { local, alias }: &AgentSettingsArgs) -> Result<(), Failure> {
+    let client = Client::of(data_dir(&local.dir)?);
+    let config: RealmConfig = client.get("/api/v1/config").await?;
+    let connection = connection_of(&config, alias)?.id;
+    let mut domains = config.general.passwords.controllers.iter();
+    let domain = domains.find(|domain| config.is_one_domain(domain.connection, connection)).ok_or_else(|| {
+        Failure::usage(format!(
+            "the controllers of {} do not get the rules yet; name their container under Passwords on the Admin site, or in passwords.toml",
+            plain(alias)
+        ))
+    })?;
+    let Controllers { realm, authority, .. } = client.get(CONTROLLERS).await?;
+    let [realm, key, container] =
+        [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()].map(toml::Value::String);
+    answer(&format!(
+        "# The agent takes only rules that this realm has signed. The file holds no secret.\nrealm = {realm}\nrealm_key = {key}\ncontainer = {container}"
+    ))
+}

@@ -1,0 +1,53 @@
+//! What the realm remembers of the passwords that a user has set at the sites, if a password policy needs it.
+
+use crate::authentication::secret::Password;
+use crate::types::ids::KeyedHash;
+use crate::types::time::Timestamp;
+use argon2::{Algorithm, Argon2, Params, Version};
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+use zeroize::Zeroizing;
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PasswordRecord {
+    /// Keyed hashes of the [`stretched`] passwords, the latest first.
+    pub latest: Vec<KeyedHash>,
+    /// Set if the latest password was long enough for a longer age.
+    pub long: Option<LongPassword>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LongPassword {
+    /// Its `pwdLastSet`. Another time in the directory means that the user has set another password elsewhere.
+    pub set: Timestamp,
+    /// The greatest length of the rule on age that it reached. Its real length is not kept.
+    pub at_least: u32,
+}
+
+impl PasswordRecord {
+    /// The most passwords of one user.
+    pub const MOST: u32 = 50;
+
+    /// How many passwords ago the user had this one: 1 is the latest.
+    #[must_use]
+    pub fn used_before(&self, password: KeyedHash) -> Option<u32> {
+        let is_it = |earlier: &KeyedHash| bool::from(earlier.0.ct_eq(&password.0));
+        (1..).zip(&self.latest).filter(|(_, earlier)| is_it(earlier)).map(|(ago, _)| ago).min()
+    }
+
+    /// The length that the password set at this time is known to have.
+    #[must_use]
+    pub fn length_of(&self, set: Timestamp) -> Option<u32> {
+        self.long.filter(|long| long.set == set).map(|long| long.at_least)
+    }
+}
+
+/// Argon2id of a password, salted with its user, so that even a holder of the realm's key guesses slowly. `None` if
+/// memory is short. Other parameters would make every remembered password unknown.
+#[must_use]
+pub fn stretched(password: &Password, user: KeyedHash) -> Option<Zeroizing<[u8; 32]>> {
+    let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, Params::new(19 * 1024, 2, 1, None).ok()?);
+    let mut hash = Zeroizing::new([0; 32]);
+    argon2.hash_password_into(password.expose().as_bytes(), &user.0, &mut *hash).ok()?;
+    Some(hash)
+}

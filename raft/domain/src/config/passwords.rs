@@ -1,0 +1,142 @@
+//! The realm's settings for passwords: password policies, word lists, and the domains whose controllers enforce them.
+
+mod check;
+
+pub use check::PasswordFault;
+
+use super::RealmConfig;
+use crate::directory::DistinguishedName;
+use crate::policy::password_policy::{Mode, PasswordPolicy, PasswordScope};
+use crate::policy::scope::UserScope;
+use crate::types::ids::{ConnectionId, RealmId};
+use passquorum_rules::controller::published::{self, OnFailure, RuleSet};
+use passquorum_rules::rule::Rule;
+use passquorum_rules::scope::{Choice, Scope};
+use passquorum_rules::words::WordLists;
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct PasswordSettings {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub controllers: Vec<ControllerSettings>,
+    /// In order. The rules of the management policies come after all of these.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub policies: Vec<PasswordPolicy>,
+    #[serde(skip_serializing_if = "WordLists::is_empty")]
+    pub word_lists: WordLists,
+}
+
+/// A domain whose controllers get the rules.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ControllerSettings {
+    pub connection: ConnectionId,
+    /// The object that holds the rules. It is created if it is missing, but its parent must exist.
+    pub container: DistinguishedName,
+    #[serde(default)]
+    pub on_failure: OnFailure,
+    /// Whether the leader leaves the controllers unasked, and knows only what their agents report.
+    #[serde(default)]
+    pub without_proof: bool,
+}
+
+impl PasswordSettings {
+    /// The most bytes of all word lists. They are part of each revision of the configuration.
+    pub const MOST_LIST_BYTES: usize = 500_000;
+
+    #[must_use]
+    pub fn is_usual(&self) -> bool {
+        self.controllers.is_empty() && self.policies.is_empty() && self.word_lists.is_empty()
+    }
+
+    /// The policies that are not off.
+    pub fn active(&self) -> impl Iterator<Item = &PasswordPolicy> {
+        self.policies.iter().filter(|policy| policy.mode != Mode::Off)
+    }
+
+    /// Whether any policy, even one that is off, needs to know about earlier passwords.
+    pub(crate) fn needs_records(&self) -> bool {
+        let has_lengths = |policy: &PasswordPolicy| policy.age().is_some_and(|age| !age.by_length.is_empty());
+        self.policies.iter().any(|policy| policy.remembered() > 0 || has_lengths(policy))
+    }
+}
+
+impl RealmConfig {
+    /// Whether any rule needs the list of breached passwords.
+    #[must_use]
+    pub fn refuses_breached(&self) -> bool {
+        self.policies.iter().any(|policy| policy.refuses_breached())
+            || self.general.passwords.active().any(PasswordPolicy::refuses_breached)
+    }
+
+    /// The password policies that are not off, each with its scopes in the domain of a connection. A scope counts for
+    /// the whole domain, whichever of its connections it names: a controller knows no connections.
+    pub fn password_scopes(&self, connection: ConnectionId) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
+        let all = self.general.passwords.active();
+        let scoped = all.flat_map(|policy| policy.scope.iter().map(move |scope| (policy, scope)));
+        scoped.filter(move |(_, scope)| self.is_one_domain(scope.connection, connection))
+    }
+
+    /// The password policies of a user who belongs to these groups and OUs. If none is enforced, the rules of the
+    /// management policy hold.
+    #[must_use]
+    pub fn password_policies_of(
+        &self,
+        connection: ConnectionId,
+        belongs_to: &[DistinguishedName],
+    ) -> Choice<&PasswordPolicy> {
+        let scopes = self.password_scopes(connection);
+        let including = scopes.filter(|(_, scope)| scope.names().includes(|name| belongs_to.contains(name)));
+        Choice::among(including.map(|(policy, _)| policy), |policy| policy.mode == Mode::Shadow)
+    }
+
+    /// What the controllers of a domain get. The caller adds the list of breached passwords.
+    #[must_use]
+    pub fn rule_set(&self, realm: RealmId, domain: &ControllerSettings) -> RuleSet {
+        let text = |names: &[DistinguishedName]| names.iter().map(ToString::to_string).collect();
+        let own = self.password_scopes(domain.connection).map(|(policy, scope)| {
+            for_controllers(policy, Scope::Both { ous: text(&scope.ous), groups: text(&scope.groups) })
+        });
+        let either = |scope: &UserScope| Scope::Either {
+            ous: text(&scope.allowed_ous),
+            groups: text(&scope.allowed_groups),
+            denied_ous: text(&scope.denied_ous),
+            denied_groups: text(&scope.denied_groups),
+        };
+        let carried = self.policies.iter().flat_map(|policy| {
+            let here = policy.scope.iter().filter(|scope| self.is_one_domain(scope.connection, domain.connection));
+            here.map(|scope| for_controllers(&policy.password_policy(), either(scope)))
+        });
+        let policies: Vec<_> = own.chain(carried).collect();
+        let is_named = |name: &String| {
+            let mut rules = policies.iter().flat_map(|policy| &policy.rules);
+            rules.any(|rule| matches!(rule, Rule::Dictionary(rule) if rule.lists.contains(name)))
+        };
+        let mut lists = self.general.passwords.word_lists.clone();
+        lists.retain(|name, _| is_named(name));
+        RuleSet { on_failure: domain.on_failure, policies, lists, ..no_rules(realm, &domain.container) }
+    }
+}
+
+/// What controllers get when they are to enforce nothing any more.
+#[must_use]
+pub fn no_rules(realm: RealmId, container: &DistinguishedName) -> RuleSet {
+    RuleSet {
+        realm: realm.to_string(),
+        container: container.to_string(),
+        on_failure: OnFailure::Open,
+        policies: Vec::new(),
+        lists: WordLists::new(),
+        breaches: None,
+    }
+}
+
+fn for_controllers(policy: &PasswordPolicy, scope: Scope) -> published::Policy {
+    let everywhere = policy.rules.iter().filter(|rule| rule.holds_everywhere());
+    let rules = everywhere.map(|rule| rule.rule.clone()).collect();
+    published::Policy { name: policy.name.clone(), shadow: policy.mode == Mode::Shadow, scope, rules }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,225 @@
+//! Password policies: whom each is for, its rules with their texts, and how they add to the rules of the domain.
+
+use super::ManagementPolicy;
+use crate::directory::{DistinguishedName, DomainPasswordRules};
+use crate::types::ids::{ConnectionId, PolicyId};
+use crate::types::translations::Translations;
+use passquorum_rules::requirement::Requirement;
+use passquorum_rules::rule::{AgeRule, ComplexityRule, Rule};
+use passquorum_rules::scope::Scope;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PasswordPolicy {
+    pub id: PolicyId,
+    pub name: String,
+    pub mode: Mode,
+    /// At most one entry for each connection.
+    pub scope: Vec<PasswordScope>,
+    pub rules: Vec<PolicyRule>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message: Option<PolicyMessage>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Mode {
+    Off,
+    /// It refuses nothing, and records what it would refuse.
+    Shadow,
+    On,
+}
+
+impl fmt::Display for Mode {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Off => "off",
+            Self::Shadow => "shadow",
+            Self::On => "on",
+        })
+    }
+}
+
+/// The users of one domain who are below one of the OUs and in one of the groups. An empty list excludes no user.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PasswordScope {
+    pub connection: ConnectionId,
+    #[serde(default)]
+    pub ous: Vec<DistinguishedName>,
+    #[serde(default)]
+    pub groups: Vec<DistinguishedName>,
+}
+
+impl PasswordScope {
+    #[must_use]
+    pub fn names(&self) -> Scope<&DistinguishedName> {
+        Scope::Both { ous: self.ous.iter().collect(), groups: self.groups.iter().collect() }
+    }
+}
+
+/// A rule with its place and its words.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PolicyRule {
+    pub rule: Rule,
+    /// Whether domain controllers leave it out although they could check it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sites_only: bool,
+    /// What users read instead of the built-in words.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub text: String,
+    #[serde(default, skip_serializing_if = "Translations::is_empty")]
+    pub texts: Translations,
+}
+
+impl PolicyRule {
+    #[must_use]
+    pub fn holds_everywhere(&self) -> bool {
+        !self.sites_only && self.rule.can_hold_everywhere()
+    }
+}
+
+impl From<Rule> for PolicyRule {
+    fn from(rule: Rule) -> Self {
+        Self { rule, sites_only: false, text: String::new(), texts: Translations::default() }
+    }
+}
+
+/// A text beside the rules. It checks nothing.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PolicyMessage {
+    pub text: String,
+    #[serde(default, skip_serializing_if = "Translations::is_empty")]
+    pub texts: Translations,
+    /// Whether users read it instead of the rules, also when a password is refused.
+    #[serde(default)]
+    pub hides_rules: bool,
+}
+
+impl PasswordPolicy {
+    /// A policy that is on and has these rules. The caller knows whom it is for.
+    pub fn of_rules(id: PolicyId, name: &str, rules: impl IntoIterator<Item = Rule>) -> Self {
+        let rules = rules.into_iter().map(PolicyRule::from).collect();
+        Self { id, name: name.to_owned(), mode: Mode::On, scope: Vec::new(), rules, message: None }
+    }
+
+    /// What holds for a user whom no policy is for: no rule beyond the domain's.
+    #[must_use]
+    pub fn none() -> Self {
+        Self::of_rules(PolicyId(uuid::Uuid::nil()), "", [])
+    }
+
+    pub fn bare_rules(&self) -> impl Iterator<Item = &Rule> {
+        self.rules.iter().map(|rule| &rule.rule)
+    }
+
+    /// Whether it needs the list of breached passwords.
+    #[must_use]
+    pub fn refuses_breached(&self) -> bool {
+        self.bare_rules().any(|rule| matches!(rule, Rule::Breached(_)))
+    }
+
+    /// How many earlier passwords it refuses.
+    #[must_use]
+    pub fn remembered(&self) -> u32 {
+        let of_rule = |rule: &Rule| if let Rule::History(rule) = rule { rule.remembered } else { 0 };
+        self.bare_rules().map(of_rule).max().unwrap_or_default()
+    }
+
+    /// Its rule on age. It has at most one.
+    #[must_use]
+    pub fn age(&self) -> Option<&AgeRule> {
+        self.bare_rules().find_map(|rule| if let Rule::Age(rule) = rule { Some(rule) } else { None })
+    }
+
+    /// Its requirements and those of the domain, in the order in which a page shows them.
+    #[must_use]
+    pub fn with_domain(&self, domain: Option<&DomainPasswordRules>) -> Vec<InForce<'_>> {
+        let own = self.rules.iter().flat_map(|rule| rule.rule.requirements().into_iter().map(move |one| (one, Some(rule))));
+        let length = domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(Requirement::MinLength);
+        let complexity = domain.filter(|domain| domain.complexity).map(|_| Rule::Complexity(ComplexityRule::OF_DOMAIN));
+        let of_domain = length.into_iter().chain(complexity.iter().flat_map(Rule::requirements)).map(|one| (one, None));
+        let mut all: Vec<_> = own.chain(of_domain).collect();
+        all.sort_by_key(|(requirement, _)| place(requirement));
+        let in_force = |(at, (requirement, rule)): (usize, &(Requirement, _))| {
+            let is_stricter = |(other_at, (other, _)): (usize, &(Requirement, _))| {
+                is_stricter(other, requirement) || other == requirement && other_at < at
+            };
+            let decides = !all.iter().enumerate().any(is_stricter);
+            InForce { requirement: requirement.clone(), rule: *rule, decides }
+        };
+        all.iter().enumerate().map(in_force).collect()
+    }
+}
+
+/// A requirement that holds for a user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InForce<'p> {
+    pub requirement: Requirement,
+    /// The rule that it comes from; `None` if it comes from the domain.
+    pub rule: Option<&'p PolicyRule>,
+    /// False if another requirement is stricter, or says the same.
+    pub decides: bool,
+}
+
+fn place(requirement: &Requirement) -> u8 {
+    match requirement {
+        Requirement::MinLength(_) => 0,
+        Requirement::MaxLength(_) => 1,
+        Requirement::Kinds(_) => 2,
+        Requirement::NoNames => 3,
+        _ => 4,
+    }
+}
+
+fn is_stricter(one: &Requirement, other: &Requirement) -> bool {
+    match (one, other) {
+        (Requirement::MinLength(one), Requirement::MinLength(other)) => one > other,
+        (Requirement::MaxLength(one), Requirement::MaxLength(other)) => one < other,
+        (Requirement::Kinds(one), Requirement::Kinds(other)) => one > other,
+        _ => false,
+    }
+}
+
+impl ManagementPolicy {
+    /// The password policy that its rules stand for. It holds for the users whom this policy serves, unless another
+    /// password policy is for them.
+    #[must_use]
+    pub fn password_policy(&self) -> PasswordPolicy {
+        PasswordPolicy::of_rules(self.id, &self.name, self.password_rules.iter().map(Rule::from))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::directory::RulesSource;
+    use passquorum_rules::rule::LengthRule;
+
+    #[test]
+    fn the_stricter_of_policy_and_domain_decides_and_of_two_equal_ones_the_policys() {
+        let rules = [
+            Rule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: true }),
+            Rule::Length(LengthRule { min: 12, max: 64 }),
+        ];
+        let policy = PasswordPolicy::of_rules(PolicyId(uuid::Uuid::nil()), "", rules);
+        let domain =
+            DomainPasswordRules { source: RulesSource::Domain, min_length: 8, complexity: true, history: 5 };
+        let all = policy.with_domain(Some(&domain)).into_iter();
+        let seen: Vec<_> = all.map(|one| (one.requirement, one.rule.is_some(), one.decides)).collect();
+        let expected = [
+            (Requirement::MinLength(12), true, true),
+            (Requirement::MinLength(8), false, false),
+            (Requirement::MaxLength(64), true, true),
+            (Requirement::Kinds(2), true, false),
+            (Requirement::Kinds(3), false, true),
+            (Requirement::NoNames, true, true),
+            (Requirement::NoNames, false, false),
+        ];
+        assert_eq!(seen, expected);
+    }
+}

@@ -1,0 +1,67 @@
+//! The domain controllers as the Admin site, `status` and the API show them, and their problems with remedies.
+
+use super::findings::{Finding, Severity};
+use crate::state::State;
+use crate::state::controllers::{ControllerStatus, DomainStatus, Enforcement};
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DomainControllers {
+    /// The alias of the connection.
+    pub domain: String,
+    #[serde(flatten)]
+    pub status: DomainStatus,
+}
+
+impl DomainControllers {
+    /// The domains that the leader has looked at.
+    #[must_use]
+    pub fn of(state: &State) -> Vec<Self> {
+        let named = |(connection, status): (_, &DomainStatus)| {
+            let domain = state.config()?.connection(connection)?.alias.clone();
+            Some(Self { domain, status: status.clone() })
+        };
+        state.controllers().filter_map(named).collect()
+    }
+
+    pub fn findings(&self) -> impl Iterator<Item = Finding> {
+        let trouble = self.status.trouble.iter().map(|why| {
+            let what = format!("The controllers of {} do not get the present password rules.", self.domain);
+            Finding::new(Severity::Warning, what, why)
+        });
+        trouble.chain(self.status.controllers.iter().flat_map(of_controller))
+    }
+}
+
+fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding> {
+    let ControllerStatus { name, enforcement, agent_runs, problems } = controller;
+    let advice = match enforcement {
+        Enforcement::Enforces => None,
+        Enforcement::RefusesEverything => Some((
+            Severity::Bad,
+            "Run passquorum-agent status there. Its rules are unusable and it fails closed, or Samba's check password script names a missing program.",
+        )),
+        Enforcement::DoesNotEnforce => Some((
+            Severity::Warning,
+            "Users can set any password there. Install the agent and the filter as docs/controllers.md says, or run passquorum-agent status there.",
+        )),
+        Enforcement::OldRules => Some((
+            Severity::Warning,
+            "After a change this lasts until the domain has replicated it. If it lasts longer, run passquorum-agent status there.",
+        )),
+        Enforcement::NotProved => {
+            Some((Severity::Note, "Its agent reports the present rules. Try a password that they refuse there by hand."))
+        }
+    };
+    let state = advice.map(|(severity, remedy)| {
+        Finding::new(severity, format!("The domain controller {name} {enforcement}."), remedy)
+    });
+    let agent = (!agent_runs && *enforcement != Enforcement::DoesNotEnforce).then(|| {
+        let what = format!("The agent on {name} does not run, so changes of rules and groups do not reach that controller.");
+        Finding::new(Severity::Warning, what, "Start the service passquorum-agent there.")
+    });
+    let problems = problems.iter().map(move |problem| {
+        Finding::new(Severity::Warning, format!("The domain controller {name} has a problem."), problem)
+    });
+    state.into_iter().chain(agent).chain(problems)
+}

@@ -1,0 +1,73 @@
+//! What the state keeps for password policies: the users' earlier passwords, and the status of the domain controllers.
+
+use super::Change;
+use crate::authentication::password_record::{LongPassword, PasswordRecord};
+use crate::state::audit::AuditEvent;
+use crate::state::controllers::DomainStatus;
+use crate::state::outcome::{Effect, Outcome};
+use crate::state::{CellKey, State};
+use crate::types::ids::{ConnectionId, KeyedHash};
+
+impl State {
+    #[must_use]
+    pub fn password_record(&self, subject: KeyedHash) -> Option<&PasswordRecord> {
+        self.password_records.get(&subject)
+    }
+
+    /// Whether it has earlier passwords that no policy needs any more.
+    pub(super) fn has_needless_passwords(&self) -> bool {
+        let is_needed = self.config.as_ref().is_none_or(|config| config.general.passwords.needs_records());
+        !is_needed && !self.password_records.is_empty()
+    }
+
+    /// The domains whose controllers have rules of this realm.
+    pub fn controllers(&self) -> impl Iterator<Item = (ConnectionId, &DomainStatus)> {
+        self.controllers.iter().map(|(connection, status)| (*connection, status))
+    }
+}
+
+impl Change<'_> {
+    /// Puts these passwords before the remembered ones, and keeps the first `keep` different ones.
+    pub(super) fn remember_passwords(
+        &mut self,
+        subject: KeyedHash,
+        newest: Vec<KeyedHash>,
+        keep: u32,
+        long: Option<LongPassword>,
+    ) -> Outcome {
+        let earlier = self.state.password_records.remove(&subject).unwrap_or_default().latest;
+        let mut latest = Vec::new();
+        for password in newest.into_iter().chain(earlier) {
+            if latest.len() < keep.min(PasswordRecord::MOST) as usize && !latest.contains(&password) {
+                latest.push(password);
+            }
+        }
+        if !latest.is_empty() || long.is_some() {
+            self.state.password_records.insert(subject, PasswordRecord { latest, long });
+        }
+        self.touch(CellKey::PasswordRecord(subject));
+        Ok(Effect::Done)
+    }
+
+    pub(super) fn forget_passwords(&mut self) {
+        if self.state.has_needless_passwords() {
+            for subject in std::mem::take(&mut self.state.password_records).keys() {
+                self.touch(CellKey::PasswordRecord(*subject));
+            }
+        }
+    }
+
+    pub(super) fn record_controllers(&mut self, connection: ConnectionId, status: Option<DomainStatus>) -> Outcome {
+        let before = self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
+        self.touch(CellKey::Controllers(connection));
+        let Some(status) = status else { return Ok(Effect::Done) };
+        for now in &status.controllers {
+            if !before.iter().any(|one| one.name == now.name && one.enforcement == now.enforcement) {
+                let (controller, enforcement) = (now.name.clone(), now.enforcement);
+                self.audit(AuditEvent::ControllerChanged { controller, enforcement }, None);
+            }
+        }
+        self.state.controllers.insert(connection, status);
+        Ok(Effect::Done)
+    }
+}

@@ -1,0 +1,184 @@
+//! Whether the domain controllers enforce the password rules. The leader finds out and commits each change, so every
+//! node shows the same.
+
+use crate::directory::DistinguishedName;
+use crate::types::time::Timestamp;
+use passquorum_rules::controller::published::Version;
+use passquorum_rules::controller::report::{self, AgentReport};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// The controllers of one domain.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DomainStatus {
+    /// The object that holds the rules.
+    pub container: DistinguishedName,
+    /// The rules that the leader wrote last.
+    pub version: Option<Version>,
+    /// When the leader signed them.
+    pub issued: Option<Timestamp>,
+    /// Why the leader cannot write the present rules, or cannot list the controllers.
+    pub trouble: Option<String>,
+    pub controllers: Vec<ControllerStatus>,
+}
+
+impl DomainStatus {
+    /// The status before the leader's first look.
+    #[must_use]
+    pub fn unknown(container: DistinguishedName) -> Self {
+        Self { container, version: None, issued: None, trouble: None, controllers: Vec::new() }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ControllerStatus {
+    /// Its DNS name.
+    pub name: String,
+    pub enforcement: Enforcement,
+    pub agent_runs: bool,
+    /// What its agent reports, and why there is no proof.
+    pub problems: Vec<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Enforcement {
+    /// It refused a password by the present rules and accepted another.
+    Enforces,
+    OldRules,
+    DoesNotEnforce,
+    RefusesEverything,
+    /// Its agent reports the present rules, but the controller gave no proof.
+    NotProved,
+}
+
+impl Enforcement {
+    pub const ALL: [Self; 5] =
+        [Self::Enforces, Self::OldRules, Self::DoesNotEnforce, Self::RefusesEverything, Self::NotProved];
+
+    /// Its name in metrics and in the API.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Enforces => "enforces",
+            Self::OldRules => "old-rules",
+            Self::DoesNotEnforce => "does-not-enforce",
+            Self::RefusesEverything => "refuses-everything",
+            Self::NotProved => "not-proved",
+        }
+    }
+}
+
+impl fmt::Display for Enforcement {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Enforces => "enforces the password rules",
+            Self::OldRules => "runs old password rules",
+            Self::DoesNotEnforce => "does not enforce the password rules",
+            Self::RefusesEverything => "refuses every password",
+            Self::NotProved => "gives no proof that it enforces the password rules",
+        })
+    }
+}
+
+/// What the leader has learned about a writable controller.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Sighting {
+    pub name: String,
+    /// Samba is known to ask its check when it validates a password. For Windows that is open.
+    pub is_samba: bool,
+    pub report: Option<AgentReport>,
+    /// Its answers to the probe, or why there are none. `None` if the leader is not to ask.
+    pub answers: Option<Result<Answers, String>>,
+}
+
+/// Which passwords of the probe a controller accepted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Answers {
+    pub acceptable: bool,
+    pub unacceptable: bool,
+    pub has_version: bool,
+    pub agent_runs: bool,
+}
+
+/// The most problems of one controller, and the most characters of one. An agent's text goes into the log.
+const MOST_PROBLEMS: usize = 5;
+const LONGEST_PROBLEM: usize = 400;
+
+impl Sighting {
+    /// The controller's own answers count first. The report counts only where they prove nothing.
+    #[must_use]
+    pub fn judged(self, present: &Version, now: Timestamp) -> ControllerStatus {
+        let report = self.report.as_ref();
+        let answers = self.answers.clone().and_then(Result::ok);
+        let proof = answers.filter(|answers| answers.acceptable && !answers.unacceptable);
+        let reported = report.filter(|report| report.filter_is_active != Some(false)).and_then(|one| one.version.as_ref());
+        let enforcement = match (answers, proof, reported) {
+            (_, Some(Answers { has_version: true, .. }), _) => Enforcement::Enforces,
+            (_, Some(_), _) => Enforcement::OldRules,
+            (Some(Answers { acceptable: false, .. }), ..) => Enforcement::RefusesEverything,
+            (Some(_), ..) if self.is_samba => Enforcement::DoesNotEnforce,
+            (.., None) => Enforcement::DoesNotEnforce,
+            (.., Some(version)) if version != present => Enforcement::OldRules,
+            (.., Some(_)) => Enforcement::NotProved,
+        };
+        let is_recent = |report: &AgentReport| (now.0 / 1000).saturating_sub(report.written) < 2 * report::EVERY.as_secs();
+        let reports_running = || report.is_some_and(|report| report.runs && is_recent(report));
+        let agent_runs = proof.map_or_else(reports_running, |proof| proof.agent_runs);
+        let unasked = self.answers.and_then(Result::err);
+        let problems = unasked.iter().chain(report.into_iter().flat_map(|report| &report.problems));
+        let plain = |problem: &String| problem.chars().filter(|c| !c.is_control()).take(LONGEST_PROBLEM).collect();
+        let problems = problems.take(MOST_PROBLEMS).map(plain).collect();
+        ControllerStatus { name: self.name, enforcement, agent_runs, problems }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn version(text: &str) -> Version {
+        serde_json::from_value(text.into()).unwrap()
+    }
+
+    fn report(has: Option<&str>, filter_is_active: Option<bool>) -> Option<AgentReport> {
+        let (release, problems) = (String::new(), Vec::new());
+        Some(AgentReport { release, written: 0, runs: true, version: has.map(version), filter_is_active, problems })
+    }
+
+    fn judged(is_samba: bool, report: Option<AgentReport>, accepted: Option<[bool; 4]>, hours: u64) -> (Enforcement, bool) {
+        let answers = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| Answers {
+            acceptable,
+            unacceptable,
+            has_version,
+            agent_runs,
+        });
+        let answers = Some(answers.ok_or_else(|| "no answer".to_owned()));
+        let sighting = Sighting { name: "dc".into(), is_samba, report, answers };
+        let status = sighting.judged(&version("new"), Timestamp(hours * 3_600_000));
+        (status.enforcement, status.agent_runs)
+    }
+
+    #[test]
+    fn a_controllers_answers_count_more_than_its_agents_report() {
+        let by = |accepted| judged(true, report(Some("new"), Some(true)), Some(accepted), 0);
+        assert_eq!(by([true, false, true, true]), (Enforcement::Enforces, true));
+        assert_eq!(by([true, false, true, false]), (Enforcement::Enforces, false));
+        assert_eq!(by([true, false, false, true]).0, Enforcement::OldRules);
+        assert_eq!(by([true; 4]).0, Enforcement::DoesNotEnforce);
+        assert_eq!(by([false; 4]).0, Enforcement::RefusesEverything);
+    }
+
+    #[test]
+    fn a_windows_controller_that_accepts_everything_and_a_silent_one_are_judged_by_their_reports() {
+        for (is_samba, accepted) in [(false, Some([true; 4])), (true, None)] {
+            let by = |report, hours| judged(is_samba, report, accepted, hours);
+            assert_eq!(by(report(Some("new"), None), 1), (Enforcement::NotProved, true));
+            assert_eq!(by(report(Some("new"), None), 2), (Enforcement::NotProved, false));
+            assert_eq!(by(report(Some("old"), None), 0).0, Enforcement::OldRules);
+            for without in [None, report(None, None), report(Some("new"), Some(false))] {
+                assert_eq!(by(without, 0).0, Enforcement::DoesNotEnforce);
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+//! Makes users change passwords that are older than their password policy allows. The domain then demands a new one at
+//! the next logon, wherever that is. Accounts whose password never expires, and the realm's access accounts, are left alone.
+
+use crate::failure::Failure;
+use crate::people::{self, passwords::age};
+use crate::ports::Ports;
+use crate::run::{TicketEnd, TicketedChange, carry_out};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{ListedUser, UserRef};
+use passquorum_domain::ports::{Listing, fresh_uuid};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::daily_task::TaskCount;
+use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ConnectionId, TicketId};
+use std::sync::Arc;
+
+/// Handles one domain, as long as this node leads and the configuration stays. The next run does the rest.
+pub(super) async fn expire(ports: &Ports, connection: ConnectionId, leads: impl Fn() -> bool) -> Result<TaskCount, Failure> {
+    let config = ports.current_config().await?;
+    let may_be_old = |user: &ListedUser| user.password_set.is_some_and(|set| age::possible_ends(&config, set).any(|end| end <= ports.now()));
+    let mut pages = ports.directories.open(connection).await?.list(&Listing { expiry: true, ..Listing::default() }).await?;
+    let mut candidates = Vec::new();
+    while let Some(page) = pages.next().await? {
+        candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
+    }
+    let (mut counted, mut in_shadow) = (TaskCount::default(), 0_u64);
+    for user in candidates {
+        if !leads() || ports.local_config().is_none_or(|now| now.revision != config.revision) {
+            return Err(Failure::new(ErrorCode::ConditionFailed));
+        }
+        match expire_one(ports, &config, &user).await {
+            Ok(Age::Allowed) => {}
+            Ok(Age::TooOldInShadow) => in_shadow += 1,
+            Ok(Age::Expired) => counted.people += 1,
+            Err(failure) if failure.code == ErrorCode::DirectoryUnreachable => return Err(failure),
+            Err(failure) => {
+                tracing::warn!(user = %user.guid, %failure, "cannot make a user change a password that is too old");
+                counted.failed += 1;
+            }
+        }
+    }
+    if in_shadow > 0 {
+        tracing::info!(users = in_shadow, "password policies in shadow mode would make users change their passwords");
+    }
+    Ok(counted)
+}
+
+enum Age {
+    Allowed,
+    TooOldInShadow,
+    Expired,
+}
+
+async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<Age, Failure> {
+    let Some(matches) = people::matches_of(ports, config, user).await? else { return Ok(Age::Allowed) };
+    let (matched, status) = (&matches.first, matches.first.record.status);
+    if status.disabled || status.must_change_password || matches.is_access_account(config) {
+        return Ok(Age::Allowed);
+    }
+    let ends = age::ends(ports, config, matched).await?;
+    let is_over = |end| end <= ports.now();
+    if !ends.enforced.is_some_and(is_over) {
+        return Ok(if ends.shadow.is_some_and(is_over) { Age::TooOldInShadow } else { Age::Allowed });
+    }
+    let change = TicketedChange {
+        actor: Actor::Realm,
+        subject: people::subject(ports, user.guid)?,
+        ticket: TicketId(fresh_uuid(&*ports.entropy)),
+        kind: TicketKind::MustChange,
+        note: format!("{}: the password is older than its password policy allows", matched.record.account),
+        notice: None,
+    };
+    let (directory, user) = (Arc::clone(&matched.directory), matched.record.user.clone());
+    match carry_out(ports, change, async move { directory.set_must_change(&user).await }).await? {
+        TicketEnd::Done(()) => Ok(Age::Expired),
+        TicketEnd::Refused(error) => Err(error.into()),
+        TicketEnd::NotOpened(failure) => Err(failure),
+        TicketEnd::Unknown => Err(Failure::new(ErrorCode::UnknownOutcome)),
+    }
+}

@@ -1,0 +1,154 @@
+//! The page *Passwords*: the password policies in their order, word lists, the domain controllers, and the rules of one
+//! user.
+
+pub(super) mod controllers;
+pub(super) mod policy;
+mod rule_form;
+pub(super) mod word_lists;
+
+use super::edit::{Desk, Editor, Notice};
+use super::inputs::Section;
+use super::translations::Languages;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::config::passwords::PasswordSettings;
+use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::policy::password_policy::{Mode, PasswordPolicy, PasswordScope};
+use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::controllers::Enforcement;
+use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::people::passwords::explained::{Explained, explain};
+use passquorum_sites_engine::people::passwords::wording::for_administrators;
+
+pub(super) const PART: &str = "/admin/passwords";
+
+#[derive(Template)]
+#[template(path = "admin/passwords.html")]
+struct Overview {
+    page: Page,
+    part: &'static str,
+    notice: Notice,
+    rows: Vec<Row>,
+    /// The name of each list and the number of its words.
+    lists: Vec<(String, usize)>,
+    controllers: Vec<DomainControllers>,
+    asked: Option<Asked>,
+}
+
+struct Row {
+    link: String,
+    name: String,
+    mode: Mode,
+    scope: Vec<String>,
+    rules: Vec<String>,
+    /// How many of the audit's records say that it would have refused a password.
+    would_refuse: usize,
+}
+
+/// The name whose rules were asked for, with the answer.
+struct Asked {
+    name: String,
+    answer: Result<Explained, Message>,
+}
+
+fn scope_in_words(config: &RealmConfig, scope: &PasswordScope) -> String {
+    let alias = config.connection(scope.connection).map_or("", |connection| &connection.alias);
+    let any = |names: &[DistinguishedName]| names.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join(" or ");
+    match (scope.ous.as_slice(), scope.groups.as_slice()) {
+        ([], []) => format!("All users of {alias}"),
+        (ous, []) => format!("Below {}", any(ous)),
+        ([], groups) => format!("Members of {}", any(groups)),
+        (ous, groups) => format!("Members of {} below {}", any(groups), any(ous)),
+    }
+}
+
+fn rows(config: &RealmConfig, state: &State) -> Vec<Row> {
+    let row = |policy: &PasswordPolicy, link, scope| Row {
+        link,
+        name: policy.name.clone(),
+        mode: policy.mode,
+        scope,
+        rules: for_administrators(policy),
+        would_refuse: state.audit().filter(|record| record.event == AuditEvent::PasswordWouldBeRefused(policy.id)).count(),
+    };
+    let own = config.general.passwords.policies.iter().map(|policy| {
+        let scope = policy.scope.iter().map(|scope| scope_in_words(config, scope)).collect();
+        row(policy, policy::path(policy.id), scope)
+    });
+    let carried = config.policies.iter().map(|policy| {
+        let scope = vec![format!("Users whom the management policy {} serves", policy.name)];
+        row(&policy.password_policy(), format!("/admin/policies/{}#f-length", policy.id), scope)
+    });
+    own.chain(carried).collect()
+}
+
+/// The CSS class of a controller's badge.
+pub(super) fn look_of(enforcement: &Enforcement) -> &'static str {
+    match enforcement {
+        Enforcement::Enforces => "good",
+        Enforcement::NotProved => "",
+        Enforcement::OldRules => "warn",
+        Enforcement::DoesNotEnforce | Enforcement::RefusesEverything => "bad",
+    }
+}
+
+async fn page(desk: &Desk, status: StatusCode, asked: Option<Asked>) -> Result<Response, PageError> {
+    let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
+    let lists = config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
+    let overview = Overview {
+        page: desk.page("Passwords")?,
+        part: PART,
+        notice: Notice::after(desk.saved),
+        rows: rows(&config, &state),
+        lists: lists.collect(),
+        controllers: DomainControllers::of(&state),
+        asked,
+    };
+    render_as(status, &overview)
+}
+
+pub(super) async fn overview(desk: Desk) -> Result<Response, PageError> {
+    page(&desk, StatusCode::OK, None).await
+}
+
+/// Shows the rules of one user.
+pub(super) async fn of_user(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let name = form.text("name").unwrap_or("").trim();
+    let (status, answer) = match LoginName::parse(name) {
+        Ok(parsed) => (StatusCode::OK, Ok(explain(&desk.app.ports, &parsed).await?)),
+        Err(_) => (StatusCode::UNPROCESSABLE_ENTITY, Err(text::NAME_INVALID.into())),
+    };
+    page(&desk, status, Some(Asked { name: name.chars().take(LoginName::MAX).collect(), answer })).await
+}
+
+/// Every form, for the search. The form for a new policy stands in while there is none.
+pub(super) fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
+    let policies = config.general.passwords.policies.iter().map(|policy| policy::editor(policy, config, languages));
+    let mut editors: Vec<_> = policies.collect();
+    if editors.is_empty() {
+        editors.push(Editor { action: policy::NEW.to_owned(), ..policy::editor(&PasswordPolicy::none(), config, languages) });
+    }
+    editors.extend([word_lists::editor(config), controllers::editor(config)]);
+    editors
+}
+
+fn editor(title: impl Into<String>, action: impl Into<String>, sections: Vec<Section>) -> Editor {
+    Editor { title: title.into(), part: PART, action: action.into(), sections, related: Vec::new(), buttons: Vec::new() }
+}
+
+fn change(config: &RealmConfig, passwords: PasswordSettings) -> ConfigChange {
+    ConfigChange::SetGeneral(GeneralSettings { passwords: Box::new(passwords), ..config.general.clone() })
+}
+
+/// The index at the start of a path such as `[2].name`, and the rest behind its dot.
+fn indexed(path: &str) -> Option<(usize, &str)> {
+    let (index, rest) = path.strip_prefix('[')?.split_once(']')?;
+    Some((index.parse().ok()?, rest.trim_start_matches('.')))
+}

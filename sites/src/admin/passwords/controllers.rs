@@ -1,0 +1,63 @@
+//! The form that says which domains' controllers get the password rules.
+
+use super::{PART, change, indexed};
+use crate::admin::described;
+use crate::admin::edit::{Desk, Edit, Editor, Notice};
+use crate::admin::fields::Fields;
+use crate::admin::inputs::{Control, Section};
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::response::Response;
+use passquorum_domain::config::passwords::{ControllerSettings, PasswordSettings};
+use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_rules::controller::published::OnFailure;
+use passquorum_sites_engine::configuration::settings::password as settings;
+
+pub(in crate::admin) const PATH: &str = "/admin/passwords/controllers";
+
+fn prefix(connection: ConnectionId) -> String {
+    format!("controllers.{connection}")
+}
+
+pub(super) fn editor(config: &RealmConfig) -> Editor {
+    let sections = config.connections.iter().map(|connection| {
+        let stored = config.general.passwords.controllers.iter().find(|domain| domain.connection == connection.id);
+        let at = prefix(connection.id);
+        let container = Control::Line(stored.map(|domain| domain.container.to_string()).unwrap_or_default());
+        let mut inputs = vec![described::own(&at, &settings::CONTAINER, container).saying("Leave it empty to enforce the rules at the sites only.")];
+        inputs.extend(described::inputs(&at, settings::CONTROLLERS, &stored));
+        let note = "Each writable controller needs the agent and the filter. passquorum passwords agent-settings prints the agent's settings.";
+        Section::new(format!("Controllers of {}", connection.alias), note, inputs)
+    });
+    super::editor("Password rules on domain controllers", PATH, sections.collect())
+}
+
+fn read(fields: &mut Fields, connection: ConnectionId) -> Option<ControllerSettings> {
+    let at = prefix(connection);
+    let input = format!("{at}.{}", settings::CONTAINER.field);
+    let typed = Some(fields.text(&input)).filter(|typed| !typed.is_empty())?;
+    let container = DistinguishedName::parse(&typed).map_err(|error| fields.refuse(&input, &error.to_string())).ok()?;
+    let usual = ControllerSettings { connection, container, on_failure: OnFailure::Open, without_proof: false };
+    Some(described::read(fields, &at, settings::CONTROLLERS, &usual))
+}
+
+pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    editor(&config).show(&desk, config.revision, Notice::None)
+}
+
+pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    let mut fields = Fields::new(posted);
+    let controllers: Vec<_> = config.connections.iter().filter_map(|connection| read(&mut fields, connection.id)).collect();
+    let next = PasswordSettings { controllers: controllers.clone(), ..(*config.general.passwords).clone() };
+    let edit = Edit::new(&mut fields, change(&config, next))?;
+    let input_of = |field: &str| {
+        let (index, _) = indexed(field.strip_prefix("general.passwords.controllers")?)?;
+        Some(format!("{}.{}", prefix(controllers.get(index)?.connection), settings::CONTAINER.field))
+    };
+    let located = |problem: Problem| Problem { field: input_of(&problem.field).unwrap_or(problem.field), ..problem };
+    editor(&config).save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+}

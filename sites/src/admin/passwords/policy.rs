@@ -1,0 +1,188 @@
+//! The form of one password policy. Before it is saved, it can show what the change means for the members of a group.
+
+use super::{PART, change, indexed, rule_form};
+use crate::admin::confirm::{self, Step};
+use crate::admin::described;
+use crate::admin::edit::{Desk, Edit, Editor, Notice, Verdict, saved};
+use crate::admin::fields::Fields;
+use crate::admin::inputs::{Control, Input, Section};
+use crate::admin::translations::{self, Languages};
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::extract::Path;
+use axum::response::Response;
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::password_policy::{Mode, PasswordPolicy, PasswordScope, PolicyMessage};
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_sites_engine::configuration::settings::password as settings;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::passwords::what_if::what_if;
+
+pub(in crate::admin) const NEW: &str = "/admin/passwords/policies/new";
+const PLACE: &str = "place";
+const WHAT_IF: &str = "what_if";
+
+pub(super) fn path(id: PolicyId) -> String {
+    format!("{PART}/policies/{id}")
+}
+
+fn scope_field(connection: ConnectionId) -> String {
+    format!("scope.{connection}")
+}
+
+fn place_of(config: &RealmConfig, id: PolicyId) -> Option<usize> {
+    config.general.passwords.policies.iter().position(|policy| policy.id == id)
+}
+
+/// The stored policy, or a new one. As in the replaced product, a new one is for whole domains and is off.
+fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
+    let stored = config.general.passwords.policies.iter().find(|policy| policy.id == id);
+    stored.cloned().unwrap_or_else(|| {
+        let whole = |connection| PasswordScope { connection, ous: Vec::new(), groups: Vec::new() };
+        let scope = config.connections.iter().map(|connection| whole(connection.id)).collect();
+        PasswordPolicy { id, mode: Mode::Off, scope, ..PasswordPolicy::none() }
+    })
+}
+
+pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
+    let place = place_of(config, policy.id);
+    let mut first = described::inputs("", settings::POLICY, policy);
+    let hint = "1 is the first. A user gets the rules of the first policy that is on and is for them, and of no other.";
+    first.push(Input::number(PLACE, "Place in the order", hint, place.unwrap_or(config.general.passwords.policies.len()) + 1));
+    let mut sections = vec![Section::new("Password policy", "Its rules apply in addition to those of the domain.", first)];
+    sections.extend(config.connections.iter().map(|connection| {
+        let (at, scope) = (scope_field(connection.id), policy.scope.iter().find(|scope| scope.connection == connection.id));
+        let names = |setting, names: Option<&Vec<DistinguishedName>>| {
+            let lines: Vec<_> = names.into_iter().flatten().map(DistinguishedName::as_str).collect();
+            described::own(&at, setting, Control::Lines(lines.join("\n")))
+        };
+        let inputs = vec![
+            Input::check(&at, &format!("For users of {}", connection.alias), "", scope.is_some()),
+            names(&settings::OUS, scope.map(|scope| &scope.ous)),
+            names(&settings::GROUPS, scope.map(|scope| &scope.groups)),
+        ];
+        let note = "Enter one distinguished name per line. With both OUs and groups, a user needs both.";
+        Section::new(format!("Users in {}", connection.alias), note, inputs)
+    }));
+    sections.extend(rule_form::sections(&policy.rules, languages));
+    let message = policy.message.clone().unwrap_or_default();
+    let mut inputs = vec![described::own("message", &settings::MESSAGE, Control::Line(message.text.clone()))];
+    inputs.extend(languages.lines("message.texts", settings::MESSAGE.label, &message.texts));
+    inputs.extend(described::inputs("message", &[settings::HIDES_RULES], &message));
+    let section = Section::new("Message of your own", "", inputs);
+    sections.push(if policy.message.is_some() { section } else { section.folded() });
+    let hint = "A distinguished name. Before anything is saved, you see how many of its members would get which rules.";
+    sections.push(Section::new("What would change", "", vec![Input::line(WHAT_IF, "Show the effect on this group", hint, "")]));
+    let title = place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
+    let buttons = Vec::from_iter(place.map(|_| (format!("{}/remove", path(policy.id)), "Remove this policy", true)));
+    Editor { buttons, ..super::editor(title, path(policy.id), sections) }
+}
+
+/// Reads the form back. Also returns the prefix of each rule's inputs.
+fn read(fields: &mut Fields, present: &PasswordPolicy, config: &RealmConfig) -> (PasswordPolicy, Vec<String>) {
+    let mut scope = Vec::new();
+    for connection in config.connections.iter().map(|connection| connection.id) {
+        let at = scope_field(connection);
+        if fields.is_checked(&at) {
+            let [ous, groups] = ["ous", "groups"].map(|part| fields.distinguished_names(&format!("{at}.{part}")));
+            scope.push(PasswordScope { connection, ous, groups });
+        }
+    }
+    let (prefixes, rules) = rule_form::read(fields, &present.rules).into_iter().unzip();
+    let message = PolicyMessage {
+        text: fields.text("message.text"),
+        texts: translations::read(fields, "message.texts"),
+        hides_rules: fields.is_checked("message.hides_rules"),
+    };
+    let message = (message != PolicyMessage::default()).then_some(message);
+    (PasswordPolicy { scope, rules, message, ..described::read(fields, "", settings::POLICY, present) }, prefixes)
+}
+
+/// Maps a problem with the policy at this place to its input.
+fn input_of(field: &str, place: usize, policy: &PasswordPolicy, prefixes: &[String]) -> Option<String> {
+    let (_, path) = indexed(field.strip_prefix("general.passwords.policies")?).filter(|(at, path)| *at == place || *path == "name")?;
+    if let Some(rule) = path.strip_prefix("rules") {
+        return rule_form::input_of(rule, prefixes);
+    }
+    let Some((index, part)) = path.strip_prefix("scope").and_then(indexed) else { return Some(path.to_owned()) };
+    Some(format!("{}.{}", scope_field(policy.scope.get(index)?.connection), part.split('[').next()?))
+}
+
+fn parse(id: &str) -> Result<PolicyId, Failure> {
+    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+}
+
+async fn form(desk: &Desk, id: PolicyId) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    editor(&stored_or_new(&config, id), &config, &Languages::of(&desk.app)).show(desk, config.revision, Notice::None)
+}
+
+pub(in crate::admin) async fn new(desk: Desk) -> Result<Response, PageError> {
+    form(&desk, PolicyId(fresh_uuid(&*desk.app.ports.entropy))).await
+}
+
+pub(in crate::admin) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
+    let id = parse(&id)?;
+    place_of(&*desk.config().await?, id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    form(&desk, id).await
+}
+
+pub(in crate::admin) async fn save(desk: Desk, Path(id): Path<String>, Checked(posted): Checked) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    let present = stored_or_new(&config, parse(&id)?);
+    let mut fields = Fields::new(posted);
+    let (policy, prefixes) = read(&mut fields, &present, &config);
+    let mut next = (*config.general.passwords).clone();
+    next.policies.retain(|other| other.id != policy.id);
+    let place = fields.number(PLACE, 1_usize).saturating_sub(1).min(next.policies.len());
+    next.policies.insert(place, policy.clone());
+    let change = change(&config, next);
+    let notes = effects(&desk, &mut fields, &config, &change).await?;
+    let edit = Edit { notes, ..Edit::new(&mut fields, change)? };
+    let located = |problem: Problem| Problem { field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field), ..problem };
+    let editor = editor(&present, &config, &Languages::of(&desk.app));
+    editor.save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+}
+
+/// What the change means for the group that the administrator has named, if any.
+async fn effects(desk: &Desk, fields: &mut Fields, config: &RealmConfig, change: &ConfigChange) -> Result<Vec<String>, Failure> {
+    let typed = fields.text(WHAT_IF);
+    let is_asked = !typed.is_empty() && Step::of(fields) == Step::Sent;
+    let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else { return Ok(Vec::new()) };
+    let found = match DistinguishedName::parse(&typed) {
+        Ok(group) => what_if(&desk.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned()),
+        Err(error) => Err(error.to_string()),
+    };
+    Ok(match found {
+        Ok(effects) if effects.is_empty() => vec![format!("{typed} has no members.")],
+        Ok(effects) => effects.iter().map(ToString::to_string).collect(),
+        Err(why) => {
+            fields.refuse(WHAT_IF, &why);
+            Vec::new()
+        }
+    })
+}
+
+pub(in crate::admin) async fn remove(desk: Desk, Path(id): Path<String>, Checked(posted): Checked) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    let mut next = (*config.general.passwords).clone();
+    let removed = next.policies.remove(place_of(&config, parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?);
+    let editor = editor(&removed, &config, &Languages::of(&desk.app));
+    let mut fields = Fields::new(posted);
+    let edit = Edit::new(&mut fields, change(&config, next))?;
+    let note = format!("Removed: {}", editor.title);
+    match desk.propose(&edit, &note).await? {
+        Verdict::Saved(revision) => Ok(saved(PART, revision)),
+        Verdict::Back => editor.show(&desk, config.revision, Notice::None),
+        Verdict::Unconfirmed(outlook) => {
+            confirm::page(&desk, (PART, &format!("{}/remove", editor.action)), &note, (edit.base, outlook), fields.sent())
+        }
+        Verdict::Invalid(_) | Verdict::Stale(_) => {
+            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            editor.refuse(&desk, desk.config().await?.revision, why)
+        }
+    }
+}

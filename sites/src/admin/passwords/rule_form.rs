@@ -1,0 +1,167 @@
+//! Builds and reads the sections for the rules of a password policy: one for each rule that it has, and a folded one for
+//! each kind of rule that it could get.
+
+use super::indexed;
+use crate::admin::described;
+use crate::admin::fields::Fields;
+use crate::admin::inputs::{Control, Input, Section};
+use crate::admin::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
+use crate::admin::translations::{self, Languages};
+use passquorum_domain::policy::password_policy::PolicyRule;
+use passquorum_rules::facts::Attribute;
+use passquorum_rules::rule::{
+    AgeRule, BreachedRule, DictionaryRule, DisallowedRule, HistoryRule, KeyboardRule, Layout, LongerAge, PropertiesRule,
+    RepetitionRule, RequiredRule, Rule, SequenceRule, SimilarityRule, SymmetryRule,
+};
+use passquorum_sites_engine::configuration::settings::{Setting, fields_of, password as settings};
+use serde_json::{Map, Value};
+
+/// The values with which each kind of rule begins.
+fn proposed() -> [Rule; 14] {
+    let (reversed, substitutions, case_sensitive) = (true, true, false);
+    [
+        Rule::Length(DEFAULT_LENGTH),
+        Rule::Complexity(DEFAULT_COMPLEXITY),
+        Rule::Required(RequiredRule::default()),
+        Rule::Disallowed(DisallowedRule::default()),
+        Rule::Repetition(RepetitionRule { in_a_row: Some(3), anywhere: None, case_sensitive }),
+        Rule::Sequence(SequenceRule { longest: 4, case_sensitive }),
+        Rule::Keyboard(KeyboardRule { longest: 4, layouts: Layout::all() }),
+        Rule::Symmetry(SymmetryRule { refuse_whole: true, ends: None, part: None, case_sensitive }),
+        Rule::Dictionary(DictionaryRule { anywhere: true, reversed, substitutions, ..DictionaryRule::default() }),
+        Rule::Properties(PropertiesRule { attributes: Attribute::names().into(), shortest: 3, reversed, substitutions }),
+        Rule::Breached(BreachedRule {}),
+        Rule::Similarity(SimilarityRule { longest: 5 }),
+        Rule::History(HistoryRule { remembered: 24 }),
+        Rule::Age(AgeRule::default()),
+    ]
+}
+
+fn described(rule: &Rule) -> (&'static str, &'static [Setting]) {
+    match rule {
+        Rule::Length(_) => ("Length", settings::LENGTH),
+        Rule::Complexity(_) => ("Complexity", settings::COMPLEXITY),
+        Rule::Required(_) => ("Required characters", settings::REQUIRED),
+        Rule::Disallowed(_) => ("Disallowed characters", settings::DISALLOWED),
+        Rule::Repetition(_) => ("Repetition", settings::REPETITION),
+        Rule::Sequence(_) => ("Sequence", settings::SEQUENCE),
+        Rule::Keyboard(_) => ("Keyboard patterns", settings::KEYBOARD),
+        Rule::Symmetry(_) => ("Symmetry", settings::SYMMETRY),
+        Rule::Dictionary(_) => ("Dictionary", settings::WORD_RULE),
+        Rule::Properties(_) => ("User properties", settings::ATTRIBUTE_RULE),
+        Rule::Breached(_) => ("Passwords known from breaches", &[]),
+        Rule::Similarity(_) => ("Similarity to the present password", settings::SIMILARITY),
+        Rule::History(_) => ("History", settings::HISTORY),
+        Rule::Age(_) => ("Age", settings::AGE),
+    }
+}
+
+/// The place of one rule in the form.
+struct Slot {
+    /// The prefix of its inputs: the rule's name, with a number from the second of a kind on.
+    at: String,
+    rule: PolicyRule,
+    is_used: bool,
+}
+
+fn slots(rules: &[PolicyRule]) -> Vec<Slot> {
+    let has = |kind: &Rule| rules.iter().any(|one| one.rule.name() == kind.name());
+    // Short words usually count only as whole passwords and the company's anywhere, which takes two rules.
+    let spare = proposed().into_iter().filter(|kind| matches!(kind, Rule::Dictionary(_)) || !has(kind));
+    let all = rules.iter().cloned().map(|rule| (rule, true)).chain(spare.map(|rule| (rule.into(), false)));
+    let mut slots: Vec<Slot> = Vec::new();
+    for (rule, is_used) in all {
+        let name = rule.rule.name();
+        let at = match slots.iter().filter(|slot| slot.rule.rule.name() == name).count() {
+            0 => name.to_owned(),
+            before => format!("{name}-{}", before + 1),
+        };
+        slots.push(Slot { at, rule, is_used });
+    }
+    slots
+}
+
+/// The name of the rule's variant, and the fields of its settings.
+fn taken_apart(rule: &Rule) -> (String, Map<String, Value>) {
+    fields_of(rule).into_iter().next().map(|(kind, values)| (kind, fields_of(&values))).unwrap_or_default()
+}
+
+pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Section> {
+    let section = |Slot { at, rule, is_used }| {
+        let (title, own) = described(&rule.rule);
+        let mut inputs = vec![Input::check(&at, &format!("Use the rule {title}"), "", is_used)];
+        inputs.extend(described::inputs(&at, own, &taken_apart(&rule.rule).1));
+        if let Rule::Age(age) = &rule.rule {
+            let lines: Vec<_> = age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
+            let input = described::own(&at, &settings::BY_LENGTH, Control::Lines(lines.join("\n")));
+            inputs.push(input.saying("One per line, such as 16 = 365."));
+        }
+        let can_choose = rule.rule.can_hold_everywhere();
+        inputs.extend(described::inputs(&at, can_choose.then_some(settings::SITES_ONLY).as_slice(), &rule));
+        inputs.extend(described::inputs(&at, &[settings::TEXT], &rule));
+        inputs.extend(languages.lines(&format!("{at}.texts"), settings::TEXT.label, &rule.texts));
+        let note = if can_choose { "" } else { "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords." };
+        let section = Section::new(title, note, inputs);
+        if is_used { section } else { section.folded() }
+    };
+    slots(rules).into_iter().map(section).collect()
+}
+
+/// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
+pub(super) fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, PolicyRule)> {
+    let mut rules = Vec::new();
+    for Slot { at, rule: PolicyRule { rule: before, .. }, .. } in slots(present) {
+        if !fields.is_checked(&at) {
+            continue;
+        }
+        let (kind, values) = taken_apart(&before);
+        let build = |values| serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])));
+        let mut rule = described::read_as(fields, &at, described(&before).1, values, build).unwrap_or(before);
+        if let Rule::Age(age) = &mut rule {
+            age.by_length = fields.read_lines(&format!("{at}.by_length"), longer_age);
+        }
+        let (sites_only, text) = (fields.is_checked(&format!("{at}.sites_only")), fields.text(&format!("{at}.text")));
+        let texts = translations::read(fields, &format!("{at}.texts"));
+        rules.push((at, PolicyRule { rule, sites_only, text, texts }));
+    }
+    rules
+}
+
+fn longer_age(line: &str) -> Result<LongerAge, String> {
+    let step = line.split_once('=').and_then(|(length, days)| {
+        Some(LongerAge { length: length.trim().parse().ok()?, days: days.trim().parse().ok()? })
+    });
+    step.ok_or_else(|| "is not a length and a number of days, such as 16 = 365".to_owned())
+}
+
+/// Maps a problem with a rule to its input. `path` is the part after `rules`.
+pub(super) fn input_of(path: &str, prefixes: &[String]) -> Option<String> {
+    // The rule about breaches is the only one that has no settings and can still be refused.
+    let Some((index, rest)) = indexed(path) else { return Some("breached".to_owned()) };
+    let at = prefixes.get(index)?;
+    let field = rest.strip_prefix("rule").unwrap_or(rest).trim_start_matches('.').split('[').next()?;
+    Some(if matches!(field, "" | "layouts") { at.clone() } else { format!("{at}.{field}") })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admin::inputs::posted;
+    use passquorum_domain::types::language::Language;
+    use passquorum_rules::corpus::Corpus;
+
+    #[test]
+    fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
+        let by_length = vec![LongerAge { length: 16, days: 365 }];
+        let age = Rule::Age(AgeRule { least_days: Some(1), most_days: Some(90), by_length });
+        let of_corpus = Corpus::read().unwrap().groups.into_iter().flat_map(|group| group.rules);
+        let mut every: Vec<_> = of_corpus.chain([age]).chain(proposed()).map(PolicyRule::from).collect();
+        every[0] = PolicyRule { sites_only: true, text: "Long".into(), texts: [(Language::german(), "Lang")].into(), ..every[0].clone() };
+        for rules in [Vec::new(), every] {
+            let mut fields = posted(&sections(&rules, &Languages::default()));
+            let read: Vec<_> = read(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
+            assert_eq!(read, rules);
+            assert!(fields.take_problems().is_empty());
+        }
+    }
+}

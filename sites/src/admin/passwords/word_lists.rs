@@ -1,0 +1,64 @@
+//! The form for word lists. It has a section for each list, and an empty one for a further list.
+
+use super::{PART, change};
+use crate::admin::edit::{Desk, Edit, Editor, Notice};
+use crate::admin::fields::Fields;
+use crate::admin::inputs::{Input, Section};
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::response::Response;
+use passquorum_domain::config::passwords::PasswordSettings;
+use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_rules::words::{WordLists, Words};
+
+pub(in crate::admin) const PATH: &str = "/admin/passwords/word-lists";
+const NEW_NAME: &str = "new.name";
+const NEW_WORDS: &str = "new.words";
+
+/// The name of a list's input, which is also the path of its problems.
+fn field(name: &str) -> String {
+    format!("general.passwords.word_lists.{name}")
+}
+
+pub(super) fn editor(config: &RealmConfig) -> Editor {
+    let hint = "One per line, of 3 to 50 characters. Capital and small letters are treated alike.";
+    let section = |(name, words): (&String, &Words)| {
+        let input = Input::text(field(name), &format!("Words of {name}"), hint, words.as_lines());
+        Section::new(name, "Delete all words to remove the list.", vec![input])
+    };
+    let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
+    let name = Input::line(NEW_NAME, "Name of a new word list", "Small letters, digits and hyphens.", "");
+    let note = "The rule Dictionary of a password policy refuses the lists that it names. All lists together may have about 50,000 words.";
+    sections.push(Section::new("New list", note, vec![name, Input::text(NEW_WORDS, "Words of the new list", hint, "")]));
+    super::editor("Word lists", PATH, sections)
+}
+
+fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
+    let stored = present.keys().map(|name| (name.clone(), Words::of_lines(fields.raw(&field(name)))));
+    let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();
+    let (name, words) = (fields.text(NEW_NAME), Words::of_lines(fields.raw(NEW_WORDS)));
+    match (name.is_empty(), words.is_empty()) {
+        (true, true) => {}
+        (true, false) => fields.refuse(NEW_NAME, "give the list a name"),
+        (false, true) => fields.refuse(NEW_WORDS, "enter at least one word"),
+        (false, false) if lists.contains_key(&name) => fields.refuse(NEW_NAME, "another list has this name"),
+        (false, false) => drop(lists.insert(name, words)),
+    }
+    lists
+}
+
+pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    editor(&config).show(&desk, config.revision, Notice::None)
+}
+
+pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    let (editor, mut fields) = (editor(&config), Fields::new(posted));
+    fields.add_unseen(&editor.sections);
+    let word_lists = read(&mut fields, &config.general.passwords.word_lists);
+    let edit = Edit::new(&mut fields, change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }))?;
+    let new = field(&fields.text(NEW_NAME));
+    let located = |problem: Problem| if problem.field == new { Problem { field: NEW_WORDS.to_owned(), ..problem } } else { problem };
+    editor.save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+}

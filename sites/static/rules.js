@@ -1,0 +1,30 @@
+// Ticks the rules for a new password while the user types. The module rules.wasm is the code that the nodes and the
+// domain controllers run. Without it the list stays as it is, and the node checks the password when the form is sent.
+
+const loading = WebAssembly.instantiateStreaming(fetch("/static/rules.wasm"));
+
+// Whether a password meets the requirements of one line, which are JSON.
+export async function meets(requirements, password) {
+  const { memory, input, judge } = (await loading).instance.exports;
+  const bytes = new TextEncoder().encode(`${requirements}\n${password}`);
+  const at = input(bytes.length);
+  new Uint8Array(memory.buffer, at, bytes.length).set(bytes);
+  bytes.fill(0);
+  return judge() === 1;
+}
+
+for (const list of document.querySelectorAll("[data-rules]")) {
+  const input = document.getElementById(list.dataset.rules);
+  const confirm = document.getElementById(list.dataset.confirm);
+  const update = async () => {
+    const typed = input.value;
+    list.querySelector("[data-same]").classList.toggle("met", typed !== "" && confirm.value === typed);
+    for (const line of list.querySelectorAll("[data-requires]")) {
+      const isMet = await meets(line.dataset.requires, typed);
+      line.classList.toggle("met", typed !== "" && isMet);
+    }
+  };
+  input.addEventListener("input", update);
+  confirm.addEventListener("input", update);
+  update();
+}

@@ -1,0 +1,67 @@
+//! The greatest age of a password policy: the daily task that enforces it, and the reminder before it.
+
+use super::{DAY, enforce, finish, leader, told};
+use crate::fakes::World;
+use crate::notify::with_mail;
+use crate::password_policies::{change, configure, policy};
+use passquorum_domain::mail::Notices;
+use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::time::Span;
+use serde_json::json;
+
+const STAFF: &str = "CN=Staff,DC=example,DC=com";
+
+fn with_age(world: &World, mode: &str) {
+    let age = json!({ "Age": { "most_days": 10, "by_length": [{ "length": 20, "days": 15 }] } });
+    configure(world, &[policy(1, mode, &[STAFF], &[age])]);
+}
+
+fn must_change(world: &World) -> Vec<&'static str> {
+    let names = ["alice", "bob", "root", "olga"].into_iter();
+    names.filter(|name| world.directory.user(name).record.status.must_change_password).collect()
+}
+
+#[tokio::test]
+async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_after_the_fewest() {
+    let world = World::raised();
+    with_age(&world, "shadow");
+    let now = world.clock.now();
+    for name in ["alice", "bob", "root", "olga"] {
+        world.directory.edit(name, |user| user.record.password_set = Some(now));
+    }
+    for (name, new) in [("alice", "More-than-twenty-chars-1"), ("bob", "Fifteen-chars-1"), ("root", "More-than-twenty-chars-1")] {
+        assert_eq!(change(&world, name, new).await.heading(), "Your password is changed");
+    }
+    world.directory.edit("root", |user| user.record.password_set = Some(now.plus(Span::seconds(1))));
+    let (tasks, _leads) = leader(&world, 1);
+    let after = async |days| {
+        world.clock.forward(Span::days(days));
+        finish(&world, &tasks).await;
+        must_change(&world)
+    };
+    assert_eq!(after(11).await, [""; 0], "shadow mode changes nothing");
+    with_age(&world, "on");
+    assert_eq!(after(1).await, ["bob", "root"]);
+    assert_eq!(after(2).await, ["bob", "root"]);
+    assert_eq!(after(1).await, ["alice", "bob", "root"]);
+    assert_eq!(world.directory.changes.lock().unwrap().iter().filter(|change| **change == "must change").count(), 3);
+}
+
+#[tokio::test]
+async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_would_never_end() {
+    let world = World::raised();
+    with_mail(&world, Notices::default());
+    enforce(&world, EnforcementRules { registration: None, password_expiry: Some(ReminderRule::on([3])) });
+    with_age(&world, "on");
+    let now = world.clock.now();
+    world.directory.edit("bob", |user| (user.record.password_set, user.record.mail) = (Some(now), Some("bob@corp.example".into())));
+    let (tasks, _leads) = leader(&world, 1);
+    let mut reminded = Vec::new();
+    for day in 1..=12 {
+        world.clock.forward(DAY);
+        finish(&world, &tasks).await;
+        reminded.extend((told(&world).values().sum::<usize>() > reminded.len()).then_some(day));
+    }
+    assert!(matches!(reminded.as_slice(), [7 | 8]), "{reminded:?}");
+}

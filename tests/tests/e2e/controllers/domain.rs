@@ -1,0 +1,163 @@
+//! Sets up two controllers with the users of the corpus, and a realm that sends them the corpus's policies.
+
+use super::corpus::{self, CORPUS};
+use crate::TURNS;
+use passquorum_tests::rig::cluster;
+use passquorum_tests::rig::command_line;
+use passquorum_tests::rig::controllers::start_two;
+use passquorum_tests::rig::password_change::{Changed, Way};
+use passquorum_tests::rig::process::{self, Output, Process};
+use passquorum_tests::rig::realm::Realm;
+use passquorum_tests::rig::samba::{Options, Samba};
+use passquorum_tests::wait;
+use rustix::process::Signal;
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::Mutex;
+use tokio::sync::SemaphorePermit;
+
+pub(super) const CONTAINER: &str = "CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example,DC=test";
+pub(super) const ADMINISTRATOR: &str = "admin1";
+const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(127, 0, 0, 84), Ipv4Addr::new(127, 0, 0, 85)];
+
+pub(super) struct Domain {
+    pub(super) realm: Realm,
+    /// The node that the test talks to.
+    pub(super) node: u64,
+    agents: [Option<Process>; 2],
+    pub(super) controllers: [Samba; 2],
+    /// The passwords that users have changed to.
+    passwords: Mutex<BTreeMap<String, String>>,
+    dir: tempfile::TempDir,
+    _turn: SemaphorePermit<'static>,
+}
+
+fn program(name: &str) -> PathBuf {
+    cluster::binary().unwrap().with_file_name(name)
+}
+
+fn check_in(dir: &Path, place: usize) -> PathBuf {
+    dir.join(format!("check{place}"))
+}
+
+fn folder_in(dir: &Path, place: usize) -> PathBuf {
+    dir.join(format!("agent{place}"))
+}
+
+impl Domain {
+    pub(super) async fn start() -> Self {
+        let turn = TURNS.acquire().await.unwrap();
+        let dir = tempfile::Builder::new().prefix("passquorum-dcs-").tempdir().unwrap();
+        let options = [0, 1].map(|place| {
+            let (check, folder) = (check_in(dir.path(), place), folder_in(dir.path(), place));
+            std::os::unix::fs::symlink(program("passquorum-check"), &check).unwrap();
+            let script = format!("check password script = {} --folder {}", check.display(), folder.display());
+            Options { settings: vec![script], smb: true }
+        });
+        let [first, second] = start_two(dir.path(), ADDRESSES, options).await.unwrap();
+        first.modify(&corpus::users()).await.unwrap();
+        let (mut realm, first) = Realm::start(dir.path(), async { Ok(first) }).await.unwrap();
+        let list = build_breach_list(dir.path()).await;
+        for id in 1..=3 {
+            let file = realm.keys(id).with_file_name("node.toml");
+            let text = std::fs::read_to_string(&file).unwrap().replacen("[site]\n", &format!("[site]\n{list}\n"), 1);
+            std::fs::write(&file, format!("{text}\n[directory]\nname_servers = [\"{}:53\"]\n", ADDRESSES[0])).unwrap();
+            realm.cluster.terminate(id).await.unwrap();
+            realm.cluster.restart(id).await.unwrap();
+        }
+        let last = format!("{}-2", corpus::account(CORPUS["groups"].as_array().unwrap().last().unwrap()));
+        let has_arrived = || async { second.attribute(&last, "pwdLastSet").await.ok()?.pop() };
+        wait::until("the second controller has the users", super::PATIENCE, has_arrived).await.unwrap();
+        let (agents, passwords) = Default::default();
+        let domain = Self { realm, node: 1, agents, controllers: [first, second], passwords, dir, _turn: turn };
+        let connection = domain.exported().await["connections"][0]["id"].clone();
+        let controllers = json!([{ "connection": connection, "container": CONTAINER }]);
+        let settings = json!({ "policies": corpus::policies(&connection), "word_lists": CORPUS["lists"], "controllers": controllers });
+        domain.edit(|passwords| *passwords = settings).await;
+        domain
+    }
+
+    async fn exported(&self) -> Value {
+        let file = self.dir.path().join("exported.json");
+        let _ = std::fs::remove_file(&file);
+        self.realm.passquorum(self.node, &["config", "export", file.to_str().unwrap()]).await.unwrap();
+        serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap()
+    }
+
+    /// Edits the realm's settings for passwords.
+    pub(super) async fn edit(&self, edit: impl FnOnce(&mut Value)) {
+        let (mut config, file) = (self.exported().await, self.dir.path().join("edited.json"));
+        edit(&mut config["general"]["passwords"]);
+        std::fs::write(&file, config.to_string()).unwrap();
+        self.realm.passquorum(self.node, &["config", "import", file.to_str().unwrap()]).await.unwrap();
+    }
+
+    pub(super) fn check(&self, place: usize) -> PathBuf {
+        check_in(self.dir.path(), place)
+    }
+
+    pub(super) fn install_check(&self, place: usize) {
+        std::os::unix::fs::symlink(program("passquorum-check"), self.check(place)).unwrap();
+    }
+
+    pub(super) fn rules_file(&self, place: usize) -> PathBuf {
+        let file = folder_in(self.dir.path(), place).join("rules");
+        assert!(file.is_file(), "{}", file.display());
+        file
+    }
+
+    pub(super) async fn start_agent(&mut self, place: usize) {
+        let settings = self.realm.passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"]).await.unwrap();
+        let (folder, socket) = (folder_in(self.dir.path(), place), self.controllers[place].privileged_socket());
+        let file = folder.with_extension("toml");
+        std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
+        let mut command = Command::new(program("passquorum-agent"));
+        command.arg("--config").arg(file).arg("run");
+        self.agents[place] = Some(Process::start(command, &folder.with_extension("log"), Output::Logged).unwrap());
+    }
+
+    pub(super) async fn kill_agent(&mut self, place: usize) {
+        let agent = self.agents[place].take().unwrap();
+        process::signal(agent.pid(), Signal::KILL);
+        agent.stop().await.unwrap();
+    }
+
+    pub(super) fn password(&self, user: &str) -> String {
+        self.passwords.lock().unwrap().get(user).map_or(corpus::FIRST, String::as_str).to_owned()
+    }
+
+    pub(super) fn note(&self, user: &str, new: &str, changed: Changed) {
+        if changed == Changed::Accepted {
+            self.passwords.lock().unwrap().insert(user.to_owned(), new.to_owned());
+        }
+    }
+
+    pub(super) async fn change(&self, place: usize, way: Way, user: &str, new: &str) -> Changed {
+        let changed = self.controllers[place].change_password(way, user, &self.password(user), new).await.unwrap();
+        self.note(user, new, changed);
+        changed
+    }
+
+    pub(super) async fn stop(self) {
+        for agent in self.agents.into_iter().flatten() {
+            agent.stop().await.unwrap();
+        }
+        self.realm.cluster.stop().await.unwrap();
+        for controller in self.controllers {
+            controller.stop().await.unwrap();
+        }
+        process::none_left(self.dir.path()).await.unwrap();
+    }
+}
+
+/// Returns the line for `node.toml` that the command prints.
+async fn build_breach_list(dir: &Path) -> String {
+    let words: Vec<_> = CORPUS["breached"].as_array().unwrap().iter().filter_map(Value::as_str).collect();
+    std::fs::write(dir.join("breached.txt"), words.join("\n")).unwrap();
+    let mut command = tokio::process::Command::new(program("passquorum"));
+    command.args(["breaches", "build", "breached.txt", "--words", "--to", "breached"]).current_dir(dir);
+    command_line::run(command, "passquorum breaches build", None).await.unwrap().lines().last().unwrap().to_owned()
+}
