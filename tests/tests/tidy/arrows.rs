@@ -3,21 +3,22 @@
 use crate::workspace::packages;
 
 /// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
-const OURS: [(&str, &[&str]); 15] = [
+const OURS: [(&str, &[&str]); 21] = [
     ("passquorum-text", &[]),
     ("passquorum-rules", &[]),
+    ("passquorum-rules-browser", &["passquorum-rules"]),
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),
-    ("passquorum-domain", &["passquorum-text"]),
+    ("passquorum-domain", &["passquorum-rules", "passquorum-text"]),
     ("passquorum-containment", &[]),
     ("passquorum-storage", &[]),
     ("passquorum-raft", &["passquorum-domain", "passquorum-storage"]),
-    ("passquorum-ad-sync", &["passquorum-domain", "passquorum-containment", "passquorum-text"]),
+    ("passquorum-ad-sync", &["passquorum-domain", "passquorum-containment", "passquorum-rules", "passquorum-samr", "passquorum-text"]),
     ("passquorum-factors", &["passquorum-domain"]),
-    ("passquorum-sites-engine", &["passquorum-domain", "passquorum-factors", "passquorum-text"]),
+    ("passquorum-sites-engine", &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-text"]),
     (
         "passquorum-sites",
-        &["passquorum-domain", "passquorum-factors", "passquorum-sites-engine", "passquorum-text"],
+        &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-sites-engine", "passquorum-text"],
     ),
     (
         "passquorum",
@@ -27,6 +28,7 @@ const OURS: [(&str, &[&str]); 15] = [
             "passquorum-storage",
             "passquorum-ad-sync",
             "passquorum-factors",
+            "passquorum-rules",
             "passquorum-sites-engine",
             "passquorum-sites",
             "passquorum-containment",
@@ -47,13 +49,18 @@ const OURS: [(&str, &[&str]); 15] = [
         ],
     ),
     ("passquorum-tests", &[]),
+    ("passquorum-windows", &[]),
+    ("passquorum-local", &["passquorum-rules", "passquorum-windows"]),
+    ("passquorum-check", &["passquorum-local", "passquorum-rules"]),
+    ("passquorum-filter", &["passquorum-local", "passquorum-rules", "passquorum-windows"]),
+    ("passquorum-agent", &["passquorum-local", "passquorum-rules", "passquorum-text", "passquorum-windows"]),
 ];
 
 /// The rig links none of our crates, so the tests of any crate may use it.
 const RIG: &str = "passquorum-tests";
 
 /// Restricted third-party crates, each with the packages that may use it. The domain uses none of them.
-const FOREIGN: [(&str, &[&str]); 13] = [
+const FOREIGN: [(&str, &[&str]); 14] = [
     ("fluent-bundle", &["passquorum-sites-engine"]),
     ("fluent-syntax", &["passquorum-sites-engine"]),
     ("lettre", &["passquorum"]),
@@ -61,7 +68,8 @@ const FOREIGN: [(&str, &[&str]); 13] = [
     ("rhai", &["passquorum"]),
     ("sled", &["passquorum-storage"]),
     ("bincode", &["passquorum-storage"]),
-    ("ldap3", &["passquorum-ad-sync"]),
+    ("ldap3", &["passquorum-ad-sync", "passquorum-agent"]),
+    ("windows-sys", &["passquorum-windows"]),
     ("hickory-resolver", &["passquorum-ad-sync"]),
     ("axum", &["passquorum-sites", "passquorum", "passquorum-simulation"]),
     ("opentelemetry-proto", &["passquorum", "passquorum-tests"]),

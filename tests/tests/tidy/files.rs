@@ -24,6 +24,10 @@ const MACHINE_PATHS: [(&str, &str); 4] = [("/wo", "rk/"), ("/ro", "ot/"), ("/tm"
 /// Cryptography and TLS other than ring and rustls.
 const UNWANTED_CRATES: [&str; 5] = ["aws-lc-rs", "aws-lc-sys", "openssl-sys", "native-tls", "openssl"];
 
+/// The packages that call Windows or are called by it. They copy the workspace's lints, so that a module can allow
+/// unsafe code.
+const WITH_FFI: [&str; 2] = ["passquorum-filter", "passquorum-windows"];
+
 fn offenders(what: &str, wrong: impl Fn(&Source) -> bool) {
     let wrong: Vec<_> =
         sources().into_iter().filter(|source| wrong(source)).map(|source| source.path).collect();
@@ -90,9 +94,16 @@ fn only_one_file_of_the_system_tests_sleeps() {
 
 #[test]
 fn every_package_takes_the_lints_of_the_workspace() -> std::io::Result<()> {
+    let workspace = std::fs::read_to_string(root().join("Cargo.toml"))?;
+    let tables = workspace.split("\n\n").filter(|table| table.starts_with("[workspace.lints."));
+    let copied = tables.collect::<Vec<_>>().join("\n\n").replace("[workspace.", "[");
+    let copied = copied.replace("unsafe_code = \"forbid\"", "unsafe_code = \"deny\"");
+    assert!(copied.contains("unsafe_code"), "the lints of the workspace were not found");
     for package in packages() {
         let manifest = std::fs::read_to_string(&package.manifest_path)?;
-        assert!(manifest.contains("[lints]\nworkspace = true"), "{} has lints of its own", package.name);
+        let lints =
+            if WITH_FFI.contains(&package.name.as_str()) { &copied } else { "[lints]\nworkspace = true" };
+        assert!(manifest.contains(lints), "{} has lints of its own", package.name);
     }
     Ok(())
 }

@@ -5,13 +5,16 @@ use crate::workspace::{Source, root, sources};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The folders of the crates to which these rules apply.
-const ROOMED: [&str; 11] = [
+const ROOMED: [&str; 14] = [
     "ad-sync",
     "containment",
+    "controller/local",
+    "controller/windows",
     "factors",
     "node",
     "raft",
     "raft/domain",
+    "rules",
     "samr",
     "sites",
     "sites/engine",

@@ -8,12 +8,13 @@ use std::process::Command;
 use serde::Deserialize;
 
 /// The folders to whose files the rules apply.
-const FOLDERS: [&str; 14] = [
+const FOLDERS: [&str; 16] = [
     "factors",
     "node",
     "raft",
     "storage",
     "ad-sync",
+    "rules",
     "samr",
     "sites",
     "simulation",
@@ -22,6 +23,7 @@ const FOLDERS: [&str; 14] = [
     "ops",
     "text",
     "containment",
+    "controller",
     "allocator",
 ];
 

@@ -97,7 +97,7 @@ async fn at_the_sites(domain: &Domain, site: &str, group: &Value) {
         visitor.step(site, &[("password", &current)]).await;
         let status = visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;
         let is_changed = visitor.page().contains("Your password is changed");
-        let by_the_site = status == StatusCode::UNPROCESSABLE_ENTITY && !visitor.page().contains("The domain");
+        let by_the_site = status == StatusCode::UNPROCESSABLE_ENTITY && !visitor.page().contains("Your organisation does not accept");
         assert_eq!((is_changed, by_the_site), (breaks.is_empty(), !breaks.is_empty()), "{password}: {}", visitor.page());
         domain.note(&user, password, expected(&breaks));
     }

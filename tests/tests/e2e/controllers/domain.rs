@@ -6,7 +6,7 @@ use passquorum_tests::rig::cluster;
 use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::controllers::start_two;
 use passquorum_tests::rig::password_change::{Changed, Way};
-use passquorum_tests::rig::process::{self, Output, Process};
+use passquorum_tests::rig::process::{self, Group, Output};
 use passquorum_tests::rig::realm::Realm;
 use passquorum_tests::rig::samba::{Options, Samba};
 use passquorum_tests::wait;
@@ -20,14 +20,14 @@ use std::sync::Mutex;
 use tokio::sync::SemaphorePermit;
 
 pub(super) const CONTAINER: &str = "CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example,DC=test";
-pub(super) const ADMINISTRATOR: &str = "admin1";
+pub(super) const ADMINISTRATOR: &str = "ada";
 const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(127, 0, 0, 84), Ipv4Addr::new(127, 0, 0, 85)];
 
 pub(super) struct Domain {
     pub(super) realm: Realm,
     /// The node that the test talks to.
     pub(super) node: u64,
-    agents: [Option<Process>; 2],
+    agents: [Option<Group>; 2],
     pub(super) controllers: [Samba; 2],
     /// The passwords that users have changed to.
     passwords: Mutex<BTreeMap<String, String>>,
@@ -116,7 +116,7 @@ impl Domain {
         std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
         let mut command = Command::new(program("passquorum-agent"));
         command.arg("--config").arg(file).arg("run");
-        self.agents[place] = Some(Process::start(command, &folder.with_extension("log"), Output::Logged).unwrap());
+        self.agents[place] = Some(Group::start(command, &folder.with_extension("log"), Output::Logged).unwrap());
     }
 
     pub(super) async fn kill_agent(&mut self, place: usize) {

@@ -1,0 +1,137 @@
+//! Works out which user has which policy.
+//!
+//! It lists the groups and the users once each, and follows nested groups itself. A search for nested members would
+//! miss primary groups, and takes minutes on a large Samba domain.
+
+use crate::directory::{Depth, Directory, DirectoryError, Entry, Kind, Search};
+use crate::problem::Problem;
+use passquorum_local::file::Account;
+use passquorum_rules::controller::published::Policy;
+use passquorum_rules::facts::Attribute;
+use passquorum_rules::rule::attributes;
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+pub(crate) struct Listing {
+    pub(crate) accounts: Vec<(String, Account)>,
+    pub(crate) problems: Vec<Problem>,
+}
+
+/// A group or an OU that a scope names. All distinguished names are in lower case.
+enum Named {
+    Ou(String),
+    /// The group and all groups in it: their names, and their relative ids.
+    Group {
+        names: HashSet<String>,
+        ids: HashSet<String>,
+    },
+}
+
+impl Named {
+    fn includes(&self, user: &Entry) -> bool {
+        match self {
+            Self::Ou(ou) => is_below(&user.dn.to_lowercase(), ou),
+            Self::Group { names, ids } => {
+                user.text("primaryGroupID").is_some_and(|id| ids.contains(id))
+                    || user.texts("memberOf").any(|group| names.contains(&group.to_lowercase()))
+            }
+        }
+    }
+}
+
+fn is_below(dn: &str, ou: &str) -> bool {
+    // A comma behind an odd number of backslashes is part of a name.
+    let own = dn.strip_suffix(ou).and_then(|rest| rest.strip_suffix(','));
+    own.is_some_and(|own| own.bytes().rev().take_while(|byte| *byte == b'\\').count() % 2 == 0)
+}
+
+/// The groups of the domain.
+#[derive(Default)]
+struct Groups {
+    /// The groups that are direct members of each group.
+    inner: HashMap<String, Vec<String>>,
+    ids: HashMap<String, u32>,
+}
+
+impl Groups {
+    fn read(directory: &mut dyn Directory, base: &str) -> Result<Self, DirectoryError> {
+        let mut groups = Self::default();
+        let search =
+            Search { base, depth: Depth::Subtree, kind: Kind::Group, attributes: &["memberOf", "objectSid"] };
+        directory.search(search, &mut |group| {
+            let name = group.dn.to_lowercase();
+            for outer in group.texts("memberOf") {
+                groups.inner.entry(outer.to_lowercase()).or_default().push(name.clone());
+            }
+            if let Some(id) = group.values("objectSid").find_map(<[u8]>::last_chunk) {
+                groups.ids.insert(name, u32::from_le_bytes(*id));
+            }
+        })?;
+        Ok(groups)
+    }
+
+    fn with_nested(&self, group: String) -> Named {
+        let (mut names, mut open) = (HashSet::new(), vec![group]);
+        while let Some(group) = open.pop() {
+            let inner = self.inner.get(&group).into_iter().flatten();
+            if names.insert(group) {
+                open.extend(inner.cloned());
+            }
+        }
+        let ids = names.iter().filter_map(|name| self.ids.get(name)).map(u32::to_string).collect();
+        Named::Group { names, ids }
+    }
+}
+
+pub(crate) fn list(
+    directory: &mut dyn Directory,
+    domain: &str,
+    policies: &[Policy],
+) -> Result<Listing, DirectoryError> {
+    let names_groups = policies.iter().any(|policy| policy.scope.groups().next().is_some());
+    let groups = if names_groups { Groups::read(directory, domain)? } else { Groups::default() };
+    let (mut named, mut problems) = (HashMap::new(), Vec::new());
+    for Policy { name: policy, scope, .. } in policies {
+        let ous = scope.ous().map(|name| (name, Kind::Any));
+        for (name, kind) in ous.chain(scope.groups().map(|name| (name, Kind::Group))) {
+            // The controller returns the name in its own spelling, which the names of its users share.
+            match directory.read(name, kind, &["objectClass"])?.map(|entry| entry.dn.to_lowercase()) {
+                Some(dn) if kind == Kind::Group => drop(named.insert(name, groups.with_nested(dn))),
+                Some(dn) => drop(named.insert(name, Named::Ou(dn))),
+                None => problems.push(Problem::UnknownInScope { policy: policy.clone(), name: name.clone() }),
+            }
+        }
+    }
+
+    let needed: Vec<_> = policies.iter().map(|policy| attributes(&policy.rules)).collect();
+    let mut asked = BTreeSet::from(["sAMAccountName"]);
+    asked.extend(["memberOf", "primaryGroupID"].into_iter().filter(|_| names_groups));
+    asked.extend(needed.iter().flatten().map(Attribute::as_str));
+    let asked: Vec<_> = asked.into_iter().collect();
+    let mut accounts = Vec::new();
+    let search = Search { base: domain, depth: Depth::Subtree, kind: Kind::User, attributes: &asked };
+    directory.search(search, &mut |user| {
+        let Some(name) = user.text("sAMAccountName") else { return };
+        let mut account =
+            Account::of(policies, |name| named.get(name).is_some_and(|named| named.includes(&user)));
+        let chosen = [account.choice.enforced, account.choice.shadow].into_iter().flatten();
+        for attribute in chosen.filter_map(|place| needed.get(place)).flatten() {
+            let values: Vec<_> = user.texts(attribute.as_str()).map(str::to_owned).collect();
+            if !values.is_empty() {
+                account.attributes.insert(attribute.clone(), values);
+            }
+        }
+        accounts.push((name.to_owned(), account));
+    })?;
+    Ok(Listing { accounts, problems })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_that_only_looks_like_a_path_is_not_below_the_ou() {
+        let names = [r"cn=a,ou=x", r"cn=a,ou=y,ou=x", r"cn=a\\,ou=x", r"cn=a\,ou=x", "cn=a,cn=ou=x", "ou=x"];
+        assert_eq!(names.map(|dn| is_below(dn, "ou=x")), [true, true, true, false, false, false]);
+    }
+}

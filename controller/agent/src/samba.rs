@@ -1,0 +1,148 @@
+//! The agent on Samba. It reads the directory through the privileged socket, which only root can open and which needs
+//! no credentials.
+
+use crate::agent::Host;
+use crate::config::Config;
+use crate::directory::{Depth, Directory, DirectoryError, Entry, NOT_HERE, PAGE, Search, TIMEOUT};
+use crate::problem::Problem;
+use ldap3::adapters::{Adapter, EntriesOnly, PagedResults};
+use ldap3::{LdapConn, LdapError, Mod, Scope, SearchEntry};
+use std::collections::HashSet;
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::mpsc::{self, Receiver};
+use std::time::{Duration, Instant};
+use tokio::signal::unix::{SignalKind, signal};
+
+const SOCKET: &str = "/var/lib/samba/private/ldap_priv/ldapi";
+const BETWEEN_LOOKS_AT_SMB_CONF: Duration = Duration::from_secs(20);
+
+pub(crate) const TO_ACTIVATE: &str = "add `check password script = /usr/bin/passquorum-check` to smb.conf";
+
+pub(crate) fn default_config() -> PathBuf {
+    "/etc/passquorum-controller/agent.toml".into()
+}
+
+/// Calls `run` with a channel that receives SIGTERM and SIGINT.
+pub(crate) fn serve(config: &Path, run: fn(&Path, &Receiver<()>) -> io::Result<()>) -> io::Result<()> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
+    let (stop, stopped) = mpsc::channel();
+    for kind in [SignalKind::terminate(), SignalKind::interrupt()] {
+        let (mut signals, stop) = (runtime.block_on(async { signal(kind) })?, stop.clone());
+        runtime.spawn(async move { signals.recv().await.map(|()| stop.send(())) });
+    }
+    std::thread::spawn(move || runtime.block_on(std::future::pending::<()>()));
+    run(config, &stopped)
+}
+
+pub(crate) struct Ldap {
+    socket: String,
+    connection: Option<LdapConn>,
+}
+
+impl Ldap {
+    pub(crate) fn new(config: &Config) -> Self {
+        Self { socket: config.socket.clone().unwrap_or_else(|| SOCKET.into()), connection: None }
+    }
+
+    fn with_connection(
+        &mut self,
+        work: impl FnOnce(&mut LdapConn) -> Result<(), LdapError>,
+    ) -> Result<(), DirectoryError> {
+        let connect = || {
+            let escaped: String = self.socket.bytes().map(|byte| format!("%{byte:02x}")).collect();
+            LdapConn::new(&format!("ldapi://{escaped}"))
+        };
+        let used = self.connection.take().map_or_else(connect, Ok).and_then(|mut connection| {
+            work(&mut connection)?;
+            Ok(connection)
+        });
+        self.connection = Some(used.map_err(|error| DirectoryError(format!("{}: {error}", self.socket)))?);
+        Ok(())
+    }
+}
+
+impl Directory for Ldap {
+    fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
+        let Search { base, depth, kind, attributes } = search;
+        self.with_connection(|connection| {
+            let mut adapters: Vec<Box<dyn Adapter<'_, _, _>>> = vec![Box::new(EntriesOnly::new())];
+            let scope = match depth {
+                Depth::Object => Scope::Base,
+                Depth::Subtree => {
+                    adapters.push(Box::new(PagedResults::new(PAGE.into())));
+                    Scope::Subtree
+                }
+            };
+            let mut entries = connection.with_timeout(TIMEOUT).streaming_search_with(
+                adapters,
+                base,
+                scope,
+                kind.filter(),
+                attributes,
+            )?;
+            while let Some(entry) = entries.next()? {
+                let SearchEntry { dn, attrs, bin_attrs } = SearchEntry::construct(entry);
+                let texts =
+                    attrs.into_iter().map(|(name, texts)| (name, texts.into_iter().map(Vec::from).collect()));
+                each(Entry::new(dn, texts.chain(bin_attrs)));
+            }
+            let result = entries.result();
+            if NOT_HERE.contains(&result.rc) { Ok(()) } else { result.success().map(drop) }
+        })
+    }
+
+    fn write(&mut self, dn: &str, attribute: &str, value: &str) -> Result<(), DirectoryError> {
+        self.with_connection(|connection| {
+            let change = Mod::Replace(attribute, HashSet::from([value]));
+            let mut result = connection.with_timeout(TIMEOUT).modify(dn, vec![change])?;
+            if NOT_HERE.contains(&result.rc) {
+                let attributes =
+                    vec![("objectClass", ["serviceConnectionPoint"].into()), (attribute, [value].into())];
+                result = connection.with_timeout(TIMEOUT).add(dn, attributes)?;
+            }
+            result.success().map(drop)
+        })
+    }
+}
+
+pub(crate) struct Machine {
+    /// False if `testparm` may read the settings of another Samba than ours.
+    finds_smb_conf: bool,
+    /// The value of `check password script`, and when it was read.
+    script: Option<(Option<String>, Instant)>,
+}
+
+impl Machine {
+    pub(crate) fn new(config: &Config) -> Self {
+        let is_default = config.socket.as_ref().is_none_or(|socket| socket == SOCKET);
+        Self { finds_smb_conf: is_default || std::env::var_os("SMB_CONF_PATH").is_some(), script: None }
+    }
+}
+
+impl Host for Machine {
+    fn filter_is_active(&mut self) -> Result<Option<bool>, Problem> {
+        if self.finds_smb_conf
+            && self.script.as_ref().is_none_or(|(_, at)| at.elapsed() > BETWEEN_LOOKS_AT_SMB_CONF)
+        {
+            self.script = Some((check_password_script(), Instant::now()));
+        }
+        let Some((Some(script), _)) = &self.script else { return Ok(None) };
+        match script.split([' ', '"', '\'']).find(|word| word.ends_with("passquorum-check")) {
+            Some(path) if path.starts_with('/') && !Path::new(path).exists() => {
+                Err(Problem::CheckMissing(path.into()))
+            }
+            program => Ok(Some(program.is_some())),
+        }
+    }
+}
+
+fn check_password_script() -> Option<String> {
+    let output = Command::new("testparm")
+        .args(["--suppress-prompt", "--skip-logic-checks", "--parameter-name=check password script"])
+        .args(std::env::var_os("SMB_CONF_PATH"))
+        .output()
+        .ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+}

@@ -1,0 +1,53 @@
+//! Prints the state of the controller from its local folder. Each function returns whether all is well.
+
+use passquorum_local::file::{Head, LocalRules};
+use passquorum_local::folder::{Folder, Item};
+use passquorum_rules::controller::published::OnFailure;
+use passquorum_rules::controller::report::AgentReport;
+use std::io::{self, Write as _};
+use std::time::SystemTime;
+
+pub(crate) fn print_heartbeat(folder: &Folder) -> io::Result<bool> {
+    let runs = folder.agent_runs(SystemTime::now());
+    writeln!(io::stdout(), "agent: {}", if runs { "runs" } else { "does not run; start its service" })?;
+    Ok(runs)
+}
+
+pub(crate) fn print(folder: &Folder) -> io::Result<bool> {
+    let mut out = io::stdout().lock();
+    let head = LocalRules::load(folder).map(|rules| rules.head);
+    match &head {
+        Ok(Head { version, policies, .. }) => {
+            writeln!(out, "rules: version {version}")?;
+            for policy in policies {
+                writeln!(
+                    out,
+                    "policy: {}{}",
+                    policy.name,
+                    if policy.shadow { " (shadow mode)" } else { "" }
+                )?;
+            }
+        }
+        Err(unusable) => writeln!(out, "rules: none, since {unusable}")?,
+    }
+    let failing = match folder.on_failure() {
+        OnFailure::Open => "open",
+        OnFailure::Closed => "closed",
+    };
+    writeln!(out, "without usable rules: fails {failing}")?;
+
+    let report = std::fs::read(folder.path(Item::Report)).ok();
+    let Some(report) = report.and_then(|json| serde_json::from_slice::<AgentReport>(&json).ok()) else {
+        writeln!(out, "problem: the agent has not finished a round yet")?;
+        return Ok(false);
+    };
+    match report.filter_is_active {
+        Some(true) => writeln!(out, "filter: active")?,
+        Some(false) => writeln!(out, "filter: not active; {}", crate::platform::TO_ACTIVATE)?,
+        None => writeln!(out, "filter: unknown")?,
+    }
+    for problem in &report.problems {
+        writeln!(out, "problem: {problem}")?;
+    }
+    Ok(head.is_ok() && report.problems.is_empty() && report.filter_is_active != Some(false))
+}

@@ -1,0 +1,168 @@
+//! The controller's local folder. Only the agent writes there, and only the system and its administrators may read it.
+
+use passquorum_rules::controller::published::OnFailure;
+use std::fs::{self, File};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, SystemTime};
+
+/// An agent whose last heartbeat is older than this does not run.
+const HEARTBEAT_LASTS: Duration = Duration::from_secs(20);
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Folder(PathBuf);
+
+/// The files in the folder.
+#[derive(Debug, Clone, Copy)]
+pub enum Item {
+    /// What the filter reads: [`crate::file`].
+    Rules,
+    Breaches,
+    /// Exists if the controller fails closed. Damaged rules could not say so.
+    FailClosed,
+    /// Its time of modification is the agent's last sign of life.
+    Heartbeat,
+    /// The last signed document that the agent took.
+    Document,
+    /// The agent's last report.
+    Report,
+    /// Locked by the agent that runs.
+    Lock,
+}
+
+impl Default for Folder {
+    fn default() -> Self {
+        if cfg!(windows) {
+            let data = std::env::var_os("ProgramData").unwrap_or_else(|| r"C:\ProgramData".into());
+            Self(Path::new(&data).join("passquorum-controller"))
+        } else {
+            Self("/var/lib/passquorum-controller".into())
+        }
+    }
+}
+
+impl Folder {
+    pub fn at(path: impl Into<PathBuf>) -> Self {
+        Self(path.into())
+    }
+
+    #[must_use]
+    pub fn root(&self) -> &Path {
+        &self.0
+    }
+
+    #[must_use]
+    pub fn path(&self, item: Item) -> PathBuf {
+        self.0.join(match item {
+            Item::Rules => "rules",
+            Item::Breaches => "breaches",
+            Item::FailClosed => "fail-closed",
+            Item::Heartbeat => "heartbeat",
+            Item::Document => "document",
+            Item::Report => "report.json",
+            Item::Lock => "lock",
+        })
+    }
+
+    /// Creates the folder if it is missing. On Windows only the installer does that, since it sets the permissions.
+    pub fn create(&self) -> io::Result<()> {
+        #[cfg(unix)]
+        std::os::unix::fs::DirBuilderExt::mode(fs::DirBuilder::new().recursive(true), 0o700)
+            .create(&self.0)?;
+        fs::metadata(&self.0).map(drop)
+    }
+
+    /// Replaces a file in one step with what `write` writes. If `write` fails, the file stays as it is.
+    pub fn replace(&self, item: Item, write: impl FnOnce(&mut File) -> io::Result<()>) -> io::Result<()> {
+        self.create()?;
+        let path = self.path(item);
+        let draft = path.with_extension("new");
+        let written =
+            File::create(&draft).and_then(|mut file| write(&mut file).and_then(|()| file.sync_all()));
+        written.and_then(|()| fs::rename(&draft, &path)).inspect_err(|_| drop(fs::remove_file(&draft)))?;
+        #[cfg(unix)]
+        File::open(&self.0)?.sync_all()?;
+        Ok(())
+    }
+
+    /// Replaces a file unless it holds these bytes already.
+    pub fn put(&self, item: Item, bytes: &[u8]) -> io::Result<()> {
+        if fs::read(self.path(item)).is_ok_and(|present| present == bytes) {
+            return Ok(());
+        }
+        self.replace(item, |file| file.write_all(bytes))
+    }
+
+    /// Removes a file if it exists.
+    pub fn remove(&self, item: Item) -> io::Result<()> {
+        match fs::remove_file(self.path(item)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            result => result,
+        }
+    }
+
+    #[must_use]
+    pub fn on_failure(&self) -> OnFailure {
+        if self.path(Item::FailClosed).exists() { OnFailure::Closed } else { OnFailure::Open }
+    }
+
+    pub fn set_on_failure(&self, on_failure: OnFailure) -> io::Result<()> {
+        match on_failure {
+            OnFailure::Open => self.remove(Item::FailClosed),
+            OnFailure::Closed => self.put(Item::FailClosed, b""),
+        }
+    }
+
+    /// Records that the agent runs. An agent that stops removes [`Item::Heartbeat`].
+    pub fn beat(&self, now: SystemTime) -> io::Result<()> {
+        File::create(self.path(Item::Heartbeat))?.set_modified(now)
+    }
+
+    #[must_use]
+    pub fn agent_runs(&self, now: SystemTime) -> bool {
+        // A heartbeat lies in the future after the clock was set back.
+        let distance = |beat| now.duration_since(beat).unwrap_or_else(|ahead| ahead.duration());
+        Stamp::of(&self.path(Item::Heartbeat)).is_ok_and(|beat| distance(beat.modified) < HEARTBEAT_LASTS)
+    }
+}
+
+/// Shows whether a file has changed, without reading it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Stamp {
+    pub bytes: u64,
+    modified: SystemTime,
+}
+
+impl Stamp {
+    pub fn of(path: &Path) -> io::Result<Self> {
+        let metadata = fs::metadata(path)?;
+        Ok(Self { bytes: metadata.len(), modified: metadata.modified()? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_write_leaves_the_former_file_and_no_draft() {
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = Folder::at(temporary.path().join("made"));
+        folder.put(Item::Rules, b"former").unwrap();
+        let half = |file: &mut File| file.write_all(b"ha").and(Err(io::Error::other("full")));
+        assert!(folder.replace(Item::Rules, half).is_err());
+        assert_eq!(fs::read(folder.path(Item::Rules)).unwrap(), b"former");
+        assert_eq!(fs::read_dir(folder.root()).unwrap().count(), 1);
+    }
+
+    #[test]
+    fn the_agent_runs_while_its_heartbeat_is_within_twenty_seconds() {
+        let temporary = tempfile::tempdir().unwrap();
+        let folder = Folder::at(temporary.path());
+        let at = |seconds| SystemTime::UNIX_EPOCH + Duration::from_secs(seconds);
+        folder.beat(at(1000)).unwrap();
+        assert_eq!([980, 999, 1019, 1020].map(|now| folder.agent_runs(at(now))), [false, true, true, false]);
+        folder.remove(Item::Heartbeat).unwrap();
+        assert!(!folder.agent_runs(at(1000)));
+    }
+}

@@ -1,0 +1,270 @@
+//! Whether a controller accepts a new password.
+
+use crate::event::{Event, Refusal};
+use crate::file::{Account, LocalRules, Unusable};
+use crate::folder::{Folder, Item};
+use passquorum_rules::breaches::BreachedPasswords;
+use passquorum_rules::controller::probe;
+use passquorum_rules::controller::published::{OnFailure, Policy};
+use passquorum_rules::facts::{Facts, Owner};
+use passquorum_rules::rule::{LONGEST, Rule};
+use passquorum_rules::words::WordLists;
+use std::borrow::Borrow;
+use std::fs::File;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::SystemTime;
+
+/// What the controller passes to its filter. It has no `Debug`, since it holds a password.
+#[derive(Clone, Copy)]
+pub struct Request<'a> {
+    pub account: &'a str,
+    /// Empty if the user has none.
+    pub full_name: &'a str,
+    pub password: &'a str,
+}
+
+impl Request<'_> {
+    /// The user, as far as the controller describes them.
+    #[must_use]
+    pub fn owner(&self) -> Owner {
+        let display_name = if self.full_name.is_empty() { self.account } else { self.full_name };
+        Owner { account: self.account.into(), display_name: display_name.into(), ..Owner::default() }
+    }
+
+    /// Whether the account holds keys of Kerberos, or has no name.
+    fn is_always_exempt(&self) -> bool {
+        let name = self.account.to_ascii_lowercase();
+        name.is_empty() || name == "krbtgt" || name.starts_with("krbtgt_")
+    }
+
+    /// Whether it is named like a computer, a trust or a managed service account.
+    fn is_named_like_a_machine(&self) -> bool {
+        self.account.ends_with('$')
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Verdict {
+    /// No person chose this password, and no rule may refuse it.
+    Exempt,
+    Accepted,
+    Refused,
+}
+
+impl Verdict {
+    fn accepted_if(is_accepted: bool) -> Self {
+        if is_accepted { Self::Accepted } else { Self::Refused }
+    }
+}
+
+/// Judges a password by the rules that `load` returns. If they are unusable, or the code panics, the folder says
+/// whether the password is accepted.
+pub fn judge<R: Borrow<LocalRules>>(
+    request: Request<'_>,
+    folder: &Folder,
+    load: impl FnOnce() -> Result<R, Unusable>,
+    log: &mut dyn FnMut(Event),
+) -> Verdict {
+    if request.is_always_exempt() {
+        return Verdict::Exempt;
+    }
+    let reason = match catch_unwind(AssertUnwindSafe(|| by_rules(request, folder, load()?.borrow(), log))) {
+        Ok(Ok(verdict)) => return verdict,
+        _ if request.is_named_like_a_machine() => return Verdict::Exempt,
+        Ok(Err(unusable)) => Some(unusable.to_string()),
+        Err(_) => None,
+    };
+    let (account, on_failure) = (request.account.to_owned(), folder.on_failure());
+    log(match reason {
+        Some(reason) => Event::RulesUnusable { account, reason, on_failure },
+        None => Event::Panic { account, on_failure },
+    });
+    Verdict::accepted_if(on_failure == OnFailure::Open)
+}
+
+fn by_rules(
+    request: Request<'_>,
+    folder: &Folder,
+    rules: &LocalRules,
+    log: &mut dyn FnMut(Event),
+) -> Result<Verdict, Unusable> {
+    let Request { account, password, .. } = request;
+    if account == probe::ACCOUNT {
+        let agent_runs = || folder.agent_runs(SystemTime::now());
+        return Ok(Verdict::accepted_if(probe::accepts(password, &rules.head.version, agent_runs)));
+    }
+    let policies = &rules.head.policies;
+    let Account { choice, attributes } = match rules.account(account)? {
+        Some(listed) => listed,
+        None if request.is_named_like_a_machine() => return Ok(Verdict::Exempt),
+        None => Account::unlisted(policies),
+    };
+    let policy =
+        |place: Option<usize>| place.map(|place| policies.get(place).ok_or(Unusable::Damaged)).transpose();
+    let (enforced, shadow) = (policy(choice.enforced)?, policy(choice.shadow)?);
+
+    let needs =
+        |is_it: fn(&Rule) -> bool| enforced.iter().chain(&shadow).flat_map(|policy| &policy.rules).any(is_it);
+    let needs_lists = needs(|rule| matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty()));
+    let (owner, no_lists) = (Owner { attributes, ..request.owner() }, WordLists::new());
+    let facts = Facts {
+        is_breached: needs(|rule| matches!(rule, Rule::Breached(_))) && is_breached(request, folder, log),
+        ..Facts::of(&owner, if needs_lists { rules.lists()? } else { &no_lists })
+    };
+
+    if let Some(refusal) = shadow.and_then(|policy| refusal(policy, password, &facts)) {
+        log(Event::WouldRefuse(refusal));
+    }
+    let Some(refusal) = enforced.and_then(|policy| refusal(policy, password, &facts)) else {
+        return Ok(Verdict::Accepted);
+    };
+    log(Event::Refused(refusal));
+    Ok(Verdict::Refused)
+}
+
+fn refusal(policy: &Policy, password: &str, facts: &Facts<'_>) -> Option<Refusal> {
+    // Some rules take time by the square of the length, so they never see more than a domain allows.
+    let rules: Vec<_> = if password.chars().nth(LONGEST as usize).is_some() {
+        vec!["length"]
+    } else {
+        policy.rules.iter().filter(|rule| !rule.accepts(password, facts)).map(Rule::name).collect()
+    };
+    (!rules.is_empty()).then(|| Refusal {
+        account: facts.owner.account.clone(),
+        policy: policy.name.clone(),
+        rules,
+    })
+}
+
+/// Without a usable list, a controller that fails closed counts every password as breached.
+fn is_breached(request: Request<'_>, folder: &Folder, log: &mut dyn FnMut(Event)) -> bool {
+    let list = File::open(folder.path(Item::Breaches)).and_then(BreachedPasswords::open);
+    list.and_then(|mut list| list.holds(request.password)).unwrap_or_else(|error| {
+        let on_failure = folder.on_failure();
+        log(Event::BreachesUnusable {
+            account: request.account.into(),
+            reason: error.to_string(),
+            on_failure,
+        });
+        on_failure == OnFailure::Closed
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Verdict::{Accepted, Exempt, Refused};
+    use super::*;
+    use crate::file::encode;
+    use crate::fixtures::{policy, published};
+    use passquorum_rules::controller::probe::Question;
+    use passquorum_rules::rule::{BreachedRule, LengthRule};
+
+    struct Controller {
+        folder: Folder,
+        _temporary: tempfile::TempDir,
+    }
+
+    impl Controller {
+        /// Each user is in the group of the same name.
+        fn with(policies: Vec<Policy>, users: &[&str]) -> Self {
+            let temporary = tempfile::tempdir().unwrap();
+            let folder = Folder::at(temporary.path());
+            let account = |user: &&str| ((*user).to_owned(), Account::of(&policies, |group| group == user));
+            let accounts: Vec<_> = users.iter().map(account).collect();
+            folder.put(Item::Rules, &encode(&published(policies), &accounts).unwrap()).unwrap();
+            Self { folder, _temporary: temporary }
+        }
+
+        /// The verdict, and the numbers of the events.
+        fn ask(&self, account: &str, password: &str) -> (Verdict, Vec<u16>) {
+            let (request, mut events) = (Request { account, full_name: "", password }, Vec::new());
+            let load = || LocalRules::load(&self.folder);
+            (judge(request, &self.folder, load, &mut |event| events.push(event.number())), events)
+        }
+    }
+
+    fn at_least(min: u32) -> Vec<Rule> {
+        vec![Rule::Length(LengthRule { min, max: LONGEST })]
+    }
+
+    #[test]
+    fn accounts_of_machines_pass_even_while_the_controller_fails_closed() {
+        let controller = Controller::with(vec![policy("all", &[], at_least(9))], &["cash$", "krbtgt"]);
+        let all_pass = || {
+            for account in ["", "krbtgt", "KrbTgt_31337", "PC1$"] {
+                assert_eq!(controller.ask(account, "x"), (Exempt, vec![]), "{account}");
+            }
+        };
+        all_pass();
+        assert_eq!(controller.ask("Cash$", "x"), (Refused, vec![100]));
+        assert_eq!(controller.ask("krbtgt2", "x"), (Refused, vec![100]));
+        controller.folder.put(Item::Rules, b"damaged").unwrap();
+        assert_eq!(controller.ask("bob", "x"), (Accepted, vec![110]));
+        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        assert_eq!(controller.ask("bob", "long enough"), (Refused, vec![110]));
+        all_pass();
+    }
+
+    #[test]
+    fn a_new_account_gets_the_policy_of_everybody_and_a_shadow_policy_only_logs() {
+        let shadow = Policy { shadow: true, ..policy("next", &["ada"], at_least(6)) };
+        let policies = vec![shadow, policy("admins", &["ada"], at_least(4)), policy("all", &[], at_least(2))];
+        let controller = Controller::with(policies, &["ada"]);
+        assert_eq!(controller.ask("new", "1"), (Refused, vec![100]));
+        assert_eq!(controller.ask("new", "12"), (Accepted, vec![]));
+        assert_eq!(controller.ask("ada", "123"), (Refused, vec![101, 100]));
+        assert_eq!(controller.ask("ada", "1234"), (Accepted, vec![101]));
+        assert_eq!(controller.ask("ada", "123456"), (Accepted, vec![]));
+    }
+
+    #[test]
+    fn a_policy_refuses_more_than_256_characters() {
+        let controller = Controller::with(vec![policy("one", &["ada"], at_least(1))], &["ada"]);
+        let verdict = |account, length| controller.ask(account, &"ä".repeat(length)).0;
+        assert_eq!(
+            [verdict("ada", 256), verdict("ada", 257), verdict("bob", 257)],
+            [Accepted, Refused, Accepted]
+        );
+    }
+
+    #[test]
+    fn without_its_list_only_the_rule_on_breaches_fails_open_or_closed() {
+        let rules = [at_least(2), vec![Rule::Breached(BreachedRule {})]].concat();
+        let controller = Controller::with(vec![policy("one", &["ada"], rules)], &["ada"]);
+        assert_eq!(controller.ask("ada", "1"), (Refused, vec![111, 100]));
+        assert_eq!(controller.ask("ada", "12"), (Accepted, vec![111]));
+        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        assert_eq!(controller.ask("ada", "12"), (Refused, vec![111, 100]));
+        assert_eq!(controller.ask("bob", "12"), (Accepted, vec![]));
+    }
+
+    #[test]
+    fn the_probe_is_answered_only_with_usable_rules() {
+        let controller = Controller::with(Vec::new(), &[]);
+        let version = Question::HasVersion(published(Vec::new()).version);
+        let questions = [Question::Acceptable, Question::Unacceptable, version, Question::AgentRuns];
+        let answers =
+            || questions.each_ref().map(|question| controller.ask(probe::ACCOUNT, &question.password()).0);
+        assert_eq!(answers(), [Accepted, Refused, Accepted, Refused]);
+        controller.folder.beat(SystemTime::now()).unwrap();
+        assert_eq!(answers(), [Accepted, Refused, Accepted, Accepted]);
+        controller.folder.remove(Item::Rules).unwrap();
+        assert_eq!(answers(), [Accepted; 4]);
+        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        assert_eq!(answers(), [Refused; 4]);
+    }
+
+    #[test]
+    fn a_panic_fails_open_or_closed() {
+        let controller = Controller::with(Vec::new(), &[]);
+        for (on_failure, verdict) in [(OnFailure::Open, Accepted), (OnFailure::Closed, Refused)] {
+            controller.folder.set_on_failure(on_failure).unwrap();
+            let (request, mut events) =
+                (Request { account: "ada", full_name: "", password: "x" }, Vec::new());
+            let judged = judge::<LocalRules>(request, &controller.folder, || panic!(), &mut |event| {
+                events.push(event)
+            });
+            assert_eq!((judged, events), (verdict, vec![Event::Panic { account: "ada".into(), on_failure }]));
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! Writes to the Application log.
+
+use crate::wide;
+use std::ptr::{null, null_mut};
+use windows_sys::Win32::System::EventLog::{
+    DeregisterEventSource, EVENTLOG_ERROR_TYPE, EVENTLOG_INFORMATION_TYPE, EVENTLOG_WARNING_TYPE,
+    RegisterEventSourceW, ReportEventW,
+};
+
+#[derive(Debug, Clone, Copy)]
+pub enum Kind {
+    Information,
+    Warning,
+    Error,
+}
+
+/// The event is lost if the log's service does not run.
+pub fn report(source: &str, kind: Kind, number: u16, text: &str) {
+    let kind = match kind {
+        Kind::Information => EVENTLOG_INFORMATION_TYPE,
+        Kind::Warning => EVENTLOG_WARNING_TYPE,
+        Kind::Error => EVENTLOG_ERROR_TYPE,
+    };
+    let (source, text) = (wide(source), wide(text));
+    // SAFETY: both texts end with a zero and outlive the calls. The handle is used only while it is open.
+    unsafe {
+        let log = RegisterEventSourceW(null(), source.as_ptr());
+        if log.is_null() {
+            return;
+        }
+        ReportEventW(log, kind, 0, number.into(), null_mut(), 1, 0, &text.as_ptr(), null());
+        DeregisterEventSource(log);
+    }
+}
