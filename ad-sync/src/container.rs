@@ -161,7 +161,8 @@ impl LdapsContainer {
 }
 
 fn values(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, Fault> {
-    chunks::split(document.as_bytes(), fence).map_err(|chunks::TooLarge| Fault::Because(DirectoryReason::TooLarge))
+    chunks::split(document.as_bytes(), fence)
+        .map_err(|chunks::TooLarge| Fault::Because(DirectoryReason::TooLarge))
 }
 
 /// The result of a deletion. An object that is already gone is no failure.

@@ -17,8 +17,8 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{
-    AdSite, ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery,
-    Server, UserRecord, UserRef,
+    AdSite, ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser,
+    LoginName, PersonQuery, Server, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;

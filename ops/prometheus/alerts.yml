@@ -158,6 +158,39 @@ groups:
         annotations:
           summary: The mirror or the service connection points for legacy clients cannot be written.
           remedy: "`passquorum status` on the leader shows the reason."
+      - alert: PassquorumControllerRefusesEverything
+        expr: max by (controller) (pq_controller_state{state="refuses-everything"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: The domain controller {{ $labels.controller }} refuses every password.
+          remedy: Run `passquorum-agent status` there. It fails closed, or Samba's check program is missing.
+      - alert: PassquorumControllerDoesNotEnforce
+        expr: max by (controller) (pq_controller_state{state="does-not-enforce"}) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The domain controller {{ $labels.controller }} does not enforce the password rules.
+          remedy: Run `passquorum-agent status` there, or install the agent and the filter.
+      - alert: PassquorumControllerAgentStopped
+        expr: max by (controller) (pq_controller_agent_runs) == 0
+        labels: { severity: warning }
+        annotations:
+          summary: The agent on {{ $labels.controller }} does not run, so changes of password rules do not reach it.
+          remedy: Start the service passquorum-agent there.
+      - alert: PassquorumControllerHasOldRules
+        # Replication between sites takes up to three hours by default. Shorten this if yours is faster.
+        expr: max by (controller) (pq_controller_state{state="old-rules"}) == 1
+        for: 4h
+        labels: { severity: warning }
+        annotations:
+          summary: The domain controller {{ $labels.controller }} runs old password rules.
+          remedy: Run `passquorum-agent status` there, and check the domain's replication.
+      - alert: PassquorumPasswordRulesFail
+        expr: max by (domain) (pq_controller_rules_failing) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The controllers of {{ $labels.domain }} do not get the present password rules.
+          remedy: "`passquorum passwords controllers` shows the reason."
       - alert: PassquorumMailWaits
         expr: max(pq_mail_most_attempts) > 5 or max(pq_mail_waiting) > 500
         for: 5m

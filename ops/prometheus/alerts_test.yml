@@ -93,3 +93,20 @@ tests:
             exp_annotations:
               summary: Changes in the directory (reset) ended without an answer; they may or may not have happened.
               remedy: Find the changes in the audit. Ask each user to try the new password, and check the domain controller.
+
+  - name: a controller that does not enforce the password rules is named once, and one that does is not
+    interval: 10s
+    input_series:
+      - { series: 'pq_controller_state{instance="n1", controller="dc1", state="does-not-enforce"}', values: "0x6" }
+      - { series: 'pq_controller_state{instance="n1", controller="dc2", state="does-not-enforce"}', values: "1x6" }
+      - { series: 'pq_controller_state{instance="n2", controller="dc2", state="does-not-enforce"}', values: "1x6" }
+      - { series: 'pq_controller_state{instance="n1", controller="dc1", state="old-rules"}', values: "1x6" }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: PassquorumControllerHasOldRules }
+      - eval_time: 1m
+        alertname: PassquorumControllerDoesNotEnforce
+        exp_alerts:
+          - exp_labels: { severity: warning, controller: dc2 }
+            exp_annotations:
+              summary: The domain controller dc2 does not enforce the password rules.
+              remedy: Run `passquorum-agent status` there, or install the agent and the filter.

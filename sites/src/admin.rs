@@ -157,15 +157,23 @@ pub const ROUTES: &[Route] = &[
     Route::post("/admin/policies/{id}/workflows/{workflow}/remove", || routing::post(workflows::remove))
         .takes(Permission::EditPolicy),
     Route::get(passwords::PART, || routing::get(passwords::overview)).takes(Permission::SeeSettings),
-    Route::post("/admin/passwords/explain", || routing::post(passwords::of_user)).takes(Permission::SeeSettings),
+    Route::post("/admin/passwords/explain", || routing::post(passwords::of_user))
+        .takes(Permission::SeeSettings),
     Route::get(passwords::policy::NEW, || routing::get(passwords::policy::new)).takes(Permission::Administer),
-    Route::get("/admin/passwords/policies/{id}", || routing::get(passwords::policy::show)).takes(Permission::SeeSettings),
-    Route::post("/admin/passwords/policies/{id}", || routing::post(passwords::policy::save)).takes(Permission::Administer),
-    Route::post("/admin/passwords/policies/{id}/remove", || routing::post(passwords::policy::remove)).takes(Permission::Administer),
-    Route::get(passwords::word_lists::PATH, || routing::get(passwords::word_lists::show)).takes(Permission::SeeSettings),
-    Route::post(passwords::word_lists::PATH, || routing::post(passwords::word_lists::save)).takes(Permission::Administer),
-    Route::get(passwords::controllers::PATH, || routing::get(passwords::controllers::show)).takes(Permission::SeeSettings),
-    Route::post(passwords::controllers::PATH, || routing::post(passwords::controllers::save)).takes(Permission::Administer),
+    Route::get("/admin/passwords/policies/{id}", || routing::get(passwords::policy::show))
+        .takes(Permission::SeeSettings),
+    Route::post("/admin/passwords/policies/{id}", || routing::post(passwords::policy::save))
+        .takes(Permission::Administer),
+    Route::post("/admin/passwords/policies/{id}/remove", || routing::post(passwords::policy::remove))
+        .takes(Permission::Administer),
+    Route::get(passwords::word_lists::PATH, || routing::get(passwords::word_lists::show))
+        .takes(Permission::SeeSettings),
+    Route::post(passwords::word_lists::PATH, || routing::post(passwords::word_lists::save))
+        .takes(Permission::Administer),
+    Route::get(passwords::controllers::PATH, || routing::get(passwords::controllers::show))
+        .takes(Permission::SeeSettings),
+    Route::post(passwords::controllers::PATH, || routing::post(passwords::controllers::save))
+        .takes(Permission::Administer),
     Route::get("/admin/scripts", || routing::get(scripts::page)).takes(Permission::SeePolicies),
     Route::get("/admin/connections", || routing::get(connections::list)).takes(Permission::SeeSettings),
     Route::get("/admin/connections/new", || routing::get(connections::new))

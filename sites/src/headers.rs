@@ -125,7 +125,8 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     if for_people {
         tell_language(response.headers_mut(), &visit);
     }
-    let policy = if response.extensions().get::<view::RunsRules>().is_some() { &PASSWORD_PAGE } else { &PAGE };
+    let policy =
+        if response.extensions().get::<view::RunsRules>().is_some() { &PASSWORD_PAGE } else { &PAGE };
     secure(response.headers_mut(), policy, &visit);
     response
 }

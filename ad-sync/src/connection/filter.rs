@@ -9,7 +9,8 @@ pub(crate) const ANY: &str = "(objectClass=*)";
 /// The *NTDS Settings* of a read-only controller.
 pub(crate) const READ_ONLY_CONTROLLER: &str = "(objectClass=nTDSDSARO)";
 /// The computer account of a writable domain controller.
-pub(crate) const WRITABLE_CONTROLLER: &str = "(&(objectCategory=computer)(userAccountControl:1.2.840.113556.1.4.803:=8192))";
+pub(crate) const WRITABLE_CONTROLLER: &str =
+    "(&(objectCategory=computer)(userAccountControl:1.2.840.113556.1.4.803:=8192))";
 
 /// The users whom a login name may mean. In the domain with this DNS name, every account is also known as
 /// `account@domain`.

@@ -60,8 +60,16 @@ impl Controllers {
         bind_password: SecretString,
     ) -> Result<Self, DirectoryError> {
         let servers = pool::servers(connection, settings)?;
-        let pool = pool::open(connection, settings, servers, ReadOnly::PassedOver, Arc::clone(&names), bind_password.clone())?;
-        let untrusted = |_| error::because("the domain connection", "open", DirectoryReason::UntrustedCertificate);
+        let pool = pool::open(
+            connection,
+            settings,
+            servers,
+            ReadOnly::PassedOver,
+            Arc::clone(&names),
+            bind_password.clone(),
+        )?;
+        let untrusted =
+            |_| error::because("the domain connection", "open", DirectoryReason::UntrustedCertificate);
         let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
         Ok(Self { pool, names, tls, bind_name: settings.bind_name.clone(), bind_password })
     }
@@ -70,7 +78,11 @@ impl Controllers {
     ///
     /// # Errors
     /// The controllers cannot be listed.
-    pub async fn sightings(&self, asked: Option<&Version>, entropy: &dyn Entropy) -> Result<Vec<Sighting>, DirectoryError> {
+    pub async fn sightings(
+        &self,
+        asked: Option<&Version>,
+        entropy: &dyn Entropy,
+    ) -> Result<Vec<Sighting>, DirectoryError> {
         // One bind first: with an outdated password, a logon at every controller would lock the access account.
         self.pool.check("list the controllers").await?;
         let list = self.pool.run("list the controllers", Prefer::First, |lease| async move {
@@ -103,7 +115,8 @@ impl Controllers {
         let there = async {
             let address = Address::parse(&format!("ldaps://{}", listed.host)).ok()?;
             let password = self.bind_password.expose_secret();
-            let connection = Connection::open(&address, &self.names, &self.tls, &self.bind_name, password).await.ok()?;
+            let connection =
+                Connection::open(&address, &self.names, &self.tls, &self.bind_name, password).await.ok()?;
             report_on(&connection, listed).await.ok()
         };
         if let Ok(Some(report)) = timeout(LIMIT, there).await {
@@ -115,15 +128,30 @@ impl Controllers {
         copy.await.ok()?
     }
 
-    async fn answers(&self, host: &str, logon: &Logon, version: &Version, entropy: &dyn Entropy) -> Result<Answers, String> {
+    async fn answers(
+        &self,
+        host: &str,
+        logon: &Logon,
+        version: &Version,
+        entropy: &dyn Entropy,
+    ) -> Result<Answers, String> {
         let mut random = [0; 24];
         entropy.fill(&mut random);
         let ask = async {
             let port = find_port(self.connect(host, ENDPOINT_MAPPER).await?).await?;
-            let account = Account { domain: &logon.domain, user: &logon.user, password: self.bind_password.expose_secret() };
+            let account = Account {
+                domain: &logon.domain,
+                user: &logon.user,
+                password: self.bind_password.expose_secret(),
+            };
             let mut samr = Samr::bind(self.connect(host, port).await?, host, account, random).await?;
             let mut validations = Vec::new();
-            for question in [Question::Acceptable, Question::Unacceptable, Question::HasVersion(version.clone()), Question::AgentRuns] {
+            for question in [
+                Question::Acceptable,
+                Question::Unacceptable,
+                Question::HasVersion(version.clone()),
+                Question::AgentRuns,
+            ] {
                 validations.push(samr.validate(probe::ACCOUNT, &question.password()).await?);
             }
             Ok::<_, RpcError>(validations)
@@ -134,7 +162,8 @@ impl Controllers {
                 None => "the domain's own rules refuse the passwords that the leader asks about".to_owned(),
             },
             Ok(Err(error)) => error.to_string(),
-            Err(_) => "it did not answer in time; open TCP port 135 and the dynamic RPC ports for the voters".to_owned(),
+            Err(_) => "it did not answer in time; open TCP port 135 and the dynamic RPC ports for the voters"
+                .to_owned(),
         };
         Err(format!("The leader cannot ask it for a proof: {why}."))
     }
@@ -160,7 +189,8 @@ fn answers_in(validations: &[Validation]) -> Option<Answers> {
 
 async fn listed(connection: &Connection) -> Result<Vec<Listed>, Fault> {
     let attributes = ["dNSHostName", "operatingSystem"];
-    let accounts = connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
+    let accounts =
+        connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
     let one = |account: &Entry| {
         Some(Listed {
             host: account.text("dNSHostName")?.to_lowercase(),

@@ -109,7 +109,8 @@ fn listed(entry: &Entry, (connection, dc): (ConnectionId, &str)) -> Option<Liste
     let read = || {
         let user = UserRef { connection, guid: entry.guid()?, dc: dc.to_owned() };
         let dn = DistinguishedName::parse(entry.dn()).ok()?;
-        let can_be_demanded = entry.number("userAccountControl").is_some_and(|bits| bits & find::NEVER_DEMANDED == 0);
+        let can_be_demanded =
+            entry.number("userAccountControl").is_some_and(|bits| bits & find::NEVER_DEMANDED == 0);
         Some(ListedUser {
             user,
             dn,

@@ -4,7 +4,9 @@
 use crate::connection::{Connection, Entry, dn_of, filter};
 use crate::error::Fault;
 use crate::users::find;
-use passquorum_domain::directory::{DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource};
+use passquorum_domain::directory::{
+    DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource,
+};
 use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::types::time::Span;
 
@@ -30,7 +32,9 @@ pub(crate) async fn is_too_young(connection: &Connection, guid: ObjectGuid) -> R
     let (user, pso) = user(connection, guid).await?;
     // Zero means that the user must change the password, which is allowed at any age.
     let Some(set) = user.number("pwdLastSet").filter(|set| *set != 0) else { return Ok(false) };
-    let Some(age) = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await? else { return Ok(false) };
+    let Some(age) = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await? else {
+        return Ok(false);
+    };
     Ok(find::now(connection).await?.is_some_and(|now| now < set.saturating_add(age)))
 }
 

@@ -14,7 +14,9 @@ use crate::realm::directories::{ControllerDomain, RealmDirectories};
 use futures::future::join_all;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::passwords::{ControllerSettings, no_rules};
-use passquorum_domain::ports::{Clock, Consensus, Entropy, Fence, LeaderRead, LeaderReads, Leadership, fresh_uuid};
+use passquorum_domain::ports::{
+    Clock, Consensus, Entropy, Fence, LeaderRead, LeaderReads, Leadership, fresh_uuid,
+};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::controllers::DomainStatus;
@@ -99,7 +101,9 @@ impl ControllerWatch {
     }
 
     async fn round(&self, term: u64) {
-        let Some(read) = self.reads.read_as_leader().await.ok().filter(|read| read.term == term) else { return };
+        let Some(read) = self.reads.read_as_leader().await.ok().filter(|read| read.term == term) else {
+            return;
+        };
         let (Some(realm), Some(config)) = (read.state.realm(), read.state.config()) else { return };
         let wanted = &config.general.passwords.controllers;
         join_all(wanted.iter().map(|domain| self.look_after(&read, realm, config, domain))).await;
@@ -110,8 +114,15 @@ impl ControllerWatch {
         }
     }
 
-    async fn look_after(&self, read: &LeaderRead, realm: &Realm, config: &RealmConfig, settings: &ControllerSettings) {
-        let before = read.state.controllers().find(|(id, _)| *id == settings.connection).map(|(_, status)| status);
+    async fn look_after(
+        &self,
+        read: &LeaderRead,
+        realm: &Realm,
+        config: &RealmConfig,
+        settings: &ControllerSettings,
+    ) {
+        let before =
+            read.state.controllers().find(|(id, _)| *id == settings.connection).map(|(_, status)| status);
         let mut status = before.cloned().unwrap_or_else(|| DomainStatus::unknown(settings.container.clone()));
         status.container = settings.container.clone();
         status.trouble = self.update(read, realm, config, settings, &mut status).await.err();
@@ -132,24 +143,33 @@ impl ControllerWatch {
         settings: &ControllerSettings,
         status: &mut DomainStatus,
     ) -> Result<(), String> {
-        let domain = self.directories.controller_domain(realm.id, config, settings.connection, &settings.container);
+        let domain =
+            self.directories.controller_domain(realm.id, config, settings.connection, &settings.container);
         let domain = domain.map_err(|error| error.to_string())?;
         let mut rules = config.rule_set(realm.id, settings);
         let written = async {
-            if rules.policies.iter().flat_map(|policy| &policy.rules).any(|rule| matches!(rule, Rule::Breached(_))) {
-                rules.breaches = Some(self.breaches.share(settings.connection, &*domain.breaches, fence(read)).await?);
+            if rules
+                .policies
+                .iter()
+                .flat_map(|policy| &policy.rules)
+                .any(|rule| matches!(rule, Rule::Breached(_)))
+            {
+                rules.breaches =
+                    Some(self.breaches.share(settings.connection, &*domain.breaches, fence(read)).await?);
             }
             self.write(read, realm, &domain, &rules, status.issued).await
         };
         let written = written.await;
         if let Ok(published) = &written {
-            (status.version, status.issued) = (Some(published.version.clone()), Some(Timestamp(published.issued)));
+            (status.version, status.issued) =
+                (Some(published.version.clone()), Some(Timestamp(published.issued)));
         }
         // Without a write, the controllers are judged by the rules that they could have got.
         let version = status.version.clone().unwrap_or_else(|| rules.version());
         let asked = Some(&version).filter(|_| !settings.without_proof);
         let sightings = domain.controllers.sightings(asked, &*self.entropy).await.map(|sightings| {
-            status.controllers = sightings.into_iter().map(|one| one.judged(&version, self.clock.now())).collect();
+            status.controllers =
+                sightings.into_iter().map(|one| one.judged(&version, self.clock.now())).collect();
         });
         written.and(sightings.map_err(|error| error.to_string()))
     }
@@ -164,20 +184,37 @@ impl ControllerWatch {
     ) -> Result<Published, String> {
         // Agents take no document that is older than theirs, and the last leader's clock may have been ahead.
         let earliest = self.clock.now().0.max(last.map_or(0, |last| last.0.saturating_add(1)));
-        publish(&*domain.rules, fence(read), rules, earliest, &RealmSigner { certifier: &self.certifier, realm }).await
+        publish(
+            &*domain.rules,
+            fence(read),
+            rules,
+            earliest,
+            &RealmSigner { certifier: &self.certifier, realm },
+        )
+        .await
     }
 
     /// Gives the controllers of a domain that was turned off an empty set of rules. Their agents would keep the last one.
-    async fn withdraw(&self, read: &LeaderRead, realm: &Realm, config: &RealmConfig, connection: ConnectionId, status: &DomainStatus) {
+    async fn withdraw(
+        &self,
+        read: &LeaderRead,
+        realm: &Realm,
+        config: &RealmConfig,
+        connection: ConnectionId,
+        status: &DomainStatus,
+    ) {
         let mut others = config.general.passwords.controllers.iter();
         let is_taken_over = others.any(|other| other.container.is_same(&status.container));
         if status.version.is_some()
             && !is_taken_over
-            && let Ok(domain) = self.directories.controller_domain(realm.id, config, connection, &status.container)
-            && let Err(trouble) = self.write(read, realm, &domain, &no_rules(realm.id, &status.container), status.issued).await
+            && let Ok(domain) =
+                self.directories.controller_domain(realm.id, config, connection, &status.container)
+            && let Err(trouble) =
+                self.write(read, realm, &domain, &no_rules(realm.id, &status.container), status.issued).await
         {
             if status.trouble.as_ref() != Some(&trouble) {
-                self.commit(connection, Some(DomainStatus { trouble: Some(trouble), ..status.clone() })).await;
+                self.commit(connection, Some(DomainStatus { trouble: Some(trouble), ..status.clone() }))
+                    .await;
             }
             return;
         }

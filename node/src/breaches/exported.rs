@@ -19,7 +19,9 @@ pub struct Findings {
 pub enum ExportError {
     #[error(transparent)]
     List(#[from] BreachListError),
-    #[error("the list has SHA-1 hashes, and a domain stores NT hashes; build a list from the NTLM edition for this")]
+    #[error(
+        "the list has SHA-1 hashes, and a domain stores NT hashes; build a list from the NTLM edition for this"
+    )]
     NotNtlm,
     #[error("the export cannot be read: {0}")]
     Io(io::Error),
@@ -94,9 +96,13 @@ mod tests {
             "ann:{}\r\nbob:1104:{lm}:{KNOWN}:[U          ]:LCT-6763F0A1:\r\n\r\ncy:{other}\r\nPC1$:{KNOWN}\r\nGuest:501:{lm}:{lm}:[DU]:",
             KNOWN.to_lowercase()
         );
-        let as_powershell_saves: Vec<u8> = "\u{feff}".encode_utf16().chain(export.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+        let as_powershell_saves: Vec<u8> =
+            "\u{feff}".encode_utf16().chain(export.encode_utf16()).flat_map(u16::to_le_bytes).collect();
         for saved in [export.as_bytes(), &as_powershell_saves] {
-            assert_eq!(checked(KNOWN, saved).unwrap(), Findings { checked: 3, breached: vec!["ann".into(), "bob".into()] });
+            assert_eq!(
+                checked(KNOWN, saved).unwrap(),
+                Findings { checked: 3, breached: vec!["ann".into(), "bob".into()] }
+            );
         }
     }
 

@@ -4,8 +4,8 @@ use super::build::COMMON;
 use super::*;
 use md4::Md4;
 use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
-use sha1::{Digest as _, Sha1};
 use proptest::prelude::*;
+use sha1::{Digest as _, Sha1};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 

@@ -9,8 +9,8 @@ use super::files::{
 use super::locate::{Places, PolicyPlaces, line_of, located};
 use super::notation::{self, Form};
 use super::{
-    Described, FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree, TreeProblem, TreeProblems,
-    WEBHOOKS_FILE,
+    Described, FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree, TreeProblem,
+    TreeProblems, WEBHOOKS_FILE,
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::FactorSettings;
@@ -143,7 +143,11 @@ impl<'a> Reader<'a> {
         let webhooks = self.webhooks();
         let factors = self.factors();
         let has_passwords = self.tree.0.contains_key(PASSWORDS_FILE);
-        let passwords = if has_passwords { self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS) } else { Some(Box::default()) };
+        let passwords = if has_passwords {
+            self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS)
+        } else {
+            Some(Box::default())
+        };
         let has_looks = self.tree.0.contains_key(LOOKS_FILE);
         let looks = if has_looks { self.file(LOOKS_FILE, "it is there") } else { Some(Looks::default()) };
         let helpdesk = self.operators(NEEDED);

@@ -6,7 +6,10 @@ use super::files::{
     PolicyFile, RolesFile, TreeFile, WebhooksFile,
 };
 use super::notation::{self, Form};
-use super::{FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, NotWritable, Tree, WEBHOOKS_FILE, print};
+use super::{
+    FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, NotWritable, PASSWORDS_FILE, Tree, WEBHOOKS_FILE,
+    print,
+};
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, GeneralSettings, Looks, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;

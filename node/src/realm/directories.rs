@@ -6,12 +6,13 @@
 
 use async_trait::async_trait;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
+use passquorum_ad_sync::ldaps::controllers::Controllers;
 use passquorum_ad_sync::mirror::Containers;
 use passquorum_ad_sync::{Names, ProfileAttributes, container, ldaps, points};
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig};
+use passquorum_domain::config::{
+    DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig,
+};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_ad_sync::ldaps::controllers::Controllers;
-use passquorum_rules::controller::published::breaches_container;
 use passquorum_domain::ports::{
     ConnectionPoints, Consensus, Container, ContainerError, Directories, Directory, DirectoryError,
     DirectoryReason, PointsError, Retry, Vault,
@@ -19,6 +20,7 @@ use passquorum_domain::ports::{
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
 use passquorum_domain::types::sealed::Purpose;
+use passquorum_rules::controller::published::breaches_container;
 use secrecy::SecretString;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -155,8 +157,10 @@ impl RealmDirectories {
             return Ok(Arc::clone(present));
         }
         let password = self.bind_password(id, settings)?;
-        let container = |dn| container::open(realm, id, settings, Arc::clone(&self.names), password.clone(), dn);
-        let breaches = DistinguishedName::parse(&breaches_container(rules.as_str())).map_err(|_| not_found())?;
+        let container =
+            |dn| container::open(realm, id, settings, Arc::clone(&self.names), password.clone(), dn);
+        let breaches =
+            DistinguishedName::parse(&breaches_container(rules.as_str())).map_err(|_| not_found())?;
         let domain = Arc::new(ControllerDomain {
             opened_for,
             rules: container(rules)?,

@@ -393,7 +393,8 @@ impl Parts<'_> {
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let monitoring = monitoring::router(self.scraped(&health));
         let router = sites.router_with(monitoring).merge(health::probes(Arc::clone(&health)));
-        let duties = Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
+        let duties =
+            Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
         (Served { health, public: router.clone(), local: router }, duties)
     }
 

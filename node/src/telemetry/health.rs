@@ -14,8 +14,8 @@ use axum::{Json, Router};
 use http::StatusCode;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::ports::{BreachList, ClusterStatus, Consensus, Fingerprint};
+use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::rate_limit::Refusals;
 use passquorum_domain::state::instance::{Instance, Role};
 use passquorum_domain::types::ids::NodeId;
@@ -197,8 +197,7 @@ impl Health {
 }
 
 fn breach_status(list: &dyn BreachList, config: Option<&Arc<RealmConfig>>) -> BreachStatus {
-    let is_needed =
-        || config.is_some_and(|config| config.refuses_breached());
+    let is_needed = || config.is_some_and(|config| config.refuses_breached());
     match list.check() {
         Ok(known) => BreachStatus::Known(known),
         Err(error) if is_needed() => BreachStatus::Missing(error.to_string()),

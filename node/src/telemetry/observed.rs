@@ -8,7 +8,8 @@ use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
-    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery, UserRecord, UserRef,
+    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery,
+    UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;

@@ -6,12 +6,12 @@
 use crate::authentication::secret::{Answer, Password};
 use crate::config::{ConfigChange, RealmConfig};
 use crate::directory::{DistinguishedName, LoginName};
-use passquorum_rules::corpus::Corpus;
-use passquorum_rules::facts::{Facts, Owner};
-use passquorum_rules::words::WordLists;
 use crate::state::command::NewNode;
 use crate::state::label::LabelKey;
 use crate::types::ids::{Revision, TicketId};
+use passquorum_rules::corpus::Corpus;
+use passquorum_rules::facts::{Facts, Owner};
+use passquorum_rules::words::WordLists;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -78,7 +78,8 @@ pub fn names(data: &[u8]) {
         let (account, display_name) = (second.to_owned(), text.to_owned());
         let (owner, lists) = (Owner { account, display_name, ..Owner::default() }, WordLists::new());
         let facts = Facts { present: Some(second), ..Facts::of(&owner, &lists) };
-        for rule in Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules) {
+        for rule in Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules)
+        {
             let _ = rule.accepts(password.expose(), &facts);
         }
     }
@@ -92,10 +93,10 @@ mod replay;
 pub(crate) mod tests {
     use super::replay::replay;
     use super::*;
-    use crate::policy::password_rules::{LengthRule, PasswordRule};
     use crate::authentication::lockout::LockoutSettings;
     use crate::config::{DirectoryEndpoint, DomainConnection};
     use crate::policy::ManagementPolicy;
+    use crate::policy::password_rules::{LengthRule, PasswordRule};
     use crate::policy::qa::{QaPolicy, Question, QuestionKind};
     use crate::policy::scope::{RoleScope, UserScope};
     use crate::policy::workflow::Workflow;

@@ -23,10 +23,10 @@ pub use cell::{Cell, CellKey, MismatchedCell};
 
 use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
-use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
+use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::session::SessionId;
 use crate::config::RealmConfig;
 use crate::mail::QueuedMail;
@@ -43,8 +43,8 @@ use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::feature_level::{FeatureLevel, RealmTooOld};
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId, RequestId,
-    Revision, TicketId, WebhookId,
+    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId,
+    RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;

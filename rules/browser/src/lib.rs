@@ -53,10 +53,15 @@ mod tests {
         let listed = std::fs::read_to_string(project().join("rules/browser/built-from.sha256")).unwrap();
         let listed: BTreeSet<_> = listed.lines().map(str::to_owned).collect();
         let rooms = std::fs::read_dir(project().join("rules/src")).unwrap().map(|entry| entry.unwrap());
-        let rooms = rooms.filter(|entry| entry.path().is_file()).map(|entry| format!("rules/src/{}", entry.file_name().display()));
+        let rooms = rooms
+            .filter(|entry| entry.path().is_file())
+            .map(|entry| format!("rules/src/{}", entry.file_name().display()));
         let files = rooms.chain(["rules/browser/src/lib.rs", "sites/static/rules.wasm"].map(str::to_owned));
-        let line = |file: String| format!("{:x}  {file}", Sha256::digest(std::fs::read(project().join(&file)).unwrap()));
-        let differing: Vec<_> = files.map(line).collect::<BTreeSet<_>>().symmetric_difference(&listed).cloned().collect();
+        let line = |file: String| {
+            format!("{:x}  {file}", Sha256::digest(std::fs::read(project().join(&file)).unwrap()))
+        };
+        let differing: Vec<_> =
+            files.map(line).collect::<BTreeSet<_>>().symmetric_difference(&listed).cloned().collect();
         assert!(differing.is_empty(), "run ops/browser-rules.sh and commit what it writes: {differing:#?}");
     }
 }

@@ -75,7 +75,9 @@ fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
             ("/admin/general".to_owned(), "It contains the storage container for legacy clients".to_owned())
         }
         ConnectionUse::Leavers => ("/admin/general".to_owned(), "Users who have left".to_owned()),
-        ConnectionUse::Passwords => (super::passwords::PART.to_owned(), "Password policies and their controllers".to_owned()),
+        ConnectionUse::Passwords => {
+            (super::passwords::PART.to_owned(), "Password policies and their controllers".to_owned())
+        }
         ConnectionUse::StaffSignIn => ("/admin/factors".to_owned(), "The sign-in of staff".to_owned()),
     };
     config.uses_of(id).into_iter().map(link).collect()

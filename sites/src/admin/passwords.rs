@@ -60,7 +60,9 @@ struct Asked {
 
 fn scope_in_words(config: &RealmConfig, scope: &PasswordScope) -> String {
     let alias = config.connection(scope.connection).map_or("", |connection| &connection.alias);
-    let any = |names: &[DistinguishedName]| names.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join(" or ");
+    let any = |names: &[DistinguishedName]| {
+        names.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join(" or ")
+    };
     match (scope.ous.as_slice(), scope.groups.as_slice()) {
         ([], []) => format!("All users of {alias}"),
         (ous, []) => format!("Below {}", any(ous)),
@@ -76,7 +78,10 @@ fn rows(config: &RealmConfig, state: &State) -> Vec<Row> {
         mode: policy.mode,
         scope,
         rules: for_administrators(policy),
-        would_refuse: state.audit().filter(|record| record.event == AuditEvent::PasswordWouldBeRefused(policy.id)).count(),
+        would_refuse: state
+            .audit()
+            .filter(|record| record.event == AuditEvent::PasswordWouldBeRefused(policy.id))
+            .count(),
     };
     let own = config.general.passwords.policies.iter().map(|policy| {
         let scope = policy.scope.iter().map(|scope| scope_in_words(config, scope)).collect();
@@ -101,7 +106,8 @@ pub(super) fn look_of(enforcement: &Enforcement) -> &'static str {
 
 async fn page(desk: &Desk, status: StatusCode, asked: Option<Asked>) -> Result<Response, PageError> {
     let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
-    let lists = config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
+    let lists =
+        config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
     let overview = Overview {
         page: desk.page("Passwords")?,
         part: PART,
@@ -130,17 +136,28 @@ pub(super) async fn of_user(desk: Desk, Checked(form): Checked) -> Result<Respon
 
 /// Every form, for the search. The form for a new policy stands in while there is none.
 pub(super) fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
-    let policies = config.general.passwords.policies.iter().map(|policy| policy::editor(policy, config, languages));
+    let policies =
+        config.general.passwords.policies.iter().map(|policy| policy::editor(policy, config, languages));
     let mut editors: Vec<_> = policies.collect();
     if editors.is_empty() {
-        editors.push(Editor { action: policy::NEW.to_owned(), ..policy::editor(&PasswordPolicy::none(), config, languages) });
+        editors.push(Editor {
+            action: policy::NEW.to_owned(),
+            ..policy::editor(&PasswordPolicy::none(), config, languages)
+        });
     }
     editors.extend([word_lists::editor(config), controllers::editor(config)]);
     editors
 }
 
 fn editor(title: impl Into<String>, action: impl Into<String>, sections: Vec<Section>) -> Editor {
-    Editor { title: title.into(), part: PART, action: action.into(), sections, related: Vec::new(), buttons: Vec::new() }
+    Editor {
+        title: title.into(),
+        part: PART,
+        action: action.into(),
+        sections,
+        related: Vec::new(),
+        buttons: Vec::new(),
+    }
 }
 
 fn change(config: &RealmConfig, passwords: PasswordSettings) -> ConfigChange {

@@ -41,7 +41,10 @@ pub(super) async fn what_if(Extension(app): Extension<App>, body: Body) -> Resul
     let present = app.ports.current_config().await?;
     let next = present.with(ConfigChange::Replace(config)).map_err(ApiProblem::invalid_config)?;
     let effects = what_if::what_if(&app, &present, &next, &group).await?;
-    Ok(Json(Effects { effects: effects.ok_or_else(|| ApiProblem::bad_input("group", "no domain has this group".to_owned()))? }))
+    Ok(Json(Effects {
+        effects: effects
+            .ok_or_else(|| ApiProblem::bad_input("group", "no domain has this group".to_owned()))?,
+    }))
 }
 
 #[derive(Serialize)]
@@ -59,5 +62,9 @@ pub(super) async fn controllers(
 ) -> Result<Json<Controllers>, ApiProblem> {
     let state = ports.consensus.read(consistency).await?;
     let realm = state.realm().ok_or_else(no_realm)?;
-    Ok(Json(Controllers { realm: realm.id, authority: realm.authority.clone(), domains: DomainControllers::of(&state) }))
+    Ok(Json(Controllers {
+        realm: realm.id,
+        authority: realm.authority.clone(),
+        domains: DomainControllers::of(&state),
+    }))
 }

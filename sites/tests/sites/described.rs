@@ -98,7 +98,8 @@ fn every_value_that_the_api_takes_has_a_name_on_the_admin_site() {
             });
             let taken =
                 std::iter::once(line).chain(others).find_map(|line| line.split_once("enum: [")).unwrap().1;
-            let taken: BTreeSet<_> = taken.split(']').next().unwrap().split(", ").map(|one| one.trim_matches('\'')).collect();
+            let taken: BTreeSet<_> =
+                taken.split(']').next().unwrap().split(", ").map(|one| one.trim_matches('\'')).collect();
             let named: BTreeSet<_> = named.iter().map(|named| named.value).collect();
             assert_eq!(named, taken, "{schema}.{}", setting.field);
         }

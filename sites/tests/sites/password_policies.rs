@@ -1,7 +1,7 @@
 //! Password policies of their own: who gets which, what users and administrators read, and the rules that need to know
 //! earlier passwords.
 
-#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
+#![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
 mod admin;
 
@@ -22,7 +22,10 @@ const CHANGED: &str = "Your password is changed";
 
 /// A policy for the members of these groups.
 pub(crate) fn policy(number: u128, mode: &str, groups: &[&str], rules: &[Value]) -> Value {
-    let rules: Vec<_> = rules.iter().map(|rule| if rule["rule"].is_null() { json!({ "rule": rule }) } else { rule.clone() }).collect();
+    let rules: Vec<_> = rules
+        .iter()
+        .map(|rule| if rule["rule"].is_null() { json!({ "rule": rule }) } else { rule.clone() })
+        .collect();
     let scope = json!([{ "connection": CONNECTION, "groups": groups }]);
     json!({ "id": Uuid::from_u128(number), "name": format!("Policy {number}"), "mode": mode, "scope": scope, "rules": rules })
 }
@@ -68,23 +71,39 @@ fn is_refused(page: &Page, why: &str) -> bool {
 
 #[tokio::test]
 async fn the_first_policy_that_is_on_replaces_the_rules_of_the_management_policy_for_its_users_only() {
-    let world = world_with(&[policy(1, "off", &[], &[at_least(30)]), policy(2, "on", &[PILOTS], &[at_least(16)]), policy(3, "on", &[PILOTS], &[at_least(20)])]);
+    let world = world_with(&[
+        policy(1, "off", &[], &[at_least(30)]),
+        policy(2, "on", &[PILOTS], &[at_least(16)]),
+        policy(3, "on", &[PILOTS], &[at_least(20)]),
+    ]);
     assert!(is_refused(&change(&world, "alice", "Fifteen-chars-1").await, "Use at least 16 characters."));
     let longer_than_the_management_policy_allows = "Long-enough-7".repeat(6);
-    assert!(is_refused(&change(&world, "bob", &longer_than_the_management_policy_allows).await, "at most 64 characters"));
+    assert!(is_refused(
+        &change(&world, "bob", &longer_than_the_management_policy_allows).await,
+        "at most 64 characters"
+    ));
     assert_eq!(change(&world, "alice", &longer_than_the_management_policy_allows).await.heading(), CHANGED);
     assert_eq!(change(&world, "bob", "Fifteen-chars-1").await.heading(), CHANGED);
 }
 
 #[tokio::test]
 async fn before_a_proof_no_page_and_no_refusal_shows_which_policy_a_name_has() {
-    let world = world_with(&[policy(1, "on", &[PILOTS], &[at_least(23)]), policy(2, "on", &[], &[at_least(17)])]);
+    let world =
+        world_with(&[policy(1, "on", &[PILOTS], &[at_least(23)]), policy(2, "on", &[], &[at_least(17)])]);
     for name in ["alice", "bob", "nobody-at-all"] {
         let mut browser = Browser::new(world.node("n1"));
         let page = start(&mut browser, "change-password", name).await;
-        assert!(page.html.contains("At least 17 characters") && page.html.contains("may have other rules"), "{name}: {}", page.html);
+        assert!(
+            page.html.contains("At least 17 characters") && page.html.contains("may have other rules"),
+            "{name}: {}",
+            page.html
+        );
         let page = browser.post(STEP, &[("current", "wrong"), ("new", "short"), ("confirm", "short")]).await;
-        assert!(page.html.contains("id=\"current-problem\"") && !page.html.contains("Use at least"), "{name}: {}", page.html);
+        assert!(
+            page.html.contains("id=\"current-problem\"") && !page.html.contains("Use at least"),
+            "{name}: {}",
+            page.html
+        );
     }
     assert!(asked_to_reset(&world, "alice").await.1.html.contains("At least 23 characters"));
 }
@@ -92,13 +111,19 @@ async fn before_a_proof_no_page_and_no_refusal_shows_which_policy_a_name_has() {
 #[tokio::test]
 async fn users_read_the_administrators_texts_in_their_language_or_only_the_message() {
     let required = json!({ "rule": { "Required": { "digits": 2, "characters": "<!" } }, "text": "Two digits & a <mark>", "texts": { "de": "Zwei Ziffern" } });
-    let mut own = policy(1, "on", &[], &[required, json!({ "Disallowed": { "spaces": true } }), json!({ "Keyboard": { "longest": 3 } })]);
+    let mut own = policy(
+        1,
+        "on",
+        &[],
+        &[required, json!({ "Disallowed": { "spaces": true } }), json!({ "Keyboard": { "longest": 3 } })],
+    );
     let world = world_with(std::slice::from_ref(&own));
     let (mut browser, page) = asked_to_reset(&world, "alice").await;
     assert_eq!(page.html.matches("Two digits &#38; a &#60;mark&#62;</li>").count(), 1, "{}", page.html);
     assert!(page.html.contains(">Spaces: none</li>"), "{}", page.html);
     let page = browser.post(STEP, &[("new", "Asdf ghost-x"), ("confirm", "Asdf ghost-x")]).await;
-    for why in ["this rule: Two digits", "this rule: Spaces: none", "this rule: At most 3 neighbouring keys"] {
+    for why in ["this rule: Two digits", "this rule: Spaces: none", "this rule: At most 3 neighbouring keys"]
+    {
         assert!(is_refused(&page, why), "{why}: {}", page.html);
     }
     assert!(browser.get(&format!("{STEP}?lang=de")).await.html.contains(">Zwei Ziffern</li>"));
@@ -109,14 +134,22 @@ async fn users_read_the_administrators_texts_in_their_language_or_only_the_messa
     let refused = browser.post(STEP, &[("new", "Asdf ghost"), ("confirm", "Asdf ghost")]).await;
     assert!(is_refused(&refused, "this rule: See the intranet"));
     for page in [page, refused] {
-        assert!(page.html.contains("See the intranet") && !page.html.contains("Spaces") && !page.html.contains("data-requires"), "{}", page.html);
+        assert!(
+            page.html.contains("See the intranet")
+                && !page.html.contains("Spaces")
+                && !page.html.contains("data-requires"),
+            "{}",
+            page.html
+        );
     }
 }
 
 #[tokio::test]
 async fn only_a_page_for_a_new_password_may_run_webassembly() {
     let world = World::raised();
-    let may_run = |page: &Page| page.headers["content-security-policy"].to_str().unwrap().contains("'wasm-unsafe-eval'");
+    let may_run = |page: &Page| {
+        page.headers["content-security-policy"].to_str().unwrap().contains("'wasm-unsafe-eval'")
+    };
     let (mut browser, page) = asked_to_reset(&world, "alice").await;
     assert!(may_run(&page) && may_run(&browser.post(STEP, &[("new", "x"), ("confirm", "x")]).await));
     assert!(!may_run(&browser.get("/self-service/").await) && !may_run(&browser.get("/admin/sign-in").await));
@@ -131,7 +164,14 @@ async fn the_realm_refuses_the_last_passwords_in_a_reset_too_and_forgets_them_wi
     for name in ["alice", "bob"] {
         assert_eq!(change(&world, name, "Planted-Second-2").await.heading(), CHANGED);
     }
-    let remembered = || world.consensus.state().cell_keys().filter(|key| format!("{key:?}").starts_with("PasswordRecord")).count();
+    let remembered = || {
+        world
+            .consensus
+            .state()
+            .cell_keys()
+            .filter(|key| format!("{key:?}").starts_with("PasswordRecord"))
+            .count()
+    };
     assert_eq!(remembered(), 1, "no rule needs bob's");
     let (mut browser, _) = asked_to_reset(&world, "alice").await;
     let again = browser.post(STEP, &[("new", "Planted-Second-2"), ("confirm", "Planted-Second-2")]).await;
@@ -152,19 +192,30 @@ async fn the_realm_refuses_the_last_passwords_in_a_reset_too_and_forgets_them_wi
 
 #[tokio::test]
 async fn similarity_and_least_age_hold_for_a_change_by_choice_and_not_for_a_reset() {
-    let world = world_with(&[policy(1, "on", &[], &[json!({ "Similarity": { "longest": 5 } }), json!({ "Age": { "least_days": 2 } })])]);
+    let world = world_with(&[policy(
+        1,
+        "on",
+        &[],
+        &[json!({ "Similarity": { "longest": 5 } }), json!({ "Age": { "least_days": 2 } })],
+    )]);
     let now = world.clock.now();
     world.directory.edit("bob", |user| user.record.password_set = Some(now));
     assert!(is_refused(&change(&world, "bob", "Quite-Another-7").await, "only recently"));
     world.clock.forward(Span::days(2));
-    assert!(is_refused(&change(&world, "bob", "New-0ld-Secret").await, "At most 5 characters in a row from your current password"));
+    assert!(is_refused(
+        &change(&world, "bob", "New-0ld-Secret").await,
+        "At most 5 characters in a row from your current password"
+    ));
     assert_eq!(change(&world, "bob", "Quite-Another-7").await.heading(), CHANGED);
 
     let now = world.clock.now();
     world.directory.edit("bob", |user| user.record.password_set = Some(now));
     let (mut browser, page) = asked_to_reset(&world, "bob").await;
     assert!(!page.html.contains("current password"), "{}", page.html);
-    assert_eq!(browser.post(STEP, &[("new", "Quite-Another-8"), ("confirm", "Quite-Another-8")]).await.heading(), CHANGED);
+    assert_eq!(
+        browser.post(STEP, &[("new", "Quite-Another-8"), ("confirm", "Quite-Another-8")]).await.heading(),
+        CHANGED
+    );
     world.directory.edit("bob", |user| user.record.status.must_change_password = true);
     assert_eq!(change(&world, "bob", "Demanded-Now-9").await.heading(), CHANGED);
 }

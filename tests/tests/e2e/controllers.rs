@@ -54,7 +54,8 @@ async fn faults_are_shown(domain: &mut Domain) {
     domain.node = leader % 3 + 1;
     domain.realm.cluster.kill9(leader).await.unwrap();
     domain.kill_agent(1).await;
-    let stopped = |controllers: &Value| controllers[0]["agent_runs"] == true && controllers[1]["agent_runs"] == false;
+    let stopped =
+        |controllers: &Value| controllers[0]["agent_runs"] == true && controllers[1]["agent_runs"] == false;
     domain.until_shown("an agent and the leader are killed", stopped).await;
     assert_eq!(domain.verdict(1, TOO_SHORT).await, Changed::RefusedByRules, "the last rules stay");
     domain.edit(|passwords| passwords["policies"][0]["name"] = json!("Renamed")).await;
@@ -63,7 +64,11 @@ async fn faults_are_shown(domain: &mut Domain) {
 
     std::fs::write(domain.rules_file(1), "damaged").unwrap();
     assert_eq!(domain.verdict(1, TOO_SHORT).await, Changed::Accepted, "it fails open");
-    assert_eq!(domain.verdict(1, "onlysmallletters").await, Changed::RefusedByRules, "the domain's complexity stays");
+    assert_eq!(
+        domain.verdict(1, "onlysmallletters").await,
+        Changed::RefusedByRules,
+        "the domain's complexity stays"
+    );
     domain.shows("the local rules are damaged", ["enforces", "does-not-enforce"]).await;
 
     domain.edit(|passwords| passwords["controllers"][0]["on_failure"] = json!("closed")).await;
@@ -84,13 +89,17 @@ async fn operators_see_it(domain: &Domain) {
     const FINDING: &str = "The domain controller dc2.corp.example.test runs old password rules.";
     let (realm, node) = (&domain.realm, domain.node);
     let status = realm.passquorum(node, &["status"]).await.unwrap();
-    assert!(status.contains(FINDING) && status.contains("that enforce the password rules: 1 of 2"), "{status}");
+    assert!(
+        status.contains(FINDING) && status.contains("that enforce the password rules: 1 of 2"),
+        "{status}"
+    );
     let site = &realm.cluster.node(node).unwrap().health;
     let metrics = https::client(Trust::Anyone).unwrap().get(format!("{site}/metrics")).send().await.unwrap();
     let metrics = metrics.text().await.unwrap();
     for line in [
         r#"pq_controller_state{controller="dc2.corp.example.test",state="old-rules"} 1"#,
         r#"pq_controller_agent_runs{controller="dc2.corp.example.test"} 0"#,
+        r#"pq_controller_rules_failing{domain="CORP"} 0"#,
     ] {
         assert!(metrics.contains(line), "{line}: {metrics}");
     }
@@ -123,7 +132,10 @@ async fn operators_see_it(domain: &Domain) {
     let everyone = format!("CN=Domain Users,CN=Users,{}", passquorum_tests::rig::samba::BASE);
     browser.fill("Show the effect on this group", &everyone).await.unwrap();
     browser.press("Save").await.unwrap();
-    browser.wait_for_text("2 users would keep the rules of Renamed. New: At least 14 characters.").await.unwrap();
+    browser
+        .wait_for_text("2 users would keep the rules of Renamed. New: At least 14 characters.")
+        .await
+        .unwrap();
     look(&browser, "controllers-what-if").await;
     browser.stop().await.unwrap();
 }
@@ -138,10 +150,16 @@ async fn rules_of_another_realm_are_not_taken(domain: &mut Domain) {
          replace: serviceBindingInformation\nserviceBindingInformation:: {foreign}\n"
     );
     domain.controllers[0].modify(&ldif).await.unwrap();
-    let reported = |controllers: &Value| (0..2).all(|place| controllers[place]["problems"].to_string().contains("another realm"));
+    let reported = |controllers: &Value| {
+        (0..2).all(|place| controllers[place]["problems"].to_string().contains("another realm"))
+    };
     domain.until_shown("another realm takes the container", reported).await;
     let said = domain.realm.passquorum(domain.node, &["passwords", "controllers"]).await.unwrap();
-    assert!(said.contains("do not get the present password rules") && said.contains("does not belong to this realm"), "{said}");
+    assert!(
+        said.contains("do not get the present password rules")
+            && said.contains("does not belong to this realm"),
+        "{said}"
+    );
     assert_eq!(domain.verdict(1, TOO_SHORT).await, Changed::RefusedByRules, "the last rules stay");
 
     domain.controllers[0].modify(&format!("dn: {CONTAINER}\nchangetype: delete\n")).await.unwrap();
@@ -174,6 +192,9 @@ impl Domain {
     }
 
     async fn shows(&self, after: &str, states: [&str; 2]) {
-        self.until_shown(after, |controllers| (0..2).all(|place| controllers[place]["enforcement"] == states[place])).await;
+        self.until_shown(after, |controllers| {
+            (0..2).all(|place| controllers[place]["enforcement"] == states[place])
+        })
+        .await;
     }
 }

@@ -100,7 +100,9 @@ async fn prometheus_reads_every_node_and_finds_each_metric_that_alerts_and_dashb
         promtool(&monitor, &["check", "metrics"], &metrics);
         let told = told(&metrics);
         for (file, text) in [("alerts.yml", &alerts), ("passquorum.json", &dashboard)] {
-            let missing: Vec<_> = named(text).into_iter().filter(|name| !told.contains(name)).collect();
+            // Only a realm with domain controllers has their metrics. The end-to-end test of controllers looks for them.
+            let expected = named(text).into_iter().filter(|name| !name.starts_with("pq_controller_"));
+            let missing: Vec<_> = expected.filter(|name| !told.contains(name)).collect();
             assert!(missing.is_empty(), "{file} names {missing:?}, which node {id} does not tell");
         }
     }

@@ -13,12 +13,30 @@ const OURS: [(&str, &[&str]); 21] = [
     ("passquorum-containment", &[]),
     ("passquorum-storage", &[]),
     ("passquorum-raft", &["passquorum-domain", "passquorum-storage"]),
-    ("passquorum-ad-sync", &["passquorum-domain", "passquorum-containment", "passquorum-rules", "passquorum-samr", "passquorum-text"]),
+    (
+        "passquorum-ad-sync",
+        &[
+            "passquorum-domain",
+            "passquorum-containment",
+            "passquorum-rules",
+            "passquorum-samr",
+            "passquorum-text",
+        ],
+    ),
     ("passquorum-factors", &["passquorum-domain"]),
-    ("passquorum-sites-engine", &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-text"]),
+    (
+        "passquorum-sites-engine",
+        &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-text"],
+    ),
     (
         "passquorum-sites",
-        &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-sites-engine", "passquorum-text"],
+        &[
+            "passquorum-domain",
+            "passquorum-factors",
+            "passquorum-rules",
+            "passquorum-sites-engine",
+            "passquorum-text",
+        ],
     ),
     (
         "passquorum",

@@ -16,10 +16,13 @@ use std::sync::Arc;
 use std::time::SystemTime;
 use tokio::sync::Mutex;
 
+/// When a file was changed, and its length.
+type Stamp = (SystemTime, u64);
+
 pub struct SharedList {
     file: Option<BreachFile>,
-    /// The checksum of the file with this time and length. The whole published list takes seconds to read.
-    hashed: Arc<Mutex<Option<((SystemTime, u64), BreachListId)>>>,
+    /// The checksum of the file with this stamp. The whole published list takes seconds to read.
+    hashed: Arc<Mutex<Option<(Stamp, BreachListId)>>>,
     /// What each domain's container held when it had this mark, so that it is not read again in each round.
     checked: Mutex<BTreeMap<ConnectionId, (Mark, BreachListId)>>,
 }
@@ -30,9 +33,17 @@ impl SharedList {
         Self { file, hashed: Arc::default(), checked: Mutex::default() }
     }
 
-    pub(super) async fn share(&self, connection: ConnectionId, container: &dyn Container, own: Fence) -> Result<BreachListId, String> {
+    pub(super) async fn share(
+        &self,
+        connection: ConnectionId,
+        container: &dyn Container,
+        own: Fence,
+    ) -> Result<BreachListId, String> {
         let Some(file) = &self.file else {
-            return Err(format!("on the leader, {}", NoBreachList.check().err().map(|error| error.to_string()).unwrap_or_default()));
+            return Err(format!(
+                "on the leader, {}",
+                NoBreachList.check().err().map(|error| error.to_string()).unwrap_or_default()
+            ));
         };
         let unreadable = |error: io::Error| format!("on the leader, {}", file.told(&error));
         let id = self.id(file.clone()).await.map_err(unreadable)?;
@@ -43,7 +54,8 @@ impl SharedList {
         if self.checked.lock().await.get(&connection) == Some(&(mark, id.clone())) {
             return Ok(id);
         }
-        let document = Blob::from(STANDARD.encode(tokio::fs::read(&file.0).await.map_err(unreadable)?).into_bytes());
+        let document =
+            Blob::from(STANDARD.encode(tokio::fs::read(&file.0).await.map_err(unreadable)?).into_bytes());
         let held = container.read().await.map_err(in_words)?;
         if held.as_ref().is_some_and(|held| held.document == document) {
             self.checked.lock().await.insert(connection, (mark, id.clone()));
@@ -80,14 +92,22 @@ mod tests {
         let (path, container) = (folder.path().join("list"), Written::default());
         let shared = SharedList::new(Some(BreachFile(path.clone())));
         let share = || shared.share(ConnectionId(uuid::Uuid::nil()), &container, Fence { term: 1, index: 1 });
-        assert!(share().await.unwrap_err().contains("on the leader, the list of breached passwords cannot be used"));
+        assert!(
+            share()
+                .await
+                .unwrap_err()
+                .contains("on the leader, the list of breached passwords cannot be used")
+        );
         for (list, writes) in [(short_list(["one"]), 1), (short_list(["one", "two"]), 2)] {
             std::fs::write(&path, &list).unwrap();
             for _ in 0..3 {
                 assert_eq!(share().await.unwrap(), BreachListId::of(list.as_slice()).unwrap());
             }
             let written = container.0.lock().unwrap();
-            assert_eq!((written.len(), STANDARD.decode(written.last().unwrap().document.as_bytes()).unwrap()), (writes, list));
+            assert_eq!(
+                (written.len(), STANDARD.decode(written.last().unwrap().document.as_bytes()).unwrap()),
+                (writes, list)
+            );
         }
     }
 }

@@ -13,7 +13,9 @@ pub(super) trait Signer: Sync {
 /// The error with its remedy.
 pub(super) fn in_words(error: ContainerError) -> String {
     match error {
-        ContainerError::Stale { .. } => format!("{error}. If this lasts, as after a restore, delete the object: the leader creates it again"),
+        ContainerError::Stale { .. } => format!(
+            "{error}. If this lasts, as after a restore, delete the object: the leader creates it again"
+        ),
         error => error.to_string(),
     }
 }
@@ -32,7 +34,9 @@ pub(super) async fn publish(
     let is_signed = |text: &str, signature: &[u8]| signer.has_signed(text, signature);
     let found = held.and_then(|held| Published::read(held.document.as_bytes(), is_signed).ok());
     let issued = earliest.max(found.as_ref().map_or(0, |found| found.issued.saturating_add(1)));
-    if let Some(found) = found.filter(|found| found.rules == *rules && seen.is_some_and(|seen| seen.term == own.term)) {
+    if let Some(found) =
+        found.filter(|found| found.rules == *rules && seen.is_some_and(|seen| seen.term == own.term))
+    {
         return Ok(found);
     }
     let document = rules.document(issued, |text| signer.sign(text))?;
@@ -56,7 +60,9 @@ pub(super) mod tests {
 
     /// A container in memory, with each content that it has had.
     #[derive(Default)]
-    pub(in crate::background::controllers) struct Written(pub(in crate::background::controllers) Mutex<Vec<Held>>);
+    pub(in crate::background::controllers) struct Written(
+        pub(in crate::background::controllers) Mutex<Vec<Held>>,
+    );
 
     #[async_trait]
     impl Container for Written {
@@ -69,7 +75,12 @@ pub(super) mod tests {
             Ok(())
         }
 
-        async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
+        async fn swap(
+            &self,
+            seen: Option<Fence>,
+            fence: Fence,
+            document: &Blob,
+        ) -> Result<(), ContainerError> {
             fence.may_replace(seen)?;
             self.0.lock().unwrap().push(Held { fence, document: document.clone() });
             Ok(())
@@ -89,12 +100,15 @@ pub(super) mod tests {
     }
 
     #[tokio::test]
-    async fn rules_are_written_when_they_change_or_are_damaged_and_in_a_new_term_but_not_by_a_former_leader() {
+    async fn rules_are_written_when_they_change_or_are_damaged_and_in_a_new_term_but_not_by_a_former_leader()
+    {
         let container = Written::default();
         let open = no_rules(RealmId(uuid::Uuid::nil()), &DistinguishedName::parse("CN=rules,DC=x").unwrap());
         let closed = RuleSet { on_failure: OnFailure::Closed, ..open.clone() };
         let issued = async |term, index, rules: &RuleSet, clock| {
-            publish(&container, Fence { term, index }, rules, clock, &Checksum).await.map(|published| published.issued)
+            publish(&container, Fence { term, index }, rules, clock, &Checksum)
+                .await
+                .map(|published| published.issued)
         };
         assert_eq!(issued(1, 1, &open, 100).await, Ok(100));
         assert_eq!(issued(1, 2, &open, 200).await, Ok(100), "nothing has changed");

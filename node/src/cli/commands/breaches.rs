@@ -67,14 +67,19 @@ fn check(ExportedArgs { file, hashes, json }: &ExportedArgs) -> Result<Exit, Fai
     let findings = if hashes.as_os_str() == "-" {
         check_export(&list, stdin().lock())?
     } else {
-        let export = File::open(hashes).map_err(|error| Failure::usage(format!("--hashes {}: {error}", hashes.display())))?;
+        let export = File::open(hashes)
+            .map_err(|error| Failure::usage(format!("--hashes {}: {error}", hashes.display())))?;
         check_export(&list, BufReader::new(export))?
     };
     if *json {
         answer(&serde_json::to_string(&findings)?)?;
     } else {
         findings.breached.iter().try_for_each(|account| answer(&plain(account)))?;
-        tell(&format!("{} of {} users have a password that is on the list", findings.breached.len(), findings.checked));
+        tell(&format!(
+            "{} of {} users have a password that is on the list",
+            findings.breached.len(),
+            findings.checked
+        ));
     }
     Ok(Exit::Done)
 }

@@ -54,27 +54,35 @@ fn print<T: DeserializeOwned>(
 
 async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failure> {
     let client = Client::of(data_dir(&output.local.dir)?);
-    print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| match explained {
-        Explained::Nobody => Err(Failure::not_now("no user of a domain has this name")),
-        Explained::Several => Err(Failure::not_now("more than one user has this name; use DOMAIN\\name or the user principal name")),
-        Explained::One { dn, rules, shadow, remarks } => {
-            let rules = rules.into_iter().map(|rule| {
-                let place = if rule.everywhere { "everywhere" } else { "at the sites only" };
-                let effect = if rule.decides { "" } else { "; another rule is as strict or stricter" };
-                format!("  {} (from {}, {place}{effect})", rule.text, rule.from)
-            });
-            let shadow = shadow.map(|name| format!("The policy {name} is in shadow mode, and would take over if it were on."));
-            Ok(std::iter::once(dn).chain(rules).chain(shadow).chain(remarks).collect())
+    print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| {
+        match explained {
+            Explained::Nobody => Err(Failure::not_now("no user of a domain has this name")),
+            Explained::Several => Err(Failure::not_now(
+                "more than one user has this name; use DOMAIN\\name or the user principal name",
+            )),
+            Explained::One { dn, rules, shadow, remarks } => {
+                let rules = rules.into_iter().map(|rule| {
+                    let place = if rule.everywhere { "everywhere" } else { "at the sites only" };
+                    let effect = if rule.decides { "" } else { "; another rule is as strict or stricter" };
+                    format!("  {} (from {}, {place}{effect})", rule.text, rule.from)
+                });
+                let shadow = shadow.map(|name| {
+                    format!("The policy {name} is in shadow mode, and would take over if it were on.")
+                });
+                Ok(std::iter::once(dn).chain(rules).chain(shadow).chain(remarks).collect())
+            }
         }
     })
 }
 
 async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), Failure> {
-    let group = DistinguishedName::parse(group).map_err(|error| Failure::usage(format!("--group: {error}")))?;
+    let group =
+        DistinguishedName::parse(group).map_err(|error| Failure::usage(format!("--group: {error}")))?;
     let client = Client::of(data_dir(&output.local.dir)?);
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let config = folder::read(tree)?.parse(&present)?.config;
-    let answered = client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
+    let answered =
+        client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
     print(output, answered, |Effects { effects }| {
         let none = effects.is_empty().then(|| format!("{group} has no members."));
         Ok(effects.iter().map(ToString::to_string).chain(none).collect())
@@ -88,10 +96,16 @@ async fn controllers(output: &Output) -> Result<(), Failure> {
         for domain in &domains {
             let version = domain.status.version.as_ref().map_or("none yet".to_owned(), ToString::to_string);
             lines.push(format!("{}: rules {version} in {}", domain.domain, domain.status.container));
-            lines.extend(domain.status.controllers.iter().map(|one| format!("  {} {}", one.name, one.enforcement)));
+            lines.extend(
+                domain.status.controllers.iter().map(|one| format!("  {} {}", one.name, one.enforcement)),
+            );
             lines.extend(domain.findings().map(|finding| format!("{} {}", finding.what, finding.remedy)));
         }
-        lines.extend(domains.is_empty().then(|| "No domain's controllers get the password rules; see docs/controllers.md.".to_owned()));
+        lines.extend(
+            domains.is_empty().then(|| {
+                "No domain's controllers get the password rules; see docs/controllers.md.".to_owned()
+            }),
+        );
         Ok(lines)
     })
 }
@@ -109,7 +123,8 @@ async fn agent_settings(AgentSettingsArgs { local, alias }: &AgentSettingsArgs) 
     })?;
     let Controllers { realm, authority, .. } = client.get(CONTROLLERS).await?;
     let [realm, key, container] =
-        [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()].map(toml::Value::String);
+        [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()]
+            .map(toml::Value::String);
     answer(&format!(
         "# The agent takes only rules that this realm has signed. The file holds no secret.\nrealm = {realm}\nrealm_key = {key}\ncontainer = {container}"
     ))

@@ -175,7 +175,12 @@ fn render(told: &NodeStatus) -> String {
     for domain in &told.controllers {
         let all = &domain.status.controllers;
         let enforcing = all.iter().filter(|one| one.enforcement == Enforcement::Enforces).count();
-        let _ = write!(out, "\ncontrollers of {} that enforce the password rules: {enforcing} of {}", plain(&domain.domain), all.len());
+        let _ = write!(
+            out,
+            "\ncontrollers of {} that enforce the password rules: {enforcing} of {}",
+            plain(&domain.domain),
+            all.len()
+        );
     }
     for finding in all_findings(told) {
         let _ = write!(out, "\n{}: {}\n    {}", word(finding.severity), finding.what, finding.remedy);

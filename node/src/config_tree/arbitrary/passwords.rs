@@ -28,10 +28,18 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
             name: name.clone(),
             mode,
             scope: vec![PasswordScope { connection: config.connections[0].id, ous, groups: Vec::new() }],
-            rules: rules.into_iter().map(|rule| if has_texts { with_texts(rule) } else { rule.into() }).collect(),
-            message: has_texts.then(|| PolicyMessage { text: name.clone(), texts: texts(), hides_rules: true }),
+            rules: rules
+                .into_iter()
+                .map(|rule| if has_texts { with_texts(rule) } else { rule.into() })
+                .collect(),
+            message: has_texts.then(|| PolicyMessage {
+                text: name.clone(),
+                texts: texts(),
+                hides_rules: true,
+            }),
         };
-        *config.general.passwords = PasswordSettings { policies: vec![policy], word_lists: lists.clone(), controllers: Vec::new() };
+        *config.general.passwords =
+            PasswordSettings { policies: vec![policy], word_lists: lists.clone(), controllers: Vec::new() };
         config
     })
 }

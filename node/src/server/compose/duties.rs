@@ -3,11 +3,11 @@
 
 use super::{Parts, named, until_stop};
 use crate::background::controllers::{ControllerWatch, SharedList};
-use crate::breaches::BreachFile;
-use crate::realm::directories::RealmDirectories;
 use crate::background::mail::{Postman, Smtp};
 use crate::background::webhooks::{Messenger, Timing};
+use crate::breaches::BreachFile;
 use crate::host::stop::Stop;
+use crate::realm::directories::RealmDirectories;
 use passquorum_ad_sync::mirror::Mirror;
 use passquorum_domain::ports::Consensus as _;
 use passquorum_sites::DailyTasks;

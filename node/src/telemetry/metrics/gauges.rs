@@ -9,9 +9,9 @@ use metrics::{counter, describe_counter, describe_gauge, gauge, with_local_recor
 use metrics_exporter_prometheus::PrometheusBuilder;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::MemberRole;
+use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::rate_limit::Limit;
 use passquorum_domain::state::State;
-use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::controllers::Enforcement;
 use passquorum_domain::state::webhook::WebhookStanding;
 use passquorum_domain::types::time::Timestamp;
@@ -67,9 +67,15 @@ const HELP: [(&str, &str); 42] = [
         "pq_webhook_delivered_timestamp_seconds",
         "When a webhook last accepted a message, in seconds since the Unix epoch.",
     ),
-    ("pq_controller_state", "1 for the state in which the leader last found a domain controller, and 0 for its other states."),
+    (
+        "pq_controller_state",
+        "1 for the state in which the leader last found a domain controller, and 0 for its other states.",
+    ),
     ("pq_controller_agent_runs", "1 when the agent on a domain controller runs."),
-    ("pq_controller_rules_failing", "1 when the leader cannot write the password rules to a domain, or cannot list its controllers."),
+    (
+        "pq_controller_rules_failing",
+        "1 when the leader cannot write the password rules to a domain, or cannot list its controllers.",
+    ),
     ("pq_perimeter_voters", "On a node in the perimeter: the number of connected voters."),
     ("pq_data_key_generation", "Number of the realm's current data key; each rotation increases it."),
     ("pq_data_free_bytes", "Bytes that are free on the disk of the data directory."),

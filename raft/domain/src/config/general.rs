@@ -128,10 +128,6 @@ impl GeneralSettings {
             && self.passwords.is_usual()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
-        self.mail
-            .as_ref()
-            .map_or(FeatureLevel::START, |mail| mail.needs())
-            .max(self.looks.needs())
-            .max(later)
+        self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)
     }
 }

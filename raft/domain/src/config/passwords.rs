@@ -72,7 +72,10 @@ impl RealmConfig {
 
     /// The password policies that are not off, each with its scopes in the domain of a connection. A scope counts for
     /// the whole domain, whichever of its connections it names: a controller knows no connections.
-    pub fn password_scopes(&self, connection: ConnectionId) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
+    pub fn password_scopes(
+        &self,
+        connection: ConnectionId,
+    ) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
         let all = self.general.passwords.active();
         let scoped = all.flat_map(|policy| policy.scope.iter().map(move |scope| (policy, scope)));
         scoped.filter(move |(_, scope)| self.is_one_domain(scope.connection, connection))
@@ -105,7 +108,8 @@ impl RealmConfig {
             denied_groups: text(&scope.denied_groups),
         };
         let carried = self.policies.iter().flat_map(|policy| {
-            let here = policy.scope.iter().filter(|scope| self.is_one_domain(scope.connection, domain.connection));
+            let here =
+                policy.scope.iter().filter(|scope| self.is_one_domain(scope.connection, domain.connection));
             here.map(|scope| for_controllers(&policy.password_policy(), either(scope)))
         });
         let policies: Vec<_> = own.chain(carried).collect();

@@ -33,7 +33,8 @@ pub enum TaskKind {
 }
 
 impl TaskKind {
-    pub const ALL: [Self; 5] = [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers, Self::PasswordAge];
+    pub const ALL: [Self; 5] =
+        [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers, Self::PasswordAge];
 
     /// Its name in the API and in logs.
     #[must_use]

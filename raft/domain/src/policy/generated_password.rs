@@ -40,7 +40,10 @@ pub fn made_of(random: &[u8; RANDOM], requirements: &[Requirement], facts: &Fact
     let groups = USUAL_GROUPS.max(groups_of(least).div_ceil(5)).min(groups_of(most) / 5);
     listed.into_iter().chain(SEPARATORS).find_map(|separator| {
         let password = drawn(random, groups, separator)?;
-        requirements.iter().all(|requirement| requirement.is_met(password.expose(), facts)).then_some(password)
+        requirements
+            .iter()
+            .all(|requirement| requirement.is_met(password.expose(), facts))
+            .then_some(password)
     })
 }
 
@@ -68,7 +71,12 @@ mod tests {
     use proptest::prelude::*;
 
     fn usual(min: u32, max: u32) -> Vec<Requirement> {
-        vec![Requirement::MinLength(min), Requirement::MaxLength(max), Requirement::Kinds(4), Requirement::NoNames]
+        vec![
+            Requirement::MinLength(min),
+            Requirement::MaxLength(max),
+            Requirement::Kinds(4),
+            Requirement::NoNames,
+        ]
     }
 
     fn made(bytes: &[u8; RANDOM], account: &str, requirements: &[Requirement]) -> Option<String> {
@@ -90,9 +98,16 @@ mod tests {
 
     #[test]
     fn the_separator_follows_the_characters_that_the_rules_require_or_refuse() {
-        let with = |requirement| made(&[0; RANDOM], "alice", &[Requirement::MaxLength(9), requirement]).unwrap();
-        assert_eq!(with(Requirement::AtLeast { kind: CharacterKind::Listed("!?".into()), least: 1 }), "Aa2A!Aa2A");
-        assert_eq!(with(Requirement::AtMost { kind: CharacterKind::Listed("-".into()), most: 0 }), "Aa2A.Aa2A");
+        let with =
+            |requirement| made(&[0; RANDOM], "alice", &[Requirement::MaxLength(9), requirement]).unwrap();
+        assert_eq!(
+            with(Requirement::AtLeast { kind: CharacterKind::Listed("!?".into()), least: 1 }),
+            "Aa2A!Aa2A"
+        );
+        assert_eq!(
+            with(Requirement::AtMost { kind: CharacterKind::Listed("-".into()), most: 0 }),
+            "Aa2A.Aa2A"
+        );
         assert_eq!(with(Requirement::AtMost { kind: CharacterKind::Other, most: 0 }), "Aa2AxAa2A");
     }
 

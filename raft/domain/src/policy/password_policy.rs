@@ -139,10 +139,16 @@ impl PasswordPolicy {
     /// Its requirements and those of the domain, in the order in which a page shows them.
     #[must_use]
     pub fn with_domain(&self, domain: Option<&DomainPasswordRules>) -> Vec<InForce<'_>> {
-        let own = self.rules.iter().flat_map(|rule| rule.rule.requirements().into_iter().map(move |one| (one, Some(rule))));
-        let length = domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(Requirement::MinLength);
-        let complexity = domain.filter(|domain| domain.complexity).map(|_| Rule::Complexity(ComplexityRule::OF_DOMAIN));
-        let of_domain = length.into_iter().chain(complexity.iter().flat_map(Rule::requirements)).map(|one| (one, None));
+        let own = self
+            .rules
+            .iter()
+            .flat_map(|rule| rule.rule.requirements().into_iter().map(move |one| (one, Some(rule))));
+        let length =
+            domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(Requirement::MinLength);
+        let complexity =
+            domain.filter(|domain| domain.complexity).map(|_| Rule::Complexity(ComplexityRule::OF_DOMAIN));
+        let of_domain =
+            length.into_iter().chain(complexity.iter().flat_map(Rule::requirements)).map(|one| (one, None));
         let mut all: Vec<_> = own.chain(of_domain).collect();
         all.sort_by_key(|(requirement, _)| place(requirement));
         let in_force = |(at, (requirement, rule)): (usize, &(Requirement, _))| {

@@ -76,11 +76,13 @@ impl From<&PasswordRule> for Rule {
             PasswordRule::Sequence(rule) => Self::Sequence(*rule),
             PasswordRule::Symmetry(rule) => Self::Symmetry(*rule),
             PasswordRule::Breached(rule) => Self::Breached(*rule),
-            PasswordRule::Dictionary(DictionaryRule { words, anywhere }) => Self::Dictionary(rule::DictionaryRule {
-                words: words.iter().map(String::as_str).collect(),
-                anywhere: *anywhere,
-                ..rule::DictionaryRule::default()
-            }),
+            PasswordRule::Dictionary(DictionaryRule { words, anywhere }) => {
+                Self::Dictionary(rule::DictionaryRule {
+                    words: words.iter().map(String::as_str).collect(),
+                    anywhere: *anywhere,
+                    ..rule::DictionaryRule::default()
+                })
+            }
             PasswordRule::Properties(PropertiesRule { properties, shortest }) => {
                 let named = UserProperty::ALL.iter().zip(Attribute::names());
                 let chosen = named.filter(|(property, _)| properties.contains(property));

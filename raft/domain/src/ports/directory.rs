@@ -3,8 +3,8 @@
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
 use crate::directory::{
-    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord,
-    UserRef,
+    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName,
+    PersonQuery, UserRecord, UserRef,
 };
 use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
 use crate::policy::scope::Belonging;
@@ -300,8 +300,13 @@ pub trait Directory: Send + Sync {
         user: &UserRef,
         wanted: &BTreeSet<Attribute>,
     ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
-        let named = |known: UserAttribute| wanted.iter().find(|one| one.as_str().eq_ignore_ascii_case(known.name()));
-        let known = UserAttribute::NAMES.iter().filter_map(|name| name.parse().ok()).filter(|known| named(*known).is_some()).collect();
+        let named =
+            |known: UserAttribute| wanted.iter().find(|one| one.as_str().eq_ignore_ascii_case(known.name()));
+        let known = UserAttribute::NAMES
+            .iter()
+            .filter_map(|name| name.parse().ok())
+            .filter(|known| named(*known).is_some())
+            .collect();
         let found = self.attributes(user, &known).await?.into_iter();
         Ok(found.filter_map(|(known, value)| Some((named(known)?.clone(), vec![value]))).collect())
     }

@@ -49,15 +49,18 @@ fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding>
             Severity::Warning,
             "After a change this lasts until the domain has replicated it. If it lasts longer, run passquorum-agent status there.",
         )),
-        Enforcement::NotProved => {
-            Some((Severity::Note, "Its agent reports the present rules. Try a password that they refuse there by hand."))
-        }
+        Enforcement::NotProved => Some((
+            Severity::Note,
+            "Its agent reports the present rules. Try a password that they refuse there by hand.",
+        )),
     };
     let state = advice.map(|(severity, remedy)| {
         Finding::new(severity, format!("The domain controller {name} {enforcement}."), remedy)
     });
     let agent = (!agent_runs && *enforcement != Enforcement::DoesNotEnforce).then(|| {
-        let what = format!("The agent on {name} does not run, so changes of rules and groups do not reach that controller.");
+        let what = format!(
+            "The agent on {name} does not run, so changes of rules and groups do not reach that controller."
+        );
         Finding::new(Severity::Warning, what, "Start the service passquorum-agent there.")
     });
     let problems = problems.iter().map(move |problem| {

@@ -146,8 +146,12 @@ impl Change<'_> {
             Action::ResealCredentials(resealed) => self.reseal_credentials(resealed),
             Action::BeginExchange { subject, id, kind, life } => self.begin_exchange(subject, id, kind, life),
             Action::EndExchange { subject, id, result } => self.end_exchange(subject, id, result),
-            Action::RememberPasswords { subject, newest, keep, long } => self.remember_passwords(subject, newest, keep, long),
-            Action::RecordControllers { connection, status } => self.record_controllers(connection, status.map(|status| status.0)),
+            Action::RememberPasswords { subject, newest, keep, long } => {
+                self.remember_passwords(subject, newest, keep, long)
+            }
+            Action::RecordControllers { connection, status } => {
+                self.record_controllers(connection, status.map(|status| status.0))
+            }
             Action::Record { event, subject } => {
                 self.audit(event, subject);
                 Ok(Effect::Done)

@@ -3,17 +3,17 @@
 use super::{Realm, Remembered, State, Totals};
 use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
-use crate::authentication::password_record::PasswordRecord;
-use crate::state::controllers::DomainStatus;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
+use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::session::SessionId;
 use crate::config::RealmConfig;
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
 use crate::state::config_history::KeptRevision;
+use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::label::{Label, LabelKey};
@@ -24,8 +24,8 @@ use crate::state::webhook::WebhookProgress;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RequestId, Revision,
-    TicketId, WebhookId,
+    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RequestId,
+    Revision, TicketId, WebhookId,
 };
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -236,8 +236,12 @@ impl State {
             CellKey::Exchange(subject, id) => {
                 self.exchanges.get(&(*subject, *id)).cloned().map(Cell::Exchange)
             }
-            CellKey::PasswordRecord(subject) => self.password_records.get(subject).cloned().map(Cell::PasswordRecord),
-            CellKey::Controllers(id) => self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status))),
+            CellKey::PasswordRecord(subject) => {
+                self.password_records.get(subject).cloned().map(Cell::PasswordRecord)
+            }
+            CellKey::Controllers(id) => {
+                self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status)))
+            }
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }

@@ -3,15 +3,15 @@
 
 use crate::authentication::credential::{Credential, CredentialUse, ResealedCredential};
 use crate::authentication::exchange::ExchangeKind;
-use crate::authentication::password_record::LongPassword;
-use crate::state::controllers::DomainStatus;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::mail_code::NewMailCode;
+use crate::authentication::password_record::LongPassword;
 use crate::authentication::session::SessionId;
 use crate::config::{ConfigChange, RealmConfig};
 use crate::mail::{MailClaim, MailResult, MailTrouble};
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
+use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::instance::{KeyWrap, Role};
 use crate::state::label::{LabelCondition, LabelKey};
@@ -23,8 +23,8 @@ use crate::types::blob::Blob;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, AttemptId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId,
-    RealmId, RequestId, Revision, TicketId, WebhookId,
+    ApiTokenId, AttemptId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
+    PolicyId, RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};

@@ -112,7 +112,9 @@ impl Sighting {
         let report = self.report.as_ref();
         let answers = self.answers.clone().and_then(Result::ok);
         let proof = answers.filter(|answers| answers.acceptable && !answers.unacceptable);
-        let reported = report.filter(|report| report.filter_is_active != Some(false)).and_then(|one| one.version.as_ref());
+        let reported = report
+            .filter(|report| report.filter_is_active != Some(false))
+            .and_then(|one| one.version.as_ref());
         let enforcement = match (answers, proof, reported) {
             (_, Some(Answers { has_version: true, .. }), _) => Enforcement::Enforces,
             (_, Some(_), _) => Enforcement::OldRules,
@@ -122,12 +124,15 @@ impl Sighting {
             (.., Some(version)) if version != present => Enforcement::OldRules,
             (.., Some(_)) => Enforcement::NotProved,
         };
-        let is_recent = |report: &AgentReport| (now.0 / 1000).saturating_sub(report.written) < 2 * report::EVERY.as_secs();
+        let is_recent = |report: &AgentReport| {
+            (now.0 / 1000).saturating_sub(report.written) < 2 * report::EVERY.as_secs()
+        };
         let reports_running = || report.is_some_and(|report| report.runs && is_recent(report));
         let agent_runs = proof.map_or_else(reports_running, |proof| proof.agent_runs);
         let unasked = self.answers.and_then(Result::err);
         let problems = unasked.iter().chain(report.into_iter().flat_map(|report| &report.problems));
-        let plain = |problem: &String| problem.chars().filter(|c| !c.is_control()).take(LONGEST_PROBLEM).collect();
+        let plain =
+            |problem: &String| problem.chars().filter(|c| !c.is_control()).take(LONGEST_PROBLEM).collect();
         let problems = problems.take(MOST_PROBLEMS).map(plain).collect();
         ControllerStatus { name: self.name, enforcement, agent_runs, problems }
     }
@@ -143,10 +148,22 @@ mod tests {
 
     fn report(has: Option<&str>, filter_is_active: Option<bool>) -> Option<AgentReport> {
         let (release, problems) = (String::new(), Vec::new());
-        Some(AgentReport { release, written: 0, runs: true, version: has.map(version), filter_is_active, problems })
+        Some(AgentReport {
+            release,
+            written: 0,
+            runs: true,
+            version: has.map(version),
+            filter_is_active,
+            problems,
+        })
     }
 
-    fn judged(is_samba: bool, report: Option<AgentReport>, accepted: Option<[bool; 4]>, hours: u64) -> (Enforcement, bool) {
+    fn judged(
+        is_samba: bool,
+        report: Option<AgentReport>,
+        accepted: Option<[bool; 4]>,
+        hours: u64,
+    ) -> (Enforcement, bool) {
         let answers = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| Answers {
             acceptable,
             unacceptable,

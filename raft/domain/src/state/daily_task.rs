@@ -42,9 +42,10 @@ impl DailyTask {
     #[must_use]
     pub fn connection(self) -> Option<ConnectionId> {
         match self {
-            Self::Registration(connection) | Self::PasswordExpiry(connection) | Self::Leavers(connection) | Self::PasswordAge(connection) => {
-                Some(connection)
-            }
+            Self::Registration(connection)
+            | Self::PasswordExpiry(connection)
+            | Self::Leavers(connection)
+            | Self::PasswordAge(connection) => Some(connection),
             Self::Statistics => None,
         }
     }
@@ -90,7 +91,8 @@ impl DailyTask {
             if config.general.leavers.iter().any(|scope| scope.connection == connection) {
                 tasks.push(Self::Leavers(connection));
             }
-            let limits_age = |policy: &PasswordPolicy| policy.age().is_some_and(|age| age.most_days.is_some());
+            let limits_age =
+                |policy: &PasswordPolicy| policy.age().is_some_and(|age| age.most_days.is_some());
             if config.password_scopes(connection).any(|(policy, _)| limits_age(policy)) {
                 tasks.push(Self::PasswordAge(connection));
             }
@@ -265,7 +267,10 @@ impl TaskPlan {
         };
         let rounds = match task {
             DailyTask::Registration(_) => config.policies.iter().filter_map(round).collect(),
-            DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => BTreeMap::new(),
+            DailyTask::PasswordExpiry(_)
+            | DailyTask::Statistics
+            | DailyTask::Leavers(_)
+            | DailyTask::PasswordAge(_) => BTreeMap::new(),
         };
         Some(Self { number, after, until, rounds })
     }

@@ -41,7 +41,10 @@ impl ActivityHandler for ChangePassword {
     }
 
     async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        let rules = match context.user().filter(|_| context.has_proved() && new_password::has_password_policies(context)) {
+        let rules = match context
+            .user()
+            .filter(|_| context.has_proved() && new_password::has_password_policies(context))
+        {
             Some(user) => new_password::rules_for(context, user).await?,
             None => UserRules::before_proof(context.config(), context.policy()?),
         };
@@ -78,11 +81,15 @@ impl ActivityHandler for ChangePassword {
         }
         let user = context.known_user()?.clone();
         let rules = new_password::rules_for(context, &user).await?;
-        let Some(accepted) = rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await? else {
+        let Some(accepted) =
+            rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
+        else {
             return Ok(Taken::Wrong(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
-        let work = async move { accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await };
+        let work = async move {
+            accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
+        };
         Ok(Taken::right(under_ticket(context, TicketKind::Change, work)?, new_password::verdict))
     }
 }

@@ -53,7 +53,9 @@ pub(super) fn page(context: &Context<'_>, ask_current: bool, rules: &UserRules) 
     if has_password_policies(context) {
         let texts = context.texts();
         let mut lines = rules.lines(reader(ask_current), shows_names, &texts);
-        lines.extend(rules.domain().is_none().then(|| RuleText { text: texts.text("rule-more"), check: None }));
+        lines.extend(
+            rules.domain().is_none().then(|| RuleText { text: texts.text("rule-more"), check: None }),
+        );
         return Ok(StepView::Drawn(with_lines(ask_current, lines, &texts)));
     }
     let carried = for_first_release(&context.policy()?.password_rules, rules.domain());
@@ -74,14 +76,24 @@ pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepView {
 
 /// The page for the rules of a management policy, and the names that the password must not contain.
 pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], texts: &Texts) -> StepForm {
-    let policy = PasswordPolicy { rules: rules.iter().map(|rule| Rule::from(rule).into()).collect(), ..PasswordPolicy::none() };
+    let policy = PasswordPolicy {
+        rules: rules.iter().map(|rule| Rule::from(rule).into()).collect(),
+        ..PasswordPolicy::none()
+    };
     let words = names.iter().map(String::as_str).collect();
-    let no_names = Requirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
+    let no_names =
+        Requirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
     let for_browser = |requirement: &Requirement| match requirement {
         Requirement::NoNames | Requirement::NoProperties(_) => (!names.is_empty()).then(|| no_names.clone()),
         other => other.standalone(None),
     };
-    let lines = wording::lines(&policy, policy.with_domain(None).into_iter(), for_browser, reader(ask_current), texts);
+    let lines = wording::lines(
+        &policy,
+        policy.with_domain(None).into_iter(),
+        for_browser,
+        reader(ask_current),
+        texts,
+    );
     with_lines(ask_current, lines, texts)
 }
 

@@ -82,12 +82,16 @@ impl ActivityHandler for ResetPassword {
         let mut problems = Problems::default();
         let Some(new) = new_password::chosen(form, &mut problems) else { return Ok(Taken::Wrong(problems)) };
         let rules = new_password::rules_for(context, &user).await?;
-        let Some(accepted) = rules.judge(context.app, (&new, None), context.language(), &mut problems).await? else {
+        let Some(accepted) =
+            rules.judge(context.app, (&new, None), context.language(), &mut problems).await?
+        else {
             return Ok(Taken::Wrong(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
-        let work = async move { accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await };
+        let work = async move {
+            accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await
+        };
         Ok(Taken::right(under_ticket(context, TicketKind::Reset, work)?, new_password::verdict))
     }
 }

@@ -16,10 +16,21 @@ use passquorum_domain::types::ids::{ConnectionId, TicketId};
 use std::sync::Arc;
 
 /// Handles one domain, as long as this node leads and the configuration stays. The next run does the rest.
-pub(super) async fn expire(ports: &Ports, connection: ConnectionId, leads: impl Fn() -> bool) -> Result<TaskCount, Failure> {
+pub(super) async fn expire(
+    ports: &Ports,
+    connection: ConnectionId,
+    leads: impl Fn() -> bool,
+) -> Result<TaskCount, Failure> {
     let config = ports.current_config().await?;
-    let may_be_old = |user: &ListedUser| user.password_set.is_some_and(|set| age::possible_ends(&config, set).any(|end| end <= ports.now()));
-    let mut pages = ports.directories.open(connection).await?.list(&Listing { expiry: true, ..Listing::default() }).await?;
+    let may_be_old = |user: &ListedUser| {
+        user.password_set.is_some_and(|set| age::possible_ends(&config, set).any(|end| end <= ports.now()))
+    };
+    let mut pages = ports
+        .directories
+        .open(connection)
+        .await?
+        .list(&Listing { expiry: true, ..Listing::default() })
+        .await?;
     let mut candidates = Vec::new();
     while let Some(page) = pages.next().await? {
         candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
@@ -41,7 +52,10 @@ pub(super) async fn expire(ports: &Ports, connection: ConnectionId, leads: impl 
         }
     }
     if in_shadow > 0 {
-        tracing::info!(users = in_shadow, "password policies in shadow mode would make users change their passwords");
+        tracing::info!(
+            users = in_shadow,
+            "password policies in shadow mode would make users change their passwords"
+        );
     }
     Ok(counted)
 }

@@ -73,7 +73,12 @@ pub(super) async fn due(
             }
             let subject = people::subject(ports, user.guid)?;
             if Some(subject) > run.place {
-                people.push(Person { subject, guid: user.guid, at: at.unwrap_or(NEVER), can_age: password_set.is_some() });
+                people.push(Person {
+                    subject,
+                    guid: user.guid,
+                    at: at.unwrap_or(NEVER),
+                    can_age: password_set.is_some(),
+                });
             }
         }
     }
@@ -171,7 +176,10 @@ async fn judged(
             Some(MailTemplate::PasswordExpiry)
         }
         DailyTask::Registration(_) => called(ports, plan, (policy, rule), matched, person).await?,
-        DailyTask::PasswordExpiry(_) | DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => None,
+        DailyTask::PasswordExpiry(_)
+        | DailyTask::Statistics
+        | DailyTask::Leavers(_)
+        | DailyTask::PasswordAge(_) => None,
     };
     let Some(template) = template else { return Ok(Seen::Nothing) };
     if !notify::wants_reminders(ports, policy, person.subject) {

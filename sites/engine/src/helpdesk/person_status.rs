@@ -3,13 +3,13 @@
 use super::by_method::{self, Offered};
 use super::caller::{self, Caller, Person as Asked};
 use super::desk::Desk;
-use crate::people::passwords::UserRules;
-use crate::people::passwords::wording::Reader;
 use crate::failure::Failure;
 use crate::locale::audit_text;
 use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
 use crate::people::methods::credentials::{self, Listed};
+use crate::people::passwords::UserRules;
+use crate::people::passwords::wording::Reader;
 use crate::people::sign_in;
 use crate::people::{self, DirectoryMatch, DirectoryMatches, Person};
 use crate::profiles::profile_store::{self, Stored};

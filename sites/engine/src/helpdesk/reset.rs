@@ -75,7 +75,9 @@ pub(crate) async fn reset(
         mail: MailTemplate::HelpdeskReset,
     };
     let ports = help.desk.app.ports.clone();
-    let work = async move { accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await };
+    let work = async move {
+        accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await
+    };
     let end = help.under_ticket(known, work).await?;
     match &end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {

@@ -122,8 +122,12 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::CallerVerifiedAnotherWay { until } => {
             format!("Caller verified in another way, until {}", crate::locale::text::utc(*until))
         }
-        AuditEvent::PasswordWouldBeRefused(_) => "A password policy in shadow mode would have refused the new password".to_owned(),
-        AuditEvent::ControllerChanged { controller, enforcement } => format!("Domain controller {controller} {enforcement}"),
+        AuditEvent::PasswordWouldBeRefused(_) => {
+            "A password policy in shadow mode would have refused the new password".to_owned()
+        }
+        AuditEvent::ControllerChanged { controller, enforcement } => {
+            format!("Domain controller {controller} {enforcement}")
+        }
         AuditEvent::KeyRetired(generation) => format!("Data key {generation} retired"),
     }
 }

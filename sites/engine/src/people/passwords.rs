@@ -74,7 +74,8 @@ impl UserRules {
         let [_, _, principal_name, mail] = Attribute::names();
         let addresses = [(principal_name, &record.upn), (mail, &record.mail)];
         let attributes = addresses.map(|(name, value)| (name, Vec::from_iter(value.clone()))).into();
-        rules.owner = Owner { account: record.account.clone(), display_name: record.display_name.clone(), attributes };
+        rules.owner =
+            Owner { account: record.account.clone(), display_name: record.display_name.clone(), attributes };
         let mut others = rule::attributes(rules.policies().flat_map(PasswordPolicy::bare_rules));
         others.retain(|attribute| !Attribute::names().contains(attribute));
         if !others.is_empty() {
@@ -87,11 +88,18 @@ impl UserRules {
     /// the same for every name.
     #[must_use]
     pub fn before_proof(config: &RealmConfig, serving: &ManagementPolicy) -> Self {
-        let general = serving.scope.first().and_then(|scope| config.password_policies_of(scope.connection, &[]).enforced);
+        let general = serving
+            .scope
+            .first()
+            .and_then(|scope| config.password_policies_of(scope.connection, &[]).enforced);
         Self::chosen(config, Some(serving), Choice { enforced: general, shadow: None })
     }
 
-    fn chosen(config: &RealmConfig, serving: Option<&ManagementPolicy>, choice: Choice<&PasswordPolicy>) -> Self {
+    fn chosen(
+        config: &RealmConfig,
+        serving: Option<&ManagementPolicy>,
+        choice: Choice<&PasswordPolicy>,
+    ) -> Self {
         let carried = || serving.map(ManagementPolicy::password_policy);
         Self {
             enforced: choice.enforced.cloned().or_else(carried).unwrap_or_else(PasswordPolicy::none),
@@ -131,7 +139,9 @@ impl UserRules {
             return Ok(false);
         }
         // A policy in shadow mode must not stop a change, even on a node without a list.
-        breaches::holds(app, new).await.or_else(|failure| if self.enforced.refuses_breached() { Err(failure) } else { Ok(false) })
+        breaches::holds(app, new)
+            .await
+            .or_else(|failure| if self.enforced.refuses_breached() { Err(failure) } else { Ok(false) })
     }
 
     /// Adds a problem for each rule that the password breaks. Returns nothing unless the whole form is free of

@@ -38,8 +38,10 @@ fn read(fields: &mut Fields, connection: ConnectionId) -> Option<ControllerSetti
     let at = prefix(connection);
     let input = format!("{at}.{}", settings::CONTAINER.field);
     let typed = Some(fields.text(&input)).filter(|typed| !typed.is_empty())?;
-    let container = DistinguishedName::parse(&typed).map_err(|error| fields.refuse(&input, &error.to_string())).ok()?;
-    let usual = ControllerSettings { connection, container, on_failure: OnFailure::Open, without_proof: false };
+    let container =
+        DistinguishedName::parse(&typed).map_err(|error| fields.refuse(&input, &error.to_string())).ok()?;
+    let usual =
+        ControllerSettings { connection, container, on_failure: OnFailure::Open, without_proof: false };
     Some(described::read(fields, &at, settings::CONTROLLERS, &usual))
 }
 
@@ -51,13 +53,17 @@ pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
 pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut fields = Fields::new(posted);
-    let controllers: Vec<_> = config.connections.iter().filter_map(|connection| read(&mut fields, connection.id)).collect();
+    let controllers: Vec<_> =
+        config.connections.iter().filter_map(|connection| read(&mut fields, connection.id)).collect();
     let next = PasswordSettings { controllers: controllers.clone(), ..(*config.general.passwords).clone() };
     let edit = Edit::new(&mut fields, change(&config, next))?;
     let input_of = |field: &str| {
         let (index, _) = indexed(field.strip_prefix("general.passwords.controllers")?)?;
         Some(format!("{}.{}", prefix(controllers.get(index)?.connection), settings::CONTAINER.field))
     };
-    let located = |problem: Problem| Problem { field: input_of(&problem.field).unwrap_or(problem.field), ..problem };
-    editor(&config).save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+    let located =
+        |problem: Problem| Problem { field: input_of(&problem.field).unwrap_or(problem.field), ..problem };
+    editor(&config)
+        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .await
 }

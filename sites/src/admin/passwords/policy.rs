@@ -51,10 +51,17 @@ pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &
     let place = place_of(config, policy.id);
     let mut first = described::inputs("", settings::POLICY, policy);
     let hint = "1 is the first. A user gets the rules of the first policy that is on and is for them, and of no other.";
-    first.push(Input::number(PLACE, "Place in the order", hint, place.unwrap_or(config.general.passwords.policies.len()) + 1));
-    let mut sections = vec![Section::new("Password policy", "Its rules apply in addition to those of the domain.", first)];
+    first.push(Input::number(
+        PLACE,
+        "Place in the order",
+        hint,
+        place.unwrap_or(config.general.passwords.policies.len()) + 1,
+    ));
+    let mut sections =
+        vec![Section::new("Password policy", "Its rules apply in addition to those of the domain.", first)];
     sections.extend(config.connections.iter().map(|connection| {
-        let (at, scope) = (scope_field(connection.id), policy.scope.iter().find(|scope| scope.connection == connection.id));
+        let (at, scope) =
+            (scope_field(connection.id), policy.scope.iter().find(|scope| scope.connection == connection.id));
         let names = |setting, names: Option<&Vec<DistinguishedName>>| {
             let lines: Vec<_> = names.into_iter().flatten().map(DistinguishedName::as_str).collect();
             described::own(&at, setting, Control::Lines(lines.join("\n")))
@@ -75,19 +82,30 @@ pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &
     let section = Section::new("Message of your own", "", inputs);
     sections.push(if policy.message.is_some() { section } else { section.folded() });
     let hint = "A distinguished name. Before anything is saved, you see how many of its members would get which rules.";
-    sections.push(Section::new("What would change", "", vec![Input::line(WHAT_IF, "Show the effect on this group", hint, "")]));
-    let title = place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
-    let buttons = Vec::from_iter(place.map(|_| (format!("{}/remove", path(policy.id)), "Remove this policy", true)));
+    sections.push(Section::new(
+        "What would change",
+        "",
+        vec![Input::line(WHAT_IF, "Show the effect on this group", hint, "")],
+    ));
+    let title =
+        place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
+    let buttons =
+        Vec::from_iter(place.map(|_| (format!("{}/remove", path(policy.id)), "Remove this policy", true)));
     Editor { buttons, ..super::editor(title, path(policy.id), sections) }
 }
 
 /// Reads the form back. Also returns the prefix of each rule's inputs.
-fn read(fields: &mut Fields, present: &PasswordPolicy, config: &RealmConfig) -> (PasswordPolicy, Vec<String>) {
+fn read(
+    fields: &mut Fields,
+    present: &PasswordPolicy,
+    config: &RealmConfig,
+) -> (PasswordPolicy, Vec<String>) {
     let mut scope = Vec::new();
     for connection in config.connections.iter().map(|connection| connection.id) {
         let at = scope_field(connection);
         if fields.is_checked(&at) {
-            let [ous, groups] = ["ous", "groups"].map(|part| fields.distinguished_names(&format!("{at}.{part}")));
+            let [ous, groups] =
+                ["ous", "groups"].map(|part| fields.distinguished_names(&format!("{at}.{part}")));
             scope.push(PasswordScope { connection, ous, groups });
         }
     }
@@ -98,16 +116,22 @@ fn read(fields: &mut Fields, present: &PasswordPolicy, config: &RealmConfig) -> 
         hides_rules: fields.is_checked("message.hides_rules"),
     };
     let message = (message != PolicyMessage::default()).then_some(message);
-    (PasswordPolicy { scope, rules, message, ..described::read(fields, "", settings::POLICY, present) }, prefixes)
+    (
+        PasswordPolicy { scope, rules, message, ..described::read(fields, "", settings::POLICY, present) },
+        prefixes,
+    )
 }
 
 /// Maps a problem with the policy at this place to its input.
 fn input_of(field: &str, place: usize, policy: &PasswordPolicy, prefixes: &[String]) -> Option<String> {
-    let (_, path) = indexed(field.strip_prefix("general.passwords.policies")?).filter(|(at, path)| *at == place || *path == "name")?;
+    let (_, path) = indexed(field.strip_prefix("general.passwords.policies")?)
+        .filter(|(at, path)| *at == place || *path == "name")?;
     if let Some(rule) = path.strip_prefix("rules") {
         return rule_form::input_of(rule, prefixes);
     }
-    let Some((index, part)) = path.strip_prefix("scope").and_then(indexed) else { return Some(path.to_owned()) };
+    let Some((index, part)) = path.strip_prefix("scope").and_then(indexed) else {
+        return Some(path.to_owned());
+    };
     Some(format!("{}.{}", scope_field(policy.scope.get(index)?.connection), part.split('[').next()?))
 }
 
@@ -117,7 +141,11 @@ fn parse(id: &str) -> Result<PolicyId, Failure> {
 
 async fn form(desk: &Desk, id: PolicyId) -> Result<Response, PageError> {
     let config = desk.config().await?;
-    editor(&stored_or_new(&config, id), &config, &Languages::of(&desk.app)).show(desk, config.revision, Notice::None)
+    editor(&stored_or_new(&config, id), &config, &Languages::of(&desk.app)).show(
+        desk,
+        config.revision,
+        Notice::None,
+    )
 }
 
 pub(in crate::admin) async fn new(desk: Desk) -> Result<Response, PageError> {
@@ -130,7 +158,11 @@ pub(in crate::admin) async fn show(desk: Desk, Path(id): Path<String>) -> Result
     form(&desk, id).await
 }
 
-pub(in crate::admin) async fn save(desk: Desk, Path(id): Path<String>, Checked(posted): Checked) -> Result<Response, PageError> {
+pub(in crate::admin) async fn save(
+    desk: Desk,
+    Path(id): Path<String>,
+    Checked(posted): Checked,
+) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let present = stored_or_new(&config, parse(&id)?);
     let mut fields = Fields::new(posted);
@@ -142,18 +174,32 @@ pub(in crate::admin) async fn save(desk: Desk, Path(id): Path<String>, Checked(p
     let change = change(&config, next);
     let notes = effects(&desk, &mut fields, &config, &change).await?;
     let edit = Edit { notes, ..Edit::new(&mut fields, change)? };
-    let located = |problem: Problem| Problem { field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field), ..problem };
+    let located = |problem: Problem| Problem {
+        field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field),
+        ..problem
+    };
     let editor = editor(&present, &config, &Languages::of(&desk.app));
-    editor.save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+    editor
+        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .await
 }
 
 /// What the change means for the group that the administrator has named, if any.
-async fn effects(desk: &Desk, fields: &mut Fields, config: &RealmConfig, change: &ConfigChange) -> Result<Vec<String>, Failure> {
+async fn effects(
+    desk: &Desk,
+    fields: &mut Fields,
+    config: &RealmConfig,
+    change: &ConfigChange,
+) -> Result<Vec<String>, Failure> {
     let typed = fields.text(WHAT_IF);
     let is_asked = !typed.is_empty() && Step::of(fields) == Step::Sent;
-    let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else { return Ok(Vec::new()) };
+    let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else {
+        return Ok(Vec::new());
+    };
     let found = match DistinguishedName::parse(&typed) {
-        Ok(group) => what_if(&desk.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned()),
+        Ok(group) => {
+            what_if(&desk.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned())
+        }
         Err(error) => Err(error.to_string()),
     };
     Ok(match found {
@@ -166,10 +212,16 @@ async fn effects(desk: &Desk, fields: &mut Fields, config: &RealmConfig, change:
     })
 }
 
-pub(in crate::admin) async fn remove(desk: Desk, Path(id): Path<String>, Checked(posted): Checked) -> Result<Response, PageError> {
+pub(in crate::admin) async fn remove(
+    desk: Desk,
+    Path(id): Path<String>,
+    Checked(posted): Checked,
+) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut next = (*config.general.passwords).clone();
-    let removed = next.policies.remove(place_of(&config, parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?);
+    let removed = next
+        .policies
+        .remove(place_of(&config, parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?);
     let editor = editor(&removed, &config, &Languages::of(&desk.app));
     let mut fields = Fields::new(posted);
     let edit = Edit::new(&mut fields, change(&config, next))?;
@@ -177,9 +229,13 @@ pub(in crate::admin) async fn remove(desk: Desk, Path(id): Path<String>, Checked
     match desk.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
         Verdict::Back => editor.show(&desk, config.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
-            confirm::page(&desk, (PART, &format!("{}/remove", editor.action)), &note, (edit.base, outlook), fields.sent())
-        }
+        Verdict::Unconfirmed(outlook) => confirm::page(
+            &desk,
+            (PART, &format!("{}/remove", editor.action)),
+            &note,
+            (edit.base, outlook),
+            fields.sent(),
+        ),
         Verdict::Invalid(_) | Verdict::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
             editor.refuse(&desk, desk.config().await?.revision, why)

@@ -10,8 +10,8 @@ use crate::admin::translations::{self, Languages};
 use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_rules::facts::Attribute;
 use passquorum_rules::rule::{
-    AgeRule, BreachedRule, DictionaryRule, DisallowedRule, HistoryRule, KeyboardRule, Layout, LongerAge, PropertiesRule,
-    RepetitionRule, RequiredRule, Rule, SequenceRule, SimilarityRule, SymmetryRule,
+    AgeRule, BreachedRule, DictionaryRule, DisallowedRule, HistoryRule, KeyboardRule, Layout, LongerAge,
+    PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SimilarityRule, SymmetryRule,
 };
 use passquorum_sites_engine::configuration::settings::{Setting, fields_of, password as settings};
 use serde_json::{Map, Value};
@@ -28,8 +28,18 @@ fn proposed() -> [Rule; 14] {
         Rule::Sequence(SequenceRule { longest: 4, case_sensitive }),
         Rule::Keyboard(KeyboardRule { longest: 4, layouts: Layout::all() }),
         Rule::Symmetry(SymmetryRule { refuse_whole: true, ends: None, part: None, case_sensitive }),
-        Rule::Dictionary(DictionaryRule { anywhere: true, reversed, substitutions, ..DictionaryRule::default() }),
-        Rule::Properties(PropertiesRule { attributes: Attribute::names().into(), shortest: 3, reversed, substitutions }),
+        Rule::Dictionary(DictionaryRule {
+            anywhere: true,
+            reversed,
+            substitutions,
+            ..DictionaryRule::default()
+        }),
+        Rule::Properties(PropertiesRule {
+            attributes: Attribute::names().into(),
+            shortest: 3,
+            reversed,
+            substitutions,
+        }),
         Rule::Breached(BreachedRule {}),
         Rule::Similarity(SimilarityRule { longest: 5 }),
         Rule::History(HistoryRule { remembered: 24 }),
@@ -92,7 +102,8 @@ pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Secti
         let mut inputs = vec![Input::check(&at, &format!("Use the rule {title}"), "", is_used)];
         inputs.extend(described::inputs(&at, own, &taken_apart(&rule.rule).1));
         if let Rule::Age(age) = &rule.rule {
-            let lines: Vec<_> = age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
+            let lines: Vec<_> =
+                age.by_length.iter().map(|step| format!("{} = {}", step.length, step.days)).collect();
             let input = described::own(&at, &settings::BY_LENGTH, Control::Lines(lines.join("\n")));
             inputs.push(input.saying("One per line, such as 16 = 365."));
         }
@@ -100,7 +111,11 @@ pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Secti
         inputs.extend(described::inputs(&at, can_choose.then_some(settings::SITES_ONLY).as_slice(), &rule));
         inputs.extend(described::inputs(&at, &[settings::TEXT], &rule));
         inputs.extend(languages.lines(&format!("{at}.texts"), settings::TEXT.label, &rule.texts));
-        let note = if can_choose { "" } else { "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords." };
+        let note = if can_choose {
+            ""
+        } else {
+            "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords."
+        };
         let section = Section::new(title, note, inputs);
         if is_used { section } else { section.folded() }
     };
@@ -115,12 +130,15 @@ pub(super) fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, 
             continue;
         }
         let (kind, values) = taken_apart(&before);
-        let build = |values| serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])));
+        let build = |values| {
+            serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])))
+        };
         let mut rule = described::read_as(fields, &at, described(&before).1, values, build).unwrap_or(before);
         if let Rule::Age(age) = &mut rule {
             age.by_length = fields.read_lines(&format!("{at}.by_length"), longer_age);
         }
-        let (sites_only, text) = (fields.is_checked(&format!("{at}.sites_only")), fields.text(&format!("{at}.text")));
+        let (sites_only, text) =
+            (fields.is_checked(&format!("{at}.sites_only")), fields.text(&format!("{at}.text")));
         let texts = translations::read(fields, &format!("{at}.texts"));
         rules.push((at, PolicyRule { rule, sites_only, text, texts }));
     }
@@ -156,7 +174,12 @@ mod tests {
         let age = Rule::Age(AgeRule { least_days: Some(1), most_days: Some(90), by_length });
         let of_corpus = Corpus::read().unwrap().groups.into_iter().flat_map(|group| group.rules);
         let mut every: Vec<_> = of_corpus.chain([age]).chain(proposed()).map(PolicyRule::from).collect();
-        every[0] = PolicyRule { sites_only: true, text: "Long".into(), texts: [(Language::german(), "Lang")].into(), ..every[0].clone() };
+        every[0] = PolicyRule {
+            sites_only: true,
+            text: "Long".into(),
+            texts: [(Language::german(), "Lang")].into(),
+            ..every[0].clone()
+        };
         for rules in [Vec::new(), every] {
             let mut fields = posted(&sections(&rules, &Languages::default()));
             let read: Vec<_> = read(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();

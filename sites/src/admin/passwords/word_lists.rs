@@ -29,7 +29,11 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
     let name = Input::line(NEW_NAME, "Name of a new word list", "Small letters, digits and hyphens.", "");
     let note = "The rule Dictionary of a password policy refuses the lists that it names. All lists together may have about 50,000 words.";
-    sections.push(Section::new("New list", note, vec![name, Input::text(NEW_WORDS, "Words of the new list", hint, "")]));
+    sections.push(Section::new(
+        "New list",
+        note,
+        vec![name, Input::text(NEW_WORDS, "Words of the new list", hint, "")],
+    ));
     super::editor("Word lists", PATH, sections)
 }
 
@@ -57,8 +61,15 @@ pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Resu
     let (editor, mut fields) = (editor(&config), Fields::new(posted));
     fields.add_unseen(&editor.sections);
     let word_lists = read(&mut fields, &config.general.passwords.word_lists);
-    let edit = Edit::new(&mut fields, change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }))?;
+    let edit = Edit::new(
+        &mut fields,
+        change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }),
+    )?;
     let new = field(&fields.text(NEW_NAME));
-    let located = |problem: Problem| if problem.field == new { Problem { field: NEW_WORDS.to_owned(), ..problem } } else { problem };
-    editor.save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect()).await
+    let located = |problem: Problem| {
+        if problem.field == new { Problem { field: NEW_WORDS.to_owned(), ..problem } } else { problem }
+    };
+    editor
+        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .await
 }

@@ -30,7 +30,11 @@ async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_aft
     for name in ["alice", "bob", "root", "olga"] {
         world.directory.edit(name, |user| user.record.password_set = Some(now));
     }
-    for (name, new) in [("alice", "More-than-twenty-chars-1"), ("bob", "Fifteen-chars-1"), ("root", "More-than-twenty-chars-1")] {
+    for (name, new) in [
+        ("alice", "More-than-twenty-chars-1"),
+        ("bob", "Fifteen-chars-1"),
+        ("root", "More-than-twenty-chars-1"),
+    ] {
         assert_eq!(change(&world, name, new).await.heading(), "Your password is changed");
     }
     world.directory.edit("root", |user| user.record.password_set = Some(now.plus(Span::seconds(1))));
@@ -45,7 +49,10 @@ async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_aft
     assert_eq!(after(1).await, ["bob", "root"]);
     assert_eq!(after(2).await, ["bob", "root"]);
     assert_eq!(after(1).await, ["alice", "bob", "root"]);
-    assert_eq!(world.directory.changes.lock().unwrap().iter().filter(|change| **change == "must change").count(), 3);
+    assert_eq!(
+        world.directory.changes.lock().unwrap().iter().filter(|change| **change == "must change").count(),
+        3
+    );
 }
 
 #[tokio::test]
@@ -55,7 +62,9 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
     enforce(&world, EnforcementRules { registration: None, password_expiry: Some(ReminderRule::on([3])) });
     with_age(&world, "on");
     let now = world.clock.now();
-    world.directory.edit("bob", |user| (user.record.password_set, user.record.mail) = (Some(now), Some("bob@corp.example".into())));
+    world.directory.edit("bob", |user| {
+        (user.record.password_set, user.record.mail) = (Some(now), Some("bob@corp.example".into()))
+    });
     let (tasks, _leads) = leader(&world, 1);
     let mut reminded = Vec::new();
     for day in 1..=12 {

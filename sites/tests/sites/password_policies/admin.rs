@@ -31,12 +31,15 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     set(&mut fields, "new.name", "common");
     set(&mut fields, "new.words", &format!("{words}ab"));
     let refused = send(&mut browser, LISTS, &fields).await;
-    assert!(refused.html.contains("id=\"f-new-words-problem\">each word needs 3 to 50 characters, and &#34;ab"));
+    assert!(
+        refused.html.contains("id=\"f-new-words-problem\">each word needs 3 to 50 characters, and &#34;ab")
+    );
     set(&mut fields, "new.words", &words);
     assert!(location(&send(&mut browser, LISTS, &fields).await).starts_with("/admin/passwords?saved"));
 
     let page = browser.get("/admin/passwords/policies/new").await;
-    let action = page.html.split("action=\"").find(|rest| rest.starts_with("/admin/passwords/policies/")).unwrap();
+    let action =
+        page.html.split("action=\"").find(|rest| rest.starts_with("/admin/passwords/policies/")).unwrap();
     let (action, mut fields) = (action.split('"').next().unwrap(), fields_of(&page));
     for (name, value) in [
         ("name", "Pilots"),
@@ -66,14 +69,21 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     assert!(super::change(&world, "alice", "My-w0rd31999-x").await.html.contains("without a common word"));
 
     let page = browser.get("/admin/passwords").await;
-    for said in ["Must be changed after 90 days; from 16 characters, after 365 days", "40000 words", "the management policy Everyone serves"] {
+    for said in [
+        "Must be changed after 90 days; from 16 characters, after 365 days",
+        "40000 words",
+        "the management policy Everyone serves",
+    ] {
         assert!(page.html.contains(said), "{said}: {}", page.html);
     }
     let mut fields = fields_of(&browser.get(LISTS).await);
     set(&mut fields, "general.passwords.word_lists.common", "");
     assert!(send(&mut browser, LISTS, &fields).await.html.contains("there is no word list common"));
     let fields = fields_of(&browser.get(action).await);
-    assert!(location(&send(&mut browser, &format!("{action}/remove"), &fields).await).starts_with("/admin/passwords?saved"));
+    assert!(
+        location(&send(&mut browser, &format!("{action}/remove"), &fields).await)
+            .starts_with("/admin/passwords?saved")
+    );
     assert_eq!(stored(&world).policies.len(), 1);
 }
 
@@ -95,12 +105,23 @@ async fn before_a_change_is_saved_the_page_says_how_many_of_a_group_would_get_wh
     }
     assert_eq!(stored(&world), before);
     world.directory.lose("CN=Staff,DC=example,DC=com");
-    assert!(browser.submit(&path(1), &posted).await.html.contains("id=\"f-what-if-problem\">no domain has this group"));
+    assert!(
+        browser
+            .submit(&path(1), &posted)
+            .await
+            .html
+            .contains("id=\"f-what-if-problem\">no domain has this group")
+    );
 }
 
 #[tokio::test]
 async fn the_rules_of_a_user_are_listed_with_their_sources_and_the_stricter_one_is_marked() {
-    let world = world_with(&[policy(1, "on", &[PILOTS], &[at_least(16), json!({ "Complexity": { "min_kinds": 2, "forbid_names": false } })])]);
+    let world = world_with(&[policy(
+        1,
+        "on",
+        &[PILOTS],
+        &[at_least(16), json!({ "Complexity": { "min_kinds": 2, "forbid_names": false } })],
+    )]);
     let mut browser = administrator(&world).await;
     browser.get("/admin/passwords").await;
     let page = browser.post("/admin/passwords/explain", &[("name", "alice")]).await;
@@ -120,15 +141,30 @@ async fn the_rules_of_a_user_are_listed_with_their_sources_and_the_stricter_one_
 #[tokio::test]
 async fn the_cluster_page_names_each_controller_that_does_not_enforce_and_the_audit_has_each_change_once() {
     let world = World::raised();
-    let controller = |name: &str, enforcement| ControllerStatus { name: name.into(), enforcement, agent_runs: true, problems: Vec::new() };
+    let controller = |name: &str, enforcement| ControllerStatus {
+        name: name.into(),
+        enforcement,
+        agent_runs: true,
+        problems: Vec::new(),
+    };
     for second in [Enforcement::Enforces, Enforcement::DoesNotEnforce] {
         let controllers = vec![controller("dc1", Enforcement::Enforces), controller("<dc2>", second)];
-        let status = DomainStatus { controllers, ..DomainStatus::unknown(DistinguishedName::parse("CN=rules,DC=x").unwrap()) };
-        world.consensus.apply(Action::RecordControllers { connection: CONNECTION, status: Some(Document(status)) }).unwrap();
+        let status = DomainStatus {
+            controllers,
+            ..DomainStatus::unknown(DistinguishedName::parse("CN=rules,DC=x").unwrap())
+        };
+        world
+            .consensus
+            .apply(Action::RecordControllers { connection: CONNECTION, status: Some(Document(status)) })
+            .unwrap();
     }
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/").await;
-    assert!(page.html.contains("The domain controller &#60;dc2&#62; does not enforce the password rules."), "{}", page.html);
+    assert!(
+        page.html.contains("The domain controller &#60;dc2&#62; does not enforce the password rules."),
+        "{}",
+        page.html
+    );
     assert!(!page.html.contains("The domain controller dc1"));
     assert_eq!(browser.get("/admin/audit").await.html.matches("Domain controller ").count(), 3);
 }

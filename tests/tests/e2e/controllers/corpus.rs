@@ -13,7 +13,8 @@ use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::sync::LazyLock;
 
-pub(super) static CORPUS: LazyLock<Value> = LazyLock::new(|| serde_json::from_str(include_str!("../../../../rules/corpus.json")).unwrap());
+pub(super) static CORPUS: LazyLock<Value> =
+    LazyLock::new(|| serde_json::from_str(include_str!("../../../../rules/corpus.json")).unwrap());
 
 /// The first password of each user.
 pub(super) const FIRST: &str = "Made-before-any-rule-1";
@@ -43,15 +44,24 @@ fn unit(group: &Value) -> String {
 
 /// An OU for each group of cases, with a user for each controller, so that no change waits for replication.
 pub(super) fn users() -> String {
-    let mut ldif = format!("dn: {BASE}\nchangetype: modify\nreplace: minPwdAge\nminPwdAge: 0\n-\nreplace: pwdHistoryLength\npwdHistoryLength: 0\n");
+    let mut ldif = format!(
+        "dn: {BASE}\nchangetype: modify\nreplace: minPwdAge\nminPwdAge: 0\n-\nreplace: pwdHistoryLength\npwdHistoryLength: 0\n"
+    );
     for group in groups() {
         write!(ldif, "\ndn: {}\nchangetype: add\nobjectClass: organizationalUnit\n", unit(group)).unwrap();
         for user in [1, 2].map(|number| format!("{}-{number}", account(group))) {
-            write!(ldif, "\ndn: CN={user},{}\nchangetype: add\nobjectClass: user\nsAMAccountName: {user}\n", unit(group)).unwrap();
+            write!(
+                ldif,
+                "\ndn: CN={user},{}\nchangetype: add\nobjectClass: user\nsAMAccountName: {user}\n",
+                unit(group)
+            )
+            .unwrap();
             writeln!(ldif, "userAccountControl: 512\nunicodePwd:: {}", unicode_pwd(FIRST)).unwrap();
             let display_name = Some(&group["owner"]["display_name"]).filter(|name| *name != account(group));
             let attributes = group["owner"]["attributes"].as_object().into_iter().flatten();
-            let values = attributes.flat_map(|(name, values)| values.as_array().unwrap().iter().map(move |value| (name.as_str(), value)));
+            let values = attributes.flat_map(|(name, values)| {
+                values.as_array().unwrap().iter().map(move |value| (name.as_str(), value))
+            });
             for (name, value) in values.chain(display_name.map(|name| ("displayName", name))) {
                 writeln!(ldif, "{name}:: {}", STANDARD.encode(value.as_str().unwrap())).unwrap();
             }
@@ -62,7 +72,8 @@ pub(super) fn users() -> String {
 
 pub(super) fn policies(connection: &Value) -> Value {
     let policy = |group: &Value| {
-        let rules: Vec<_> = group["rules"].as_array().unwrap().iter().map(|rule| json!({ "rule": rule })).collect();
+        let rules: Vec<_> =
+            group["rules"].as_array().unwrap().iter().map(|rule| json!({ "rule": rule })).collect();
         let scope = json!([{ "connection": connection, "ous": [unit(group)] }]);
         json!({ "id": uuid::Uuid::new_v4().to_string(), "name": account(group), "mode": "on", "scope": scope, "rules": rules })
     };
@@ -81,11 +92,18 @@ pub(super) async fn runs_everywhere(domain: &Domain) {
         for (place, way) in (0..2).flat_map(|place| Way::ALL.map(|way| (place, way))) {
             let user = format!("{}-{}", account(group), place + 1);
             for (password, breaks) in cases(group) {
-                assert_eq!(domain.change(place, way, &user, password).await, expected(&breaks), "{way:?} of {user} to {password}");
+                assert_eq!(
+                    domain.change(place, way, &user, password).await,
+                    expected(&breaks),
+                    "{way:?} of {user} to {password}"
+                );
             }
         }
     }
-    eprintln!("{} cases got one verdict at the sites and in 4 ways at 2 controllers", groups().flat_map(cases).count());
+    eprintln!(
+        "{} cases got one verdict at the sites and in 4 ways at 2 controllers",
+        groups().flat_map(cases).count()
+    );
 }
 
 /// These forms need no script.
@@ -95,10 +113,17 @@ async fn at_the_sites(domain: &Domain, site: &str, group: &Value) {
         let (mut visitor, current) = (Visitor::new(), domain.password(&user));
         visitor.identify(site, "change-password", &user).await;
         visitor.step(site, &[("password", &current)]).await;
-        let status = visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;
+        let status =
+            visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;
         let is_changed = visitor.page().contains("Your password is changed");
-        let by_the_site = status == StatusCode::UNPROCESSABLE_ENTITY && !visitor.page().contains("Your organisation does not accept");
-        assert_eq!((is_changed, by_the_site), (breaks.is_empty(), !breaks.is_empty()), "{password}: {}", visitor.page());
+        let by_the_site = status == StatusCode::UNPROCESSABLE_ENTITY
+            && !visitor.page().contains("Your organisation does not accept");
+        assert_eq!(
+            (is_changed, by_the_site),
+            (breaks.is_empty(), !breaks.is_empty()),
+            "{password}: {}",
+            visitor.page()
+        );
         domain.note(&user, password, expected(&breaks));
     }
 }
@@ -128,7 +153,11 @@ async fn in_the_browser(domain: &Domain, site: &str) {
         for (password, breaks) in cases(group) {
             let unticked = browser.execute_async(UNTICKED, json!([password])).await.unwrap();
             let is_seen = breaks.iter().any(|rule| !NOT_IN_THE_BROWSER.contains(rule));
-            assert_eq!(unticked.as_array().map(|lines| !lines.is_empty()), Some(is_seen), "{password}: {unticked}");
+            assert_eq!(
+                unticked.as_array().map(|lines| !lines.is_empty()),
+                Some(is_seen),
+                "{password}: {unticked}"
+            );
         }
         if account(group) == "c-required" {
             look(&browser, "controllers-new-password").await;

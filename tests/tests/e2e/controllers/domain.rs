@@ -63,8 +63,10 @@ impl Domain {
         let list = build_breach_list(dir.path()).await;
         for id in 1..=3 {
             let file = realm.keys(id).with_file_name("node.toml");
-            let text = std::fs::read_to_string(&file).unwrap().replacen("[site]\n", &format!("[site]\n{list}\n"), 1);
-            std::fs::write(&file, format!("{text}\n[directory]\nname_servers = [\"{}:53\"]\n", ADDRESSES[0])).unwrap();
+            let text =
+                std::fs::read_to_string(&file).unwrap().replacen("[site]\n", &format!("[site]\n{list}\n"), 1);
+            std::fs::write(&file, format!("{text}\n[directory]\nname_servers = [\"{}:53\"]\n", ADDRESSES[0]))
+                .unwrap();
             realm.cluster.terminate(id).await.unwrap();
             realm.cluster.restart(id).await.unwrap();
         }
@@ -72,7 +74,8 @@ impl Domain {
         let has_arrived = || async { second.attribute(&last, "pwdLastSet").await.ok()?.pop() };
         wait::until("the second controller has the users", super::PATIENCE, has_arrived).await.unwrap();
         let (agents, passwords) = Default::default();
-        let domain = Self { realm, node: 1, agents, controllers: [first, second], passwords, dir, _turn: turn };
+        let domain =
+            Self { realm, node: 1, agents, controllers: [first, second], passwords, dir, _turn: turn };
         let connection = domain.exported().await["connections"][0]["id"].clone();
         let controllers = json!([{ "connection": connection, "container": CONTAINER }]);
         let settings = json!({ "policies": corpus::policies(&connection), "word_lists": CORPUS["lists"], "controllers": controllers });
@@ -110,13 +113,18 @@ impl Domain {
     }
 
     pub(super) async fn start_agent(&mut self, place: usize) {
-        let settings = self.realm.passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"]).await.unwrap();
-        let (folder, socket) = (folder_in(self.dir.path(), place), self.controllers[place].privileged_socket());
+        let settings = self
+            .realm
+            .passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"])
+            .await
+            .unwrap();
+        let (folder, socket) =
+            (folder_in(self.dir.path(), place), self.controllers[place].privileged_socket());
         let file = folder.with_extension("toml");
         std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
         let mut command = Command::new(program("passquorum-agent"));
         command.arg("--config").arg(file).arg("run");
-        self.agents[place] = Some(Group::start(command, &folder.with_extension("log"), Output::Logged).unwrap());
+        self.agents[place] = Some(Group::start(command, &folder.with_extension("log"), Output::Log).unwrap());
     }
 
     pub(super) async fn kill_agent(&mut self, place: usize) {
@@ -136,7 +144,8 @@ impl Domain {
     }
 
     pub(super) async fn change(&self, place: usize, way: Way, user: &str, new: &str) -> Changed {
-        let changed = self.controllers[place].change_password(way, user, &self.password(user), new).await.unwrap();
+        let changed =
+            self.controllers[place].change_password(way, user, &self.password(user), new).await.unwrap();
         self.note(user, new, changed);
         changed
     }
@@ -159,5 +168,11 @@ async fn build_breach_list(dir: &Path) -> String {
     std::fs::write(dir.join("breached.txt"), words.join("\n")).unwrap();
     let mut command = tokio::process::Command::new(program("passquorum"));
     command.args(["breaches", "build", "breached.txt", "--words", "--to", "breached"]).current_dir(dir);
-    command_line::run(command, "passquorum breaches build", None).await.unwrap().lines().last().unwrap().to_owned()
+    command_line::run(command, "passquorum breaches build", None)
+        .await
+        .unwrap()
+        .lines()
+        .last()
+        .unwrap()
+        .to_owned()
 }

@@ -86,7 +86,8 @@ impl Checker {
 
     fn controllers(&mut self, at: &str, domain: &ControllerSettings, config: &RealmConfig) {
         self.connection_id(format!("{at}.connection"), domain.connection);
-        if config.connection(domain.connection).is_some_and(|one| one.endpoint == DirectoryEndpoint::Embedded) {
+        if config.connection(domain.connection).is_some_and(|one| one.endpoint == DirectoryEndpoint::Embedded)
+        {
             self.refuse(format!("{at}.connection"), PasswordFault::NoControllers);
         }
         if !domain.container.as_str().to_lowercase().starts_with("cn=") {
@@ -113,9 +114,13 @@ impl Checker {
     }
 
     fn words(&mut self, at: &str, words: &Words) {
-        let is_word = |word: &&str| (3..=50).contains(&word.chars().count()) && !word.contains(char::is_control);
+        let is_word =
+            |word: &&str| (3..=50).contains(&word.chars().count()) && !word.contains(char::is_control);
         if let Some(word) = words.iter().find(|word| !is_word(word)) {
-            self.refuse(at, PasswordFault::Word(word.chars().take(60).flat_map(char::escape_debug).collect()));
+            self.refuse(
+                at,
+                PasswordFault::Word(word.chars().take(60).flat_map(char::escape_debug).collect()),
+            );
         }
     }
 
@@ -182,7 +187,9 @@ impl Checker {
                 self.characters(at, &disallowed.characters);
                 self.number(at, "tolerated", Some(disallowed.tolerated), 0..=LONGEST);
             }
-            Rule::Repetition(rule) => self.bounds(at, [("in_a_row", rule.in_a_row), ("anywhere", rule.anywhere)]),
+            Rule::Repetition(rule) => {
+                self.bounds(at, [("in_a_row", rule.in_a_row), ("anywhere", rule.anywhere)])
+            }
             Rule::Sequence(rule) => self.longest(at, rule.longest),
             Rule::Keyboard(rule) => {
                 self.longest(at, rule.longest);
@@ -216,10 +223,13 @@ impl Checker {
             }
             Rule::Breached(_) => {}
             Rule::Similarity(rule) => self.longest(at, rule.longest),
-            Rule::History(rule) => self.number(at, "remembered", Some(rule.remembered), 1..=PasswordRecord::MOST),
+            Rule::History(rule) => {
+                self.number(at, "remembered", Some(rule.remembered), 1..=PasswordRecord::MOST)
+            }
             Rule::Age(rule) => self.age(at, rule),
         }
-        let refuses_nothing = matches!(rule, Rule::Required(_) | Rule::Disallowed(_)) && rule.requirements().is_empty();
+        let refuses_nothing =
+            matches!(rule, Rule::Required(_) | Rule::Disallowed(_)) && rule.requirements().is_empty();
         if refuses_nothing {
             self.add(at.to_owned(), Fault::NoBound);
         }
@@ -250,7 +260,8 @@ impl Checker {
     }
 
     fn required(&mut self, at: &str, rule: &RequiredRule) {
-        let RequiredRule { capitals, small, letters, digits, others, different, characters, of_characters } = rule;
+        let RequiredRule { capitals, small, letters, digits, others, different, characters, of_characters } =
+            rule;
         self.characters(at, characters);
         for (field, count) in [
             ("capitals", capitals),

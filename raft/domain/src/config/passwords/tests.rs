@@ -74,15 +74,22 @@ fn controllers_get_the_rules_that_hold_everywhere_with_their_lists_and_then_thos
         "word_lists": { "used": "summer", "for-sites": "winter" },
         "controllers": [{ "connection": id(1), "container": "CN=rules,DC=x", "on_failure": "closed" }],
     }));
-    let mut carrying = policy();
+    let mut carrying = policy(id(1));
     carrying.scope = vec![UserScope { allowed_ous: vec![dn("OU=A,DC=x")], ..UserScope::of(id(1)) }];
     config.policies.push(carrying.clone());
     let set = config.rule_set(RealmId(Uuid::nil()), &config.general.passwords.controllers[0]);
-    let names = |policy: &published::Policy| (policy.name.clone(), policy.rules.iter().map(Rule::name).collect());
+    let names =
+        |policy: &published::Policy| (policy.name.clone(), policy.rules.iter().map(Rule::name).collect());
     let seen: Vec<(String, Vec<&str>)> = set.policies.iter().map(names).collect();
     assert_eq!(seen, [("P11".to_owned(), vec!["dictionary"]), (carrying.name, vec!["length"])]);
-    assert_eq!((set.lists.keys().collect::<Vec<_>>(), set.on_failure), (vec![&"used".to_owned()], OnFailure::Closed));
-    assert!(set.policies[1].scope.includes(|name| name == "OU=A,DC=x") && !set.policies[1].scope.includes(|_| false));
+    assert_eq!(
+        (set.lists.keys().collect::<Vec<_>>(), set.on_failure),
+        (vec![&"used".to_owned()], OnFailure::Closed)
+    );
+    assert!(
+        set.policies[1].scope.includes(|name| name == "OU=A,DC=x")
+            && !set.policies[1].scope.includes(|_| false)
+    );
 }
 
 #[test]
@@ -101,7 +108,11 @@ fn each_setting_that_cannot_work_is_named() {
         "word_lists": { "Bad name": "summer", "large": (0..70_000).map(|n| format!("w{n:07}\n")).collect::<String>() },
         "controllers": [{ "connection": id(1), "container": "OU=x,DC=x" }, { "connection": id(2), "container": "CN=r,DC=x" }],
     }));
-    let fields: Vec<_> = config.problems().into_iter().map(|problem| problem.field.replace("general.passwords.", "")).collect();
+    let fields: Vec<_> = config
+        .problems()
+        .into_iter()
+        .map(|problem| problem.field.replace("general.passwords.", ""))
+        .collect();
     let expected = [
         "policies[0].scope[0].connection",
         "policies[0].rules[0].rule",

@@ -57,8 +57,13 @@ impl Change<'_> {
         }
     }
 
-    pub(super) fn record_controllers(&mut self, connection: ConnectionId, status: Option<DomainStatus>) -> Outcome {
-        let before = self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
+    pub(super) fn record_controllers(
+        &mut self,
+        connection: ConnectionId,
+        status: Option<DomainStatus>,
+    ) -> Outcome {
+        let before =
+            self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
         self.touch(CellKey::Controllers(connection));
         let Some(status) = status else { return Ok(Effect::Done) };
         for now in &status.controllers {

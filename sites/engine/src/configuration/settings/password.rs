@@ -66,10 +66,8 @@ const ANYWHERE: Setting = setting(
     Entry::Check,
 );
 
-pub const PROPERTIES: &[Setting] = &[
-    setting("properties", "Details of the user to refuse", "", Entry::Several(USER)),
-    SHORTEST,
-];
+pub const PROPERTIES: &[Setting] =
+    &[setting("properties", "Details of the user to refuse", "", Entry::Several(USER)), SHORTEST];
 
 const SHORTEST: Setting = setting(
     "shortest",
@@ -85,10 +83,8 @@ const USER: &[Named] = &[
     named("mail", "Refuse parts of the mail address"),
 ];
 
-pub const POLICY: &[Setting] = &[
-    setting("name", "Name", "", Entry::Line),
-    setting("mode", "State", "", Entry::Choice(MODES)),
-];
+pub const POLICY: &[Setting] =
+    &[setting("name", "Name", "", Entry::Line), setting("mode", "State", "", Entry::Choice(MODES))];
 
 const MODES: &[Named] = &[
     named("off", "Off"),
@@ -96,8 +92,12 @@ const MODES: &[Named] = &[
     named("on", "On"),
 ];
 
-pub const OUS: Setting =
-    setting("ous", "Below one of these OUs", "Without OUs, the members of the groups count wherever they are.", Entry::Own);
+pub const OUS: Setting = setting(
+    "ous",
+    "Below one of these OUs",
+    "Without OUs, the members of the groups count wherever they are.",
+    Entry::Own,
+);
 
 pub const GROUPS: Setting = setting(
     "groups",
@@ -106,12 +106,18 @@ pub const GROUPS: Setting = setting(
     Entry::Own,
 );
 
-pub const SITES_ONLY: Setting =
-    setting("sites_only", "At the sites only", "Otherwise domain controllers that get the rules enforce it too.", Entry::Check);
+pub const SITES_ONLY: Setting = setting(
+    "sites_only",
+    "At the sites only",
+    "Otherwise domain controllers that get the rules enforce it too.",
+    Entry::Check,
+);
 
-pub const TEXT: Setting = setting("text", "Own text", "Users read it instead of the built-in words.", Entry::Line);
+pub const TEXT: Setting =
+    setting("text", "Own text", "Users read it instead of the built-in words.", Entry::Line);
 
-pub const MESSAGE: Setting = setting("text", "Message", "Users read it below the rules. It checks nothing.", Entry::Own);
+pub const MESSAGE: Setting =
+    setting("text", "Message", "Users read it below the rules. It checks nothing.", Entry::Own);
 
 pub const HIDES_RULES: Setting = setting(
     "hides_rules",
@@ -127,8 +133,18 @@ pub const REQUIRED: &[Setting] = &[
     setting("digits", "Digits, at least", "", Entry::NumberOrNone),
     setting("others", "Other characters, at least", "Neither letters nor digits.", Entry::NumberOrNone),
     setting("different", "Different characters, at least", "", Entry::NumberOrNone),
-    setting("characters", "List of required characters", "Without anything between them, such as !?#", Entry::Line),
-    setting("of_characters", "Characters of that list, at least", "One, if it is not set.", Entry::NumberOrNone),
+    setting(
+        "characters",
+        "List of required characters",
+        "Without anything between them, such as !?#",
+        Entry::Line,
+    ),
+    setting(
+        "of_characters",
+        "Characters of that list, at least",
+        "One, if it is not set.",
+        Entry::NumberOrNone,
+    ),
 ];
 
 pub const DISALLOWED: &[Setting] = &[
@@ -137,9 +153,24 @@ pub const DISALLOWED: &[Setting] = &[
     setting("digits", "Refuse digits", "", Entry::Check),
     setting("others", "Refuse characters other than letters and digits", "", Entry::Check),
     setting("spaces", "Refuse spaces", "", Entry::Check),
-    setting("non_ascii", "Refuse characters outside ASCII", "Such as ä and €, which many keyboards lack.", Entry::Check),
-    setting("characters", "List of refused characters", "Without anything between them, such as <>&", Entry::Line),
-    setting("tolerated", "Tolerated characters", "So many of each kind, and of the list, are accepted.", Entry::Number),
+    setting(
+        "non_ascii",
+        "Refuse characters outside ASCII",
+        "Such as ä and €, which many keyboards lack.",
+        Entry::Check,
+    ),
+    setting(
+        "characters",
+        "List of refused characters",
+        "Without anything between them, such as <>&",
+        Entry::Line,
+    ),
+    setting(
+        "tolerated",
+        "Tolerated characters",
+        "So many of each kind, and of the list, are accepted.",
+        Entry::Number,
+    ),
 ];
 
 pub const KEYBOARD: &[Setting] = &[
@@ -198,7 +229,12 @@ pub const HISTORY: &[Setting] = &[setting(
 )];
 
 pub const AGE: &[Setting] = &[
-    setting("least_days", "Days before a user may change it", "A reset is always possible.", Entry::NumberOrNone),
+    setting(
+        "least_days",
+        "Days before a user may change it",
+        "A reset is always possible.",
+        Entry::NumberOrNone,
+    ),
     setting(
         "most_days",
         "Days until a user must change it",

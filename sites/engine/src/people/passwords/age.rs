@@ -11,7 +11,8 @@ use passquorum_rules::scope::Choice;
 /// Every time at which some policy could end a password that was set then. It spares the lookup of most users.
 pub fn possible_ends(config: &RealmConfig, set: Timestamp) -> impl Iterator<Item = Timestamp> {
     let ages = config.general.passwords.active().filter_map(PasswordPolicy::age);
-    let days = ages.flat_map(|age| age.most_days.into_iter().chain(age.by_length.iter().map(|step| step.days)));
+    let days =
+        ages.flat_map(|age| age.most_days.into_iter().chain(age.by_length.iter().map(|step| step.days)));
     days.map(move |days| set.plus(Span::days(days)))
 }
 

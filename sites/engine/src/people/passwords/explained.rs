@@ -57,7 +57,8 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failu
     };
     let serving = people::serving(&config, &matches).await?;
     let DirectoryMatch { record, directory } = serving.map_or(&matches.first, |(_, matched)| matched);
-    let (domain, ages) = tokio::try_join!(directory.password_rules(&record.user), directory.password_ages(&record.user))?;
+    let (domain, ages) =
+        tokio::try_join!(directory.password_rules(&record.user), directory.password_ages(&record.user))?;
     let known = ((**record).clone(), domain.clone());
     let rules = UserRules::of(&config, serving.map(|(policy, _)| policy), &**directory, known).await?;
 
@@ -66,7 +67,9 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failu
         RulesSource::Pso(pso) => (Source::Pso, format!("the PSO {pso}")),
         RulesSource::Domain => (Source::Domain, "the domain".to_owned()),
         RulesSource::UnreadablePso(pso) => {
-            remarks.push(format!("The PSO {pso} replaces the domain's rules, but the access account may not read it."));
+            remarks.push(format!(
+                "The PSO {pso} replaces the domain's rules, but the access account may not read it."
+            ));
             (Source::Domain, "the domain".to_owned())
         }
     };
@@ -78,7 +81,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failu
     let mut controllers = config.general.passwords.controllers.iter();
     let is_sent = controllers.any(|domain| config.is_one_domain(domain.connection, record.user.connection));
     if !is_sent && !policy.rules.is_empty() {
-        remarks.push("The controllers of this domain do not get the realm's rules, so these hold at the sites only.".to_owned());
+        remarks.push(
+            "The controllers of this domain do not get the realm's rules, so these hold at the sites only."
+                .to_owned(),
+        );
     }
     let rule = |(source, from): &(Source, String), text, everywhere, decides| ExplainedRule {
         text,
@@ -101,10 +107,18 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<Explained, Failu
     let DomainPasswordAges { least, most } = ages;
     let ends_sooner = own_shortest.is_some_and(|own| most.is_none_or(|most| own < most));
     listed.extend(wording::greatest_age(policy).map(|text| rule(&ours, text, true, ends_sooner)));
-    let history = (domain.history > 0).then(|| (format!("None of the last {} passwords", domain.history), true));
+    let history =
+        (domain.history > 0).then(|| (format!("None of the last {} passwords", domain.history), true));
     let least = least.map(|least| (format!("Can be changed after {}", in_days(least)), true));
-    let most = most.map(|most| (format!("Must be changed after {}", in_days(most)), own_most.is_none_or(|own| most <= own)));
-    listed.extend([history, least, most].into_iter().flatten().map(|(text, decides)| rule(&theirs, text, true, decides)));
+    let most = most.map(|most| {
+        (format!("Must be changed after {}", in_days(most)), own_most.is_none_or(|own| most <= own))
+    });
+    listed.extend(
+        [history, least, most]
+            .into_iter()
+            .flatten()
+            .map(|(text, decides)| rule(&theirs, text, true, decides)),
+    );
     let shadow = rules.shadow.as_ref().map(|shadow| shadow.name.clone());
     Ok(Explained::One { dn: record.dn.to_string(), rules: listed, shadow, remarks })
 }

@@ -47,7 +47,10 @@ impl Accepted {
             newest.push(app.ports.vault.keyed_hash(Purpose::EarlierPassword, &*slow)?);
         }
         let lengths = rules.policies().filter_map(PasswordPolicy::age).flat_map(|age| &age.by_length);
-        let reached = lengths.map(|step| step.length).filter(|length| *length as usize <= new.expose().chars().count()).max();
+        let reached = lengths
+            .map(|step| step.length)
+            .filter(|length| *length as usize <= new.expose().chars().count())
+            .max();
         Ok(Self { user: Some((record.user.clone(), subject)), newest, keep, reached, shadow: None })
     }
 
@@ -58,7 +61,8 @@ impl Accepted {
     }
 
     pub(super) fn would_break(&mut self, policy: &PasswordPolicy, rules: &[&str]) {
-        self.shadow = (!rules.is_empty()).then(|| (policy.id, format!("{}: {}", policy.name, rules.join(", "))));
+        self.shadow =
+            (!rules.is_empty()).then(|| (policy.id, format!("{}: {}", policy.name, rules.join(", "))));
     }
 
     /// Awaits the call that sets the password, and takes note of it if the directory has taken it.
@@ -86,7 +90,9 @@ impl Accepted {
             ports.commit(Actor::Realm, Action::RememberPasswords { subject, newest, keep, long }).await?;
         }
         if let Some((policy, note)) = shadow {
-            ports.record(Actor::Realm, AuditEvent::PasswordWouldBeRefused(policy), Some(subject), &note).await?;
+            ports
+                .record(Actor::Realm, AuditEvent::PasswordWouldBeRefused(policy), Some(subject), &note)
+                .await?;
         }
         Ok(())
     }

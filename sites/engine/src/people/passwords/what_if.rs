@@ -33,7 +33,11 @@ pub struct Effect {
 
 impl fmt::Display for Effect {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let named = |policy: &Option<String>| policy.as_ref().map_or("the domain's rules alone".to_owned(), |name| format!("the rules of {name}"));
+        let named = |policy: &Option<String>| {
+            policy
+                .as_ref()
+                .map_or("the domain's rules alone".to_owned(), |name| format!("the rules of {name}"))
+        };
         write!(f, "{} {} ", self.users, if self.users == 1 { "user" } else { "users" })?;
         if self.before == self.after {
             write!(f, "would keep {}.", named(&self.after))?;
@@ -42,10 +46,18 @@ impl fmt::Display for Effect {
         }
         for (label, rules) in [("New", &self.added), ("Dropped", &self.dropped)] {
             if !rules.is_empty() {
-                write!(f, " {label}: {}.", rules.iter().map(|rule| rule.trim_end_matches('.')).collect::<Vec<_>>().join("; "))?;
+                write!(
+                    f,
+                    " {label}: {}.",
+                    rules.iter().map(|rule| rule.trim_end_matches('.')).collect::<Vec<_>>().join("; ")
+                )?;
             }
         }
-        if self.differs_in_detail { f.write_str(" The settings or word lists of a rule change.") } else { Ok(()) }
+        if self.differs_in_detail {
+            f.write_str(" The settings or word lists of a rule change.")
+        } else {
+            Ok(())
+        }
     }
 }
 
@@ -68,27 +80,41 @@ pub async fn what_if(
         let mut memberships = Vec::new();
         for name in groups {
             let members = members(&*directory, name).await?;
-            memberships.push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
+            memberships
+                .push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
         }
-        for user in members(&*directory, group).await?.into_iter().filter(|user| seen.insert(user.user.guid)) {
+        for user in members(&*directory, group).await?.into_iter().filter(|user| seen.insert(user.user.guid))
+        {
             let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
             let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
             let to = of_groups.map(|(name, _)| name).chain(of_ous).map(|name| (*name).clone()).collect();
             let belonging = Belonging { to, gone: Vec::new() };
-            *counts.entry([present, next].map(|config| policy_of(config, connection, &belonging))).or_default() += 1;
+            *counts
+                .entry([present, next].map(|config| policy_of(config, connection, &belonging)))
+                .or_default() += 1;
         }
     }
-    let mut effects: Vec<_> = counts.into_iter().map(|([before, after], users)| effect(users, (present, before), (next, after))).collect();
+    let mut effects: Vec<_> = counts
+        .into_iter()
+        .map(|([before, after], users)| effect(users, (present, before), (next, after)))
+        .collect();
     effects.sort_by_key(|effect| std::cmp::Reverse(effect.users));
     Ok(is_found.then_some(effects))
 }
 
-fn scopes_in<'p>(config: &RealmConfig, policy: &'p ManagementPolicy, connection: ConnectionId) -> impl Iterator<Item = &'p UserScope> {
+fn scopes_in<'p>(
+    config: &RealmConfig,
+    policy: &'p ManagementPolicy,
+    connection: ConnectionId,
+) -> impl Iterator<Item = &'p UserScope> {
     policy.scope.iter().filter(move |scope| config.is_one_domain(scope.connection, connection))
 }
 
 /// The groups and the OUs on which it depends which policy a user of this domain gets.
-fn named(configs: [&RealmConfig; 2], connection: ConnectionId) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
+fn named(
+    configs: [&RealmConfig; 2],
+    connection: ConnectionId,
+) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
     let (mut groups, mut ous) = (BTreeSet::new(), BTreeSet::new());
     for config in configs {
         for (_, scope) in config.password_scopes(connection) {
@@ -104,11 +130,15 @@ fn named(configs: [&RealmConfig; 2], connection: ConnectionId) -> (BTreeSet<&Dis
 }
 
 /// A group that does not exist has no members.
-async fn members(directory: &dyn Directory, group: &DistinguishedName) -> Result<Vec<ListedUser>, DirectoryError> {
-    let mut pages = match directory.list(&Listing { member_of: Some(group.clone()), ..Listing::default() }).await {
-        Err(error) if error.reason == DirectoryReason::NotFound => return Ok(Vec::new()),
-        pages => pages?,
-    };
+async fn members(
+    directory: &dyn Directory,
+    group: &DistinguishedName,
+) -> Result<Vec<ListedUser>, DirectoryError> {
+    let mut pages =
+        match directory.list(&Listing { member_of: Some(group.clone()), ..Listing::default() }).await {
+            Err(error) if error.reason == DirectoryReason::NotFound => return Ok(Vec::new()),
+            pages => pages?,
+        };
     let mut members = Vec::new();
     while let Some(page) = pages.next().await? {
         members.extend(page);
@@ -117,7 +147,8 @@ async fn members(directory: &dyn Directory, group: &DistinguishedName) -> Result
 }
 
 fn policy_of(config: &RealmConfig, connection: ConnectionId, user: &Belonging) -> Option<PolicyId> {
-    let serves = |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
+    let serves =
+        |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
     let own = config.password_policies_of(connection, &user.to).enforced.map(|policy| policy.id);
     own.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
 }
@@ -131,9 +162,13 @@ fn effect(users: u64, before: Side<'_>, after: Side<'_>) -> Effect {
     };
     let lists_differ = before.0.general.passwords.word_lists != after.0.general.passwords.word_lists;
     let (before, after) = (policy(before), policy(after));
-    let [old, new] = [&before, &after].map(|policy| policy.as_ref().map(wording::for_administrators).unwrap_or_default());
-    let only_in = |one: &[String], other: &[String]| one.iter().filter(|line| !other.contains(line)).cloned().collect();
-    let rules = |policy: &Option<PasswordPolicy>| policy.iter().flat_map(PasswordPolicy::bare_rules).cloned().collect::<Vec<_>>();
+    let [old, new] =
+        [&before, &after].map(|policy| policy.as_ref().map(wording::for_administrators).unwrap_or_default());
+    let only_in =
+        |one: &[String], other: &[String]| one.iter().filter(|line| !other.contains(line)).cloned().collect();
+    let rules = |policy: &Option<PasswordPolicy>| {
+        policy.iter().flat_map(PasswordPolicy::bare_rules).cloned().collect::<Vec<_>>()
+    };
     let has_dictionary = rules(&after).iter().any(|rule| matches!(rule, Rule::Dictionary(_)));
     Effect {
         users,

@@ -37,18 +37,26 @@ pub fn lines<'p>(
 ) -> Vec<RuleText> {
     let message = policy.message.as_ref();
     let mut lines = Vec::new();
-    let needs_present = |one: &InForce<'_>| matches!(one.requirement, Requirement::NotSimilar(_) | Requirement::MinAge(_));
+    let needs_present =
+        |one: &InForce<'_>| matches!(one.requirement, Requirement::NotSimilar(_) | Requirement::MinAge(_));
     let shown = requirements.filter(|one| reader == Reader::ChangingUser || !needs_present(one));
-    for InForce { requirement, rule, .. } in shown.filter(|_| !message.is_some_and(|message| message.hides_rules)) {
-        let text = own_text(rule, Some(texts.language())).unwrap_or_else(|| texts.say(&line(&requirement, reader)));
+    for InForce { requirement, rule, .. } in
+        shown.filter(|_| !message.is_some_and(|message| message.hides_rules))
+    {
+        let text =
+            own_text(rule, Some(texts.language())).unwrap_or_else(|| texts.say(&line(&requirement, reader)));
         let check = for_browser(&requirement);
         // A rule with a text of its own has one line for all its requirements.
         match lines.iter_mut().find(|line: &&mut RuleText| line.text == text) {
-            Some(line) => line.check = line.check.take().zip(check).map(|(all, one)| [all, vec![one]].concat()),
+            Some(line) => {
+                line.check = line.check.take().zip(check).map(|(all, one)| [all, vec![one]].concat())
+            }
             None => lines.push(RuleText { text, check: check.map(|one| vec![one]) }),
         }
     }
-    lines.extend(message.map(|message| RuleText { text: texts.said(&message.text, &message.texts), check: None }));
+    lines.extend(
+        message.map(|message| RuleText { text: texts.said(&message.text, &message.texts), check: None }),
+    );
     if lines.is_empty() {
         // The page shows its strength meter and the line for the confirmation only beside rules.
         let any = Requirement::MinLength(1);
@@ -107,9 +115,13 @@ pub(super) fn line(requirement: &Requirement, reader: Reader) -> Message {
         Requirement::MaxLength(count) => Key("rule-max").with("count", count),
         Requirement::Kinds(count) => Key("rule-kinds").with("count", count),
         Requirement::NoNames => either(Key("rule-names"), Key("rule-names-of-user")),
-        Requirement::AtLeast { kind: of, least } => Key("rule-at-least").with("kind", kind(of)).with("count", least),
+        Requirement::AtLeast { kind: of, least } => {
+            Key("rule-at-least").with("kind", kind(of)).with("count", least)
+        }
         Requirement::AtMost { kind: of, most: 0 } => Key("rule-none").with("kind", kind(of)),
-        Requirement::AtMost { kind: of, most } => Key("rule-at-most").with("kind", kind(of)).with("count", most),
+        Requirement::AtMost { kind: of, most } => {
+            Key("rule-at-most").with("kind", kind(of)).with("count", most)
+        }
         Requirement::Different(least) => {
             Key("rule-at-least").with("kind", Message::from(Key("kind-different"))).with("count", least)
         }
@@ -160,13 +172,17 @@ fn refusal(requirement: &Requirement) -> Message {
 #[must_use]
 pub fn for_administrators(policy: &PasswordPolicy) -> Vec<String> {
     let texts = Texts::english();
-    let lines = policy.with_domain(None).into_iter().map(|one| texts.say(&line(&one.requirement, Reader::Operator)));
+    let lines =
+        policy.with_domain(None).into_iter().map(|one| texts.say(&line(&one.requirement, Reader::Operator)));
     lines.chain(greatest_age(policy)).collect()
 }
 
 /// The greatest age is no demand on a new password, so users' pages do not show it.
 pub(super) fn greatest_age(policy: &PasswordPolicy) -> Option<String> {
     let age = policy.age()?;
-    let longer = age.by_length.iter().map(|step| format!("; from {} characters, after {} days", step.length, step.days));
+    let longer = age
+        .by_length
+        .iter()
+        .map(|step| format!("; from {} characters, after {} days", step.length, step.days));
     Some(format!("Must be changed after {} days{}", age.most_days?, longer.collect::<String>()))
 }
