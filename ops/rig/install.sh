@@ -20,6 +20,7 @@ packages=(
     python3-yaml python3-jsonschema                                       # what drives the API from its document
     chromium chromium-driver                                              # the browser and its WebDriver
     oathtool                                                              # an authenticator app
+    gcc-mingw-w64-x86-64-win32 wine wine64                                # to build for Windows, and to run that
     etcd-server etcd-client                                               # the peer of the benchmark
     iproute2 iptables                                                     # the networks that the faults cut
     openssl util-linux procps gcc libc6-dev make                          # certificates, namespaces, to build C

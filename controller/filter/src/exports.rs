@@ -47,6 +47,7 @@ unsafe extern "system" fn PasswordFilter(
             [account, full_name, password].map(|text| unsafe { copied(text) });
         crate::accepts(Request { account: &account, full_name: &full_name, password: &password })
     });
+    crate::wipe_stack();
     // The verdict catches its own panics. After any other, the account may be krbtgt, which must pass.
     judged.unwrap_or(true)
 }

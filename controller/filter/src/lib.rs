@@ -15,6 +15,7 @@ use std::alloc::System;
 use std::io::ErrorKind;
 use std::sync::mpsc::{self, SyncSender};
 use std::sync::{Arc, LazyLock, Mutex, OnceLock, PoisonError};
+use std::time::{Duration, Instant};
 use zeroizing_alloc::ZeroAlloc;
 
 /// Wipes each copy of a password when it is freed.
@@ -23,11 +24,21 @@ static ALLOCATOR: ZeroAlloc<System> = ZeroAlloc(System);
 
 /// More events than this are dropped while the event log is slow.
 const MOST_WAITING_EVENTS: usize = 1000;
+/// A look at the file costs far more than a verdict, so the passwords of a bulk import share one.
+const BETWEEN_LOOKS: Duration = Duration::from_millis(250);
 
 static FOLDER: LazyLock<Folder> = LazyLock::new(Folder::default);
 static EVENTS: OnceLock<SyncSender<Event>> = OnceLock::new();
 /// Locked only to copy or to replace the pointer.
-static CACHE: Mutex<Option<(Stamp, Arc<LocalRules>)>> = Mutex::new(None);
+static CACHE: Mutex<Option<Cached>> = Mutex::new(None);
+
+#[derive(Clone)]
+struct Cached {
+    rules: Arc<LocalRules>,
+    stamp: Stamp,
+    /// When the file was last seen with this stamp.
+    confirmed: Instant,
+}
 
 fn start() {
     // The message of a panic could quote the password.
@@ -41,6 +52,13 @@ fn start() {
     passquorum_windows::filter_mark::set();
 }
 
+/// Overwrites the stack that [`accepts`] has used. A hash function leaves its input there.
+#[inline(never)]
+fn wipe_stack() {
+    std::hint::black_box(&mut [0_u8; 16 * 1024]);
+}
+
+#[inline(never)]
 fn accepts(request: Request<'_>) -> bool {
     let load = || {
         #[cfg(feature = "planted-panic")]
@@ -54,20 +72,23 @@ fn accepts(request: Request<'_>) -> bool {
 /// The rules in the local file, which is read again only when it has changed.
 fn rules() -> Result<Arc<LocalRules>, Unusable> {
     let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    let cached = cache().clone();
-    let present =
-        Stamp::of(&FOLDER.path(Item::Rules)).map_err(Unusable::from).and_then(|stamp| match &cached {
-            Some((known, rules)) if *known == stamp => Ok(rules.clone()),
-            _ => {
-                let rules = Arc::new(LocalRules::load(&FOLDER)?);
-                *cache() = Some((stamp, rules.clone()));
-                Ok(rules)
-            }
-        });
-    match (present, cached) {
+    let (former, confirmed) = (cache().clone(), Instant::now());
+    if let Some(former) = former.as_ref().filter(|former| confirmed - former.confirmed < BETWEEN_LOOKS) {
+        return Ok(former.rules.clone());
+    }
+    let look = || {
+        let stamp = Stamp::of(&FOLDER.path(Item::Rules))?;
+        let rules = match &former {
+            Some(former) if former.stamp == stamp => former.rules.clone(),
+            _ => Arc::new(LocalRules::load(&FOLDER)?),
+        };
+        *cache() = Some(Cached { rules: rules.clone(), stamp, confirmed });
+        Ok(rules)
+    };
+    match (look(), former) {
         // Windows refuses to open a file for a moment while it is replaced, or while a virus scanner holds it.
-        (Err(Unusable::Unreadable(error)), Some((_, former))) if error.kind() != ErrorKind::NotFound => {
-            Ok(former)
+        (Err(Unusable::Unreadable(error)), Some(former)) if error.kind() != ErrorKind::NotFound => {
+            Ok(former.rules)
         }
         (present, _) => present,
     }

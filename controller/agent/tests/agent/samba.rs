@@ -24,6 +24,8 @@ use std::time::{Duration, SystemTime};
 
 const BASE: &str = "DC=corp,DC=example,DC=test";
 const CONTAINER: &str = "CN=rules,CN=One Identity,CN=System,DC=corp,DC=example,DC=test";
+/// More users than one page of a search holds.
+const CROWD: u32 = 1100;
 const REALM: &str = "0a0a0a0a-1111-2222-3333-444444444444";
 
 /// A running controller, and the agent if it runs. Both are stopped when this is dropped.
@@ -191,6 +193,7 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     fails_with(&rig, "cannot read its controller's directory");
 
     run(&mut rig.samba("restore"));
+    run(Command::new(format!("{OPS}/rig/crowd.py")).arg(CROWD.to_string()).arg(rig.at("dc")));
     run(&mut rig.samba("up"));
     let mut leader =
         Leader { ldap: LdapConn::new(&format!("ldapi://{}", socket.replace('/', "%2f"))).unwrap(), key };
@@ -211,6 +214,7 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
         policies,
         ["primary: length", "nested: length", "ou: length", "users: length", "users: length", "", ""]
     );
+    assert!((1..=CROWD).all(|number| rig.refusal(&format!("crowd{number}"), "x") == "users: length"));
     let broken =
         ["Call-8472", "Breached-1", "Wört8999", "Call-8473"].map(|password| rig.refusal("carol", password));
     assert_eq!(broken, ["nested: properties", "nested: breached", "nested: dictionary", ""]);

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# The password filter and the agent for a Windows domain controller, built on Linux.
+#
+#   ops/windows.sh build FOLDER   puts the programs, their install scripts and their manual into FOLDER
+#   ops/windows.sh test           lints them and runs them under wine, the agent against the rig's Samba; needs root
+set -euo pipefail
+
+top=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+readonly target=x86_64-pc-windows-gnu
+# A folder of its own, so that it does not wait for other builds.
+readonly products=$top/target/windows
+
+# build FOLDER CARGO-ARGUMENTS...
+build() {
+    mkdir -p "$1"
+    "$top/ops/cross.sh" $target build --locked --profile windows --target-dir "$products" \
+        --package passquorum-filter --package passquorum-agent --lib --bins "${@:2}"
+    cp "$products/$target"/windows/{passquorum_filter.dll,passquorum-agent.exe} "$1"
+}
+
+case $#:${1:-} in
+    2:build)
+        build "$2"
+        cp "$top"/ops/windows/{install,uninstall}.ps1 "$top/docs/controllers.md" "$top/LICENSE" "$2"
+        ;;
+    1:test) source "$top/ops/windows/test.sh" ;;
+    *) sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p}' "${BASH_SOURCE[0]}" >&2; exit 64 ;;
+esac
