@@ -7,7 +7,7 @@ $ErrorActionPreference = 'Stop'
 
 $service = 'passquorum-agent'
 $package = 'passquorum_filter'
-$data = Join-Path $env:ProgramData 'passquorum-controller'
+$data = "$env:SystemDrive\ProgramData\passquorum-controller"
 $programs = Join-Path $env:ProgramFiles 'passquorum-controller'
 $agent = Join-Path $programs 'passquorum-agent.exe'
 $settings = Join-Path $data 'agent.toml'

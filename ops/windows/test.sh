@@ -12,11 +12,24 @@ readonly folder=$WINEPREFIX/drive_c/ProgramData/passquorum-controller
 # Wine has no event log: it prints each event to the standard error of the process.
 readonly events=$work/events
 
+# Ends the processes of our Windows. One that was just starting can outlive wine's server.
+shut_down() {
+    local process
+    wineserver --kill || true
+    wineserver --wait
+    for process in /proc/[0-9]*; do
+        if grep --quiet --no-messages --null-data --line-regexp --fixed-strings "WINEPREFIX=$WINEPREFIX" "$process/environ" &&
+            [[ $(readlink "$process/exe") == */wine* ]]; then
+            kill -KILL "${process#/proc/}" 2>/dev/null || true
+        fi
+    done
+}
+
 finish() {
     local code=$?
     if ((code != 0)); then tail -n 30 "$events" >&2 || true; fi
-    if [[ -d $WINEPREFIX ]]; then wineserver --kill || true; wineserver --wait; fi
-    if [[ -n ${relay:-} ]]; then kill "$relay"; wait "$relay" || true; fi
+    if [[ -d $WINEPREFIX ]]; then shut_down; fi
+    if [[ -n ${relay:-} ]]; then kill "$relay" || true; wait "$relay" || true; fi
     if [[ -d $work/dc ]]; then "$top/ops/rig/samba.sh" down "$work/dc"; fi
     rm -rf "$work"
     exit "$code"
@@ -32,9 +45,15 @@ logged() {
     wait_until 60 "an event says: $2" grep --quiet "eventlog:.*$2" "$events"
 }
 
+# The host ends with its input. A daemon that was started after it would hold that open.
+unload() {
+    if [[ -n ${host:-} ]]; then exec {to_host}>&- {from_host}<&-; wait "$host"; fi
+    host=''
+}
+
 # load DLL: starts a new host with this filter.
 load() {
-    if [[ -n ${host:-} ]]; then exec {to_host}>&- {from_host}<&-; wait "$host"; fi
+    unload
     rm -f "$work"/{in,out}
     mkfifo "$work"/{in,out}
     windows "$work/host.exe" "Z:$1" <"$work/in" >"$work/out" &
@@ -67,8 +86,10 @@ prepare() {
     x86_64-w64-mingw32-gcc -O2 -Wall -Werror -o "$work/host.exe" "$top/ops/windows/host.c"
     x86_64-w64-mingw32-gcc -O2 -Wall -Werror -shared -static -o "$work/plain.dll" "$top/ops/windows/plain.c"
     mkdir "$WINEPREFIX"
-    wineserver --persistent
     windows wineboot --init
+    # After its first start, wine forgets new services until it is restarted.
+    shut_down
+    wineserver --persistent
     x86_64-w64-mingw32-gcc -O2 -Wall -Werror -shared -o "$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll" \
         "$top/ops/windows/bcryptprimitives.c"
     mkdir "$folder"
@@ -134,22 +155,24 @@ a_panic_fails_open_or_closed_and_the_filter_goes_on() {
 }
 
 many_calls_take_no_more_memory_and_no_handle() {
-    local empty before ours
+    local empty former_heap former_handle ours
     cp "$folder/plain" "$folder/rules"
     load "$work/shipped/passquorum_filter.dll"
     expect accepts krbtgt '' short
     empty=$heap
     expect accepts eva 'Eva Hagen' Glacier-Owl-7 100
     ((heap > empty)) || fail "the host does not see the filter's memory"
-    before="$heap bytes, handle $handle"
+    former_heap=$heap former_handle=$handle
     expect accepts eva 'Eva Hagen' Glacier-Owl-7 100000
-    [[ "$heap bytes, handle $handle" == "$before" ]] || fail "from $before to $heap bytes, handle $handle"
+    echo "windows: after 100,000 calls from $former_heap to $heap bytes, from handle $former_handle to $handle"
+    # The thread for events may have started meanwhile. Handles are counted in steps of four.
+    ((heap < former_heap + 10000 && handle <= former_handle + 4)) || fail "the filter grows"
     ours=$micros
     expect refuses eva 'Eva Hagen' Glacier-HAGEN-7
     load "$work/plain.dll"
     expect refuses eva 'Eva Hagen' Glacier-HAGEN-7
     expect accepts eva 'Eva Hagen' Glacier-Owl-7 100000
-    echo "windows: $before before and after 100,000 calls; a call takes $ours microseconds, in C $micros"
+    echo "windows: a call takes $ours microseconds, in C $micros"
 }
 
 directory() { "ldb$1" -H "$work/dc/private/sam.ldb" --configfile="$work/dc/etc/smb.conf" "${@:2}"; }
@@ -160,7 +183,7 @@ publish() {
     "$top/ops/rig/samba.sh" restore "$work/dc"
     "$top/ops/rig/crowd.py" $crowd "$work/dc" >/dev/null
     "$top/ops/rig/samba.sh" up "$work/dc"
-    python3 "$top/ops/windows/relay.py" $relay_address "$work/dc/private/ldap_priv/ldapi" {to_host}>&- &
+    python3 "$top/ops/windows/relay.py" $relay_address "$work/dc/private/ldap_priv/ldapi" &
     relay=$!
     wait_until 60 'the relay answers' ldapsearch -x -H ldap://$relay_address -s base -b ''
     json='{"realm":"'$realm'","container":"'$container'","on_failure":"open","lists":{},"breaches":null,"policies":[
@@ -199,6 +222,7 @@ stop_service() {
 
 # Wine can neither sign nor seal LDAP.
 the_service_starts_and_stops_and_reads_nothing_unsealed() {
+    unload
     publish
     configure $RIG_DC_IP
     windows sc create passquorum-agent binPath= 'C:\agent.exe run' >/dev/null

@@ -7,7 +7,7 @@ $ErrorActionPreference = 'Stop'
 
 $service = 'passquorum-agent'
 $package = 'passquorum_filter'
-$data = Join-Path $env:ProgramData 'passquorum-controller'
+$data = "$env:SystemDrive\ProgramData\passquorum-controller"
 $programs = Join-Path $env:ProgramFiles 'passquorum-controller'
 $lsa = 'HKLM:\SYSTEM\CurrentControlSet\Control\Lsa'
 $eventSource = 'HKLM:\SYSTEM\CurrentControlSet\Services\EventLog\Application\passquorum'

@@ -33,8 +33,9 @@ pub enum Item {
 impl Default for Folder {
     fn default() -> Self {
         if cfg!(windows) {
-            let data = std::env::var_os("ProgramData").unwrap_or_else(|| r"C:\ProgramData".into());
-            Self(Path::new(&data).join("passquorum-controller"))
+            // LSASS, a service and an administrator's shell must agree. The variable `ProgramData` may differ among them.
+            let drive = std::env::var("SystemDrive").unwrap_or_else(|_| "C:".into());
+            Self(format!(r"{drive}\ProgramData\passquorum-controller").into())
         } else {
             Self("/var/lib/passquorum-controller".into())
         }
