@@ -11,7 +11,7 @@ work=$(mktemp -d)
 readonly base=DC=corp,DC=example,DC=test rounds=7 resets=20
 readonly container="CN=passquorum-rules,CN=One Identity,CN=System,$base"
 readonly names=('no check' 'a check that only reads' 'passquorum-check')
-readonly settings=('' 'check password script = cat >/dev/null' "check password script = $bin/passquorum-check --folder $work/local")
+readonly settings=('' 'check password script = cat >/dev/null' "check password script = PASSQUORUM_SYSLOG=$work/syslog $bin/passquorum-check --folder $work/local")
 
 rig() { RIG_DC_IP=127.0.0.6$(($2 + 1)) RIG_MADE_AT=127.0.0.11 RIG_SETTINGS=${settings[$2]} ops/rig/samba.sh "$1" "$work/dc$2"; }
 modify() {
@@ -47,7 +47,7 @@ container = "$container"
 folder = "$work/local"
 socket = "$work/dc2/private/ldap_priv/ldapi"
 TOML
-"$bin/passquorum-agent" --config "$work/agent.toml" once >&2 || true
+PASSQUORUM_SYSLOG=$work/syslog "$bin/passquorum-agent" --config "$work/agent.toml" once >&2 || true
 
 reset() { # password
     printf 'dn: CN=alice,OU=People,%s\nchangetype: modify\nreplace: unicodePwd\nunicodePwd:: %s\n\n' "$base" \

@@ -1,8 +1,11 @@
 //! The single demands that rules consist of, and the check of each.
 
-use crate::facts::{Facts, Owner};
+use crate::facts::{Attribute, Facts, Owner};
 use crate::patterns::{self, characters};
-use crate::rule::{DictionaryRule, KeyboardRule, PropertiesRule, SequenceRule};
+use crate::rule::{
+    BreachedRule, ComplexityRule, DictionaryRule, DisallowedRule, KeyboardRule, LONGEST, LengthRule,
+    PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SymmetryRule,
+};
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
@@ -163,7 +166,7 @@ impl Requirement {
         match self {
             Self::NoNames => owner.map(|owner| Self::NoWords(names(owner))),
             Self::NoProperties(rule) => {
-                let shown = crate::facts::Attribute::names();
+                let shown = Attribute::names();
                 let is_shown = rule.attributes.iter().all(|attribute| shown.contains(attribute));
                 owner.filter(|_| is_shown).map(|owner| Self::NoWords(rule.dictionary(owner)))
             }
@@ -174,6 +177,80 @@ impl Requirement {
             | Self::MinAge(_) => None,
             other => Some(other.clone()),
         }
+    }
+}
+
+impl Rule {
+    /// Whether the password meets all of its requirements.
+    #[must_use]
+    pub fn accepts(&self, password: &str, facts: &Facts<'_>) -> bool {
+        self.requirements().iter().all(|requirement| requirement.is_met(password, facts))
+    }
+
+    /// What it demands of a new password. A page shows one line for each.
+    #[must_use]
+    pub fn requirements(&self) -> Vec<Requirement> {
+        use Requirement as R;
+        let all = match self {
+            Self::Length(LengthRule { min, max }) => {
+                vec![Some(R::MinLength(*min)), (*max < LONGEST).then_some(R::MaxLength(*max))]
+            }
+            Self::Complexity(ComplexityRule { min_kinds, forbid_names }) => {
+                vec![Some(R::Kinds(*min_kinds)), forbid_names.then_some(R::NoNames)]
+            }
+            Self::Required(rule) => rule.requirements(),
+            Self::Disallowed(rule) => rule.requirements(),
+            &Self::Repetition(RepetitionRule { in_a_row, anywhere, case_sensitive }) => vec![
+                in_a_row.map(|most| R::InARow { most, case_sensitive }),
+                anywhere.map(|most| R::Anywhere { most, case_sensitive }),
+            ],
+            Self::Sequence(rule) => vec![Some(R::Sequence(*rule))],
+            Self::Keyboard(rule) => vec![Some(R::Keyboard(rule.clone()))],
+            &Self::Symmetry(SymmetryRule { refuse_whole, ends, part, case_sensitive }) => vec![
+                refuse_whole.then_some(R::NoPalindrome { case_sensitive }),
+                ends.map(|most| R::MirroredEnds { most, case_sensitive }),
+                part.map(|most| R::PalindromeInside { most, case_sensitive }),
+            ],
+            Self::Dictionary(rule) => vec![Some(R::NoWords(rule.clone()))],
+            Self::Properties(rule) => vec![Some(R::NoProperties(rule.clone()))],
+            Self::Breached(BreachedRule {}) => vec![Some(R::NotBreached)],
+            Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.longest))],
+            Self::History(rule) => vec![Some(R::NotUsedBefore(rule.remembered))],
+            Self::Age(rule) => vec![rule.least_days.map(R::MinAge)],
+        };
+        all.into_iter().flatten().collect()
+    }
+}
+
+impl RequiredRule {
+    fn requirements(&self) -> Vec<Option<Requirement>> {
+        let at_least = |kind, least: Option<u32>| least.map(|least| Requirement::AtLeast { kind, least });
+        let listed = (!self.characters.is_empty()).then(|| self.of_characters.unwrap_or(1));
+        vec![
+            at_least(CharacterKind::Capital, self.capitals),
+            at_least(CharacterKind::Small, self.small),
+            at_least(CharacterKind::Letter, self.letters),
+            at_least(CharacterKind::Digit, self.digits),
+            at_least(CharacterKind::Other, self.others),
+            at_least(CharacterKind::Listed(self.characters.clone()), listed),
+            self.different.map(Requirement::Different),
+        ]
+    }
+}
+
+impl DisallowedRule {
+    fn requirements(&self) -> Vec<Option<Requirement>> {
+        let kinds = [
+            (self.capitals, CharacterKind::Capital),
+            (self.small, CharacterKind::Small),
+            (self.digits, CharacterKind::Digit),
+            (self.others, CharacterKind::Other),
+            (self.spaces, CharacterKind::Space),
+            (self.non_ascii, CharacterKind::NonAscii),
+            (!self.characters.is_empty(), CharacterKind::Listed(self.characters.clone())),
+        ];
+        let most = self.tolerated;
+        kinds.map(|(is_set, kind)| is_set.then_some(Requirement::AtMost { kind, most })).into()
     }
 }
 
@@ -205,7 +282,7 @@ mod tests {
 
     #[test]
     fn a_page_gets_the_users_names_and_no_other_attribute() {
-        let attribute = |name: &str| crate::facts::Attribute::try_from(name.to_owned()).unwrap();
+        let attribute = |name: &str| Attribute::try_from(name.to_owned()).unwrap();
         let attributes = [(attribute("mail"), vec!["p.dyke@corp.example".to_owned()])].into();
         let owner = Owner { account: "peter".into(), display_name: "Peter".into(), attributes };
         let rule = |names: &[&str]| {

@@ -1,7 +1,6 @@
 //! The rules as administrators set them. Each bound is the tolerance: the most, or the least, that is still accepted.
 
-use crate::facts::{Attribute, Facts, Owner};
-use crate::requirement::{CharacterKind, Requirement};
+use crate::facts::{Attribute, Owner};
 use crate::words::{Matching, Words};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -277,78 +276,6 @@ impl Rule {
     #[must_use]
     pub fn can_hold_everywhere(&self) -> bool {
         !matches!(self, Self::Similarity(_) | Self::History(_) | Self::Age(_))
-    }
-
-    /// Whether the password meets all of its requirements.
-    #[must_use]
-    pub fn accepts(&self, password: &str, facts: &Facts<'_>) -> bool {
-        self.requirements().iter().all(|requirement| requirement.is_met(password, facts))
-    }
-
-    /// What it demands of a new password. A page shows one line for each.
-    #[must_use]
-    pub fn requirements(&self) -> Vec<Requirement> {
-        use Requirement as R;
-        let all = match self {
-            Self::Length(LengthRule { min, max }) => {
-                vec![Some(R::MinLength(*min)), (*max < LONGEST).then_some(R::MaxLength(*max))]
-            }
-            Self::Complexity(ComplexityRule { min_kinds, forbid_names }) => {
-                vec![Some(R::Kinds(*min_kinds)), forbid_names.then_some(R::NoNames)]
-            }
-            Self::Required(rule) => rule.requirements(),
-            Self::Disallowed(rule) => rule.requirements(),
-            &Self::Repetition(RepetitionRule { in_a_row, anywhere, case_sensitive }) => vec![
-                in_a_row.map(|most| R::InARow { most, case_sensitive }),
-                anywhere.map(|most| R::Anywhere { most, case_sensitive }),
-            ],
-            Self::Sequence(rule) => vec![Some(R::Sequence(*rule))],
-            Self::Keyboard(rule) => vec![Some(R::Keyboard(rule.clone()))],
-            &Self::Symmetry(SymmetryRule { refuse_whole, ends, part, case_sensitive }) => vec![
-                refuse_whole.then_some(R::NoPalindrome { case_sensitive }),
-                ends.map(|most| R::MirroredEnds { most, case_sensitive }),
-                part.map(|most| R::PalindromeInside { most, case_sensitive }),
-            ],
-            Self::Dictionary(rule) => vec![Some(R::NoWords(rule.clone()))],
-            Self::Properties(rule) => vec![Some(R::NoProperties(rule.clone()))],
-            Self::Breached(BreachedRule {}) => vec![Some(R::NotBreached)],
-            Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.longest))],
-            Self::History(rule) => vec![Some(R::NotUsedBefore(rule.remembered))],
-            Self::Age(rule) => vec![rule.least_days.map(R::MinAge)],
-        };
-        all.into_iter().flatten().collect()
-    }
-}
-
-impl RequiredRule {
-    fn requirements(&self) -> Vec<Option<Requirement>> {
-        let at_least = |kind, least: Option<u32>| least.map(|least| Requirement::AtLeast { kind, least });
-        let listed = (!self.characters.is_empty()).then(|| self.of_characters.unwrap_or(1));
-        vec![
-            at_least(CharacterKind::Capital, self.capitals),
-            at_least(CharacterKind::Small, self.small),
-            at_least(CharacterKind::Letter, self.letters),
-            at_least(CharacterKind::Digit, self.digits),
-            at_least(CharacterKind::Other, self.others),
-            at_least(CharacterKind::Listed(self.characters.clone()), listed),
-            self.different.map(Requirement::Different),
-        ]
-    }
-}
-
-impl DisallowedRule {
-    fn requirements(&self) -> Vec<Option<Requirement>> {
-        let kinds = [
-            (self.capitals, CharacterKind::Capital),
-            (self.small, CharacterKind::Small),
-            (self.digits, CharacterKind::Digit),
-            (self.others, CharacterKind::Other),
-            (self.spaces, CharacterKind::Space),
-            (self.non_ascii, CharacterKind::NonAscii),
-            (!self.characters.is_empty(), CharacterKind::Listed(self.characters.clone())),
-        ];
-        let most = self.tolerated;
-        kinds.map(|(is_set, kind)| is_set.then_some(Requirement::AtMost { kind, most })).into()
     }
 }
 

@@ -9,10 +9,12 @@ use crate::config_tree::{self, Tree};
 use crate::host::data_dir::DataDir;
 use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::sealed::Sealed;
 use std::fs;
 use std::path::Path;
 use toml::Value;
@@ -103,7 +105,14 @@ fn realm() -> RealmConfig {
     realm.connections.push(DomainConnection {
         id: connection,
         alias: "CORP".to_owned(),
-        endpoint: DirectoryEndpoint::Embedded,
+        endpoint: DirectoryEndpoint::Ldaps(LdapsSettings {
+            servers: vec!["ldaps://dc1.corp.example".to_owned()],
+            base: DistinguishedName::parse("DC=corp,DC=example").unwrap(),
+            authorities: "-----BEGIN CERTIFICATE-----".to_owned(),
+            bind_name: "CORP\\passquorum".to_owned(),
+            bind_password: Sealed(Blob::from(Vec::new())),
+            push_sites: Vec::new(),
+        }),
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,
     });

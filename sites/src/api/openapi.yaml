@@ -2177,8 +2177,8 @@ components:
       required: [id, name, mode, scope, rules]
       properties:
         id: {$ref: '#/components/schemas/Id'}
-        name: {type: string}
-        mode: {enum: ['off', shadow, 'on']}
+        name: {type: string, title: 'Name'}
+        mode: {enum: ['off', shadow, 'on'], title: 'State'}
         scope: {type: array, items: {$ref: '#/components/schemas/PasswordScope'}}
         rules: {type: array, items: {$ref: '#/components/schemas/PolicyRule'}}
         message: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PolicyMessage'}]}
@@ -2188,25 +2188,25 @@ components:
       required: [connection]
       properties:
         connection: {$ref: '#/components/schemas/Id'}
-        ous: {type: array, items: {$ref: '#/components/schemas/Name'}}
-        groups: {type: array, items: {$ref: '#/components/schemas/Name'}}
+        ous: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'Below one of these OUs', description: 'Without OUs, the members of the groups count wherever they are.'}
+        groups: {type: array, items: {$ref: '#/components/schemas/Name'}, title: 'And in one of these groups', description: 'Nested members count. Without groups, all users below the OUs count. Without both, the whole domain counts.'}
     PolicyRule:
       type: object
       additionalProperties: false
       required: [rule]
       properties:
         rule: {$ref: '#/components/schemas/Rule'}
-        sites_only: {type: boolean, default: false}
-        text: {type: string}
+        sites_only: {type: boolean, default: false, title: 'At the sites only', description: 'Otherwise domain controllers that get the rules enforce it too.'}
+        text: {type: string, title: 'Own text', description: 'Users read it instead of the built-in words.'}
         texts: {$ref: '#/components/schemas/Translations'}
     PolicyMessage:
       type: object
       additionalProperties: false
       required: [text]
       properties:
-        text: {type: string}
+        text: {type: string, title: 'Message', description: 'Users read it below the rules. It checks nothing.'}
         texts: {$ref: '#/components/schemas/Translations'}
-        hides_rules: {type: boolean, default: false}
+        hides_rules: {type: boolean, default: false, title: 'Show the message instead of the rules', description: 'Users then read only the message, also when a password is refused.'}
     Rule:
       type: object
       additionalProperties: false
@@ -2231,80 +2231,80 @@ components:
       type: object
       additionalProperties: false
       properties:
-        capitals: {type: [integer, 'null']}
-        small: {type: [integer, 'null']}
-        letters: {type: [integer, 'null']}
-        digits: {type: [integer, 'null']}
-        others: {type: [integer, 'null']}
-        different: {type: [integer, 'null']}
-        characters: {type: string}
-        of_characters: {type: [integer, 'null']}
+        capitals: {type: [integer, 'null'], title: 'Capital letters, at least'}
+        small: {type: [integer, 'null'], title: 'Small letters, at least'}
+        letters: {type: [integer, 'null'], title: 'Letters, at least'}
+        digits: {type: [integer, 'null'], title: 'Digits, at least'}
+        others: {type: [integer, 'null'], title: 'Other characters, at least', description: 'Neither letters nor digits.'}
+        different: {type: [integer, 'null'], title: 'Different characters, at least'}
+        characters: {type: string, title: 'List of required characters', description: 'Without anything between them, such as !?#'}
+        of_characters: {type: [integer, 'null'], title: 'Characters of that list, at least', description: 'One, if it is not set.'}
     DisallowedRule:
       type: object
       additionalProperties: false
       properties:
-        capitals: {type: boolean, default: false}
-        small: {type: boolean, default: false}
-        digits: {type: boolean, default: false}
-        others: {type: boolean, default: false}
-        spaces: {type: boolean, default: false}
-        non_ascii: {type: boolean, default: false}
-        characters: {type: string}
-        tolerated: {type: integer}
+        capitals: {type: boolean, default: false, title: 'Refuse capital letters'}
+        small: {type: boolean, default: false, title: 'Refuse small letters'}
+        digits: {type: boolean, default: false, title: 'Refuse digits'}
+        others: {type: boolean, default: false, title: 'Refuse characters other than letters and digits'}
+        spaces: {type: boolean, default: false, title: 'Refuse spaces'}
+        non_ascii: {type: boolean, default: false, title: 'Refuse characters outside ASCII', description: 'Such as ä and €, which many keyboards lack.'}
+        characters: {type: string, title: 'List of refused characters', description: 'Without anything between them, such as <>&'}
+        tolerated: {type: integer, title: 'Tolerated characters', description: 'So many of each kind, and of the list, are accepted.'}
     KeyboardRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer}
-        layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}}
+        longest: {type: integer, title: 'Keys in a straight line, at most', description: '3 refuses qwer and 1qaz.'}
+        layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
     WordRule:
       type: object
       additionalProperties: false
       properties:
-        words: {type: array, items: {type: string}}
-        lists: {type: array, items: {type: string}}
-        anywhere: {type: boolean, default: false}
-        beginning: {type: [integer, 'null']}
-        reversed: {type: boolean, default: false}
-        substitutions: {type: boolean, default: false}
+        words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Capital and small letters are treated alike.'}
+        lists: {type: array, items: {type: string}, title: 'Word lists to refuse', description: 'By their names.'}
+        anywhere: {type: boolean, default: false, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
+        beginning: {type: [integer, 'null'], title: 'First characters of a word, at most', description: '5 accepts passw and refuses passwo. Otherwise only whole words count.'}
+        reversed: {type: boolean, default: false, title: 'Also when written backwards'}
+        substitutions: {type: boolean, default: false, title: 'Also with other characters for letters', description: 'Such as p@ssw0rd.'}
     AttributeRule:
       type: object
       additionalProperties: false
       required: [attributes, shortest]
       properties:
-        attributes: {type: array, items: {type: string}}
-        shortest: {type: integer}
-        reversed: {type: boolean, default: false}
-        substitutions: {type: boolean, default: false}
+        attributes: {type: array, items: {type: string}, title: 'Attributes to refuse', description: 'LDAP names of any attributes that the access account may read, such as sn or telephoneNumber.'}
+        shortest: {type: integer, title: 'Shortest part to refuse', description: 'Characters. Names and addresses are split at every character that is not a letter or a digit.'}
+        reversed: {type: boolean, default: false, title: 'Also when written backwards'}
+        substitutions: {type: boolean, default: false, title: 'Also with other characters for letters', description: 'Such as p@ssw0rd.'}
     SimilarityRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer}
+        longest: {type: integer, title: 'Characters in a row from the present password, at most', description: 'Forwards or backwards. A reset has no present password, so this holds for changes only.'}
     HistoryRule:
       type: object
       additionalProperties: false
       required: [remembered]
       properties:
-        remembered: {type: integer}
+        remembered: {type: integer, title: 'Earlier passwords to refuse', description: 'At most 50. The realm knows only those that were set at its sites.'}
     AgeRule:
       type: object
       additionalProperties: false
       properties:
-        least_days: {type: [integer, 'null']}
-        most_days: {type: [integer, 'null']}
-        by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}}
+        least_days: {type: [integer, 'null'], title: 'Days before a user may change it', description: 'A reset is always possible.'}
+        most_days: {type: [integer, 'null'], title: 'Days until a user must change it', description: 'A daily task then makes the domain demand a change. It does so at once for all older passwords.'}
+        by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}, title: 'More days for longer passwords', description: 'A length with its days. The realm knows the length only of passwords that were set at its sites.'}
     ControllerSettings:
       type: object
       additionalProperties: false
       required: [connection, container]
       properties:
         connection: {$ref: '#/components/schemas/Id'}
-        container: {$ref: '#/components/schemas/Name'}
-        on_failure: {enum: [open, closed]}
-        without_proof: {type: boolean, default: false}
+        container: {$ref: '#/components/schemas/Name', title: 'Object that holds the rules', description: 'Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.'}
+        on_failure: {enum: [open, closed], title: 'When a controller cannot use its rules'}
+        without_proof: {type: boolean, default: false, title: 'Do not ask the controllers for a proof', description: 'The proof needs NTLM and the RPC ports. Without it, only the agents'' reports are known.'}
     Controllers:
       type: object
       additionalProperties: false

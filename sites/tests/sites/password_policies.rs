@@ -100,7 +100,7 @@ async fn before_a_proof_no_page_and_no_refusal_shows_which_policy_a_name_has() {
         );
         let page = browser.post(STEP, &[("current", "wrong"), ("new", "short"), ("confirm", "short")]).await;
         assert!(
-            page.html.contains("id=\"current-problem\"") && !page.html.contains("Use at least"),
+            page.html.contains("id=\"current-wrong\"") && !page.html.contains("Use at least"),
             "{name}: {}",
             page.html
         );

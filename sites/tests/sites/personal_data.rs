@@ -41,7 +41,7 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     assert_eq!(last.heading(), "Your password is changed", "{}", last.html);
     pages.push(last);
     let said =
-        |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("names");
+        |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("no-words");
     let lines = pages.iter().flat_map(|page| page.html.lines().filter(said).map(str::trim));
     lines.map(str::to_owned).collect()
 }

@@ -65,12 +65,17 @@ async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_wo
     world.directory.edit("bob", |user| {
         (user.record.password_set, user.record.mail) = (Some(now), Some("bob@corp.example".into()))
     });
+    let by_the_domain = Some(now.plus(Span::days(10)));
+    world.directory.edit("alice", |user| {
+        (user.password_expires, user.record.mail) = (by_the_domain, Some("alice@corp.example".into()))
+    });
     let (tasks, _leads) = leader(&world, 1);
-    let mut reminded = Vec::new();
-    for day in 1..=12 {
+    let mut mails = Vec::new();
+    for _ in 1..=12 {
         world.clock.forward(DAY);
         finish(&world, &tasks).await;
-        reminded.extend((told(&world).values().sum::<usize>() > reminded.len()).then_some(day));
+        mails.push(told(&world).values().sum::<usize>());
     }
-    assert!(matches!(reminded.as_slice(), [7 | 8]), "{reminded:?}");
+    mails.dedup();
+    assert_eq!(mails, [0, 2], "both are reminded once, on the same day");
 }

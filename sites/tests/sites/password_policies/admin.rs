@@ -27,7 +27,7 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     let world = world_with(&[policy(1, "on", &[], &[])]);
     let mut browser = administrator(&world).await;
     let mut fields = fields_of(&browser.get(LISTS).await);
-    let words: String = (0..40_000).map(|number| format!("Word{number}\r\n")).collect();
+    let words: String = (0..25_000).map(|number| format!("Word{number}\r\n")).collect();
     set(&mut fields, "new.name", "common");
     set(&mut fields, "new.words", &format!("{words}ab"));
     let refused = send(&mut browser, LISTS, &fields).await;
@@ -66,12 +66,12 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     assert!(location(&send(&mut browser, action, &fields).await).starts_with("/admin/passwords?saved"));
     let names: Vec<_> = stored(&world).policies.into_iter().map(|policy| policy.name).collect();
     assert_eq!(names, ["Pilots", "Policy 1"]);
-    assert!(super::change(&world, "alice", "My-w0rd31999-x").await.html.contains("without a common word"));
+    assert!(super::change(&world, "alice", "My-w0rd21999-x").await.html.contains("without a common word"));
 
     let page = browser.get("/admin/passwords").await;
     for said in [
         "Must be changed after 90 days; from 16 characters, after 365 days",
-        "40000 words",
+        "25000 words",
         "the management policy Everyone serves",
     ] {
         assert!(page.html.contains(said), "{said}: {}", page.html);

@@ -21,6 +21,8 @@ use tokio::sync::SemaphorePermit;
 
 pub(super) const CONTAINER: &str = "CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example,DC=test";
 pub(super) const ADMINISTRATOR: &str = "ada";
+/// Keeps the events out of this machine's log.
+const SYSLOG: &str = "PASSQUORUM_SYSLOG";
 const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(127, 0, 0, 84), Ipv4Addr::new(127, 0, 0, 85)];
 
 pub(super) struct Domain {
@@ -54,7 +56,12 @@ impl Domain {
         let options = [0, 1].map(|place| {
             let (check, folder) = (check_in(dir.path(), place), folder_in(dir.path(), place));
             std::os::unix::fs::symlink(program("passquorum-check"), &check).unwrap();
-            let script = format!("check password script = {} --folder {}", check.display(), folder.display());
+            let script = format!(
+                "check password script = {SYSLOG}={} {} --folder {}",
+                dir.path().join("syslog").display(),
+                check.display(),
+                folder.display()
+            );
             Options { settings: vec![script], smb: true }
         });
         let [first, second] = start_two(dir.path(), ADDRESSES, options).await.unwrap();
@@ -123,7 +130,7 @@ impl Domain {
         let file = folder.with_extension("toml");
         std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
         let mut command = Command::new(program("passquorum-agent"));
-        command.arg("--config").arg(file).arg("run");
+        command.arg("--config").arg(file).arg("run").env(SYSLOG, self.dir.path().join("syslog"));
         self.agents[place] = Some(Group::start(command, &folder.with_extension("log"), Output::Log).unwrap());
     }
 
