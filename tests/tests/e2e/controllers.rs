@@ -106,7 +106,7 @@ async fn operators_see_it(domain: &Domain) {
     let explained = realm.passquorum(node, &["passwords", "explain", "c-length-2"]).await.unwrap();
     for line in [
         "At least 12 characters (from the password policy Renamed, everywhere)",
-        "At least 7 characters (from the domain, everywhere; another rule is as strict or stricter)",
+        "At least 8 characters (from the domain, everywhere; another rule is as strict or stricter)",
         "Must be changed after 42 days (from the domain",
     ] {
         assert!(explained.contains(line), "{line}: {explained}");

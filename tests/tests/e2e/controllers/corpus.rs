@@ -112,7 +112,6 @@ async fn at_the_sites(domain: &Domain, site: &str, group: &Value) {
     for (password, breaks) in cases(group) {
         let (mut visitor, current) = (Visitor::new(), domain.password(&user));
         visitor.identify(site, "change-password", &user).await;
-        visitor.step(site, &[("password", &current)]).await;
         let status =
             visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;
         let is_changed = visitor.page().contains("Your password is changed");
@@ -145,7 +144,7 @@ async fn in_the_browser(domain: &Domain, site: &str) {
     for group in groups() {
         let user = format!("{}-1", account(group));
         browser.forget_cookies().await.unwrap();
-        start_task(&browser, site, "change-password", &user).await;
+        start_task(&browser, site, "forgot-password", &user).await;
         browser.wait_for_text("Enter your password").await.unwrap();
         browser.fill("Password", &domain.password(&user)).await.unwrap();
         browser.submit().await.unwrap();

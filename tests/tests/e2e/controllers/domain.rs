@@ -86,7 +86,12 @@ impl Domain {
         let connection = domain.exported().await["connections"][0]["id"].clone();
         let controllers = json!([{ "connection": connection, "container": CONTAINER }]);
         let settings = json!({ "policies": corpus::policies(&connection), "word_lists": CORPUS["lists"], "controllers": controllers });
-        domain.edit(|passwords| *passwords = settings).await;
+        domain
+            .configure(|config| {
+                config["general"]["passwords"] = settings;
+                reset_by_password(config["policies"][0]["workflows"].as_array_mut().unwrap());
+            })
+            .await;
         domain
     }
 
@@ -99,8 +104,12 @@ impl Domain {
 
     /// Edits the realm's settings for passwords.
     pub(super) async fn edit(&self, edit: impl FnOnce(&mut Value)) {
+        self.configure(|config| edit(&mut config["general"]["passwords"])).await;
+    }
+
+    async fn configure(&self, edit: impl FnOnce(&mut Value)) {
         let (mut config, file) = (self.exported().await, self.dir.path().join("edited.json"));
-        edit(&mut config["general"]["passwords"]);
+        edit(&mut config);
         std::fs::write(&file, config.to_string()).unwrap();
         self.realm.passquorum(self.node, &["config", "import", file.to_str().unwrap()]).await.unwrap();
     }
@@ -167,6 +176,13 @@ impl Domain {
         }
         process::none_left(self.dir.path()).await.unwrap();
     }
+}
+
+/// A page shows a user's own rules only after a proof, and these users have no questions.
+fn reset_by_password(workflows: &mut [Value]) {
+    let place = |kind: &str| workflows.iter().position(|workflow| workflow["kind"] == kind).unwrap();
+    let (register, forgot) = (place("register"), place("forgot-password"));
+    workflows[forgot]["activities"][0] = workflows[register]["activities"][0].clone();
 }
 
 /// Returns the line for `node.toml` that the command prints.
