@@ -38,7 +38,6 @@ pub struct Controllers {
 /// A controller as its computer account shows it.
 struct Listed {
     host: String,
-    is_samba: bool,
     report_dn: String,
 }
 
@@ -93,7 +92,7 @@ impl Controllers {
         let sight = |listed: Listed| async move {
             let answers = async { Some(self.answers(&listed.host, logon, asked?, entropy).await) };
             let (report, answers) = tokio::join!(self.report(&listed), answers);
-            Sighting { name: listed.host, is_samba: listed.is_samba, report, answers }
+            Sighting { name: listed.host, report, answers }
         };
         Ok(stream::iter(listed).map(sight).buffered(AT_A_TIME).collect().await)
     }
@@ -188,13 +187,12 @@ fn answers_in(validations: &[Validation]) -> Option<Answers> {
 }
 
 async fn listed(connection: &Connection) -> Result<Vec<Listed>, Fault> {
-    let attributes = ["dNSHostName", "operatingSystem"];
+    let attributes = ["dNSHostName"];
     let accounts =
         connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
     let one = |account: &Entry| {
         Some(Listed {
             host: account.text("dNSHostName")?.to_lowercase(),
-            is_samba: account.text("operatingSystem").is_some_and(|system| system.starts_with("Samba")),
             report_dn: format!("{},{}", report::RDN, account.dn()),
         })
     };

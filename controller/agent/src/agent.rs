@@ -160,6 +160,7 @@ impl<D: Directory, H: Host> Agent<D, H> {
             release: env!("CARGO_PKG_VERSION").into(),
             written: self.reported.as_ref().map_or(0, |(last, _)| last.written),
             runs,
+            is_samba: cfg!(unix),
             version: LocalRules::load(folder).ok().map(|rules| rules.head.version),
             filter_is_active: self.filter_is_active,
             problems: problems.iter().map(Problem::to_string).collect(),

@@ -22,6 +22,8 @@ pub struct AgentReport {
     pub written: u64,
     /// False in the last report of an agent that was stopped.
     pub runs: bool,
+    /// The directory does not tell: a Samba controller that has joined a domain names no operating system.
+    pub is_samba: bool,
     /// The rules in the controller's file.
     pub version: Option<Version>,
     /// Whether the controller calls the filter, as far as the agent can see.

@@ -85,8 +85,6 @@ impl fmt::Display for Enforcement {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sighting {
     pub name: String,
-    /// Samba is known to ask its check when it validates a password. For Windows that is open.
-    pub is_samba: bool,
     pub report: Option<AgentReport>,
     /// Its answers to the probe, or why there are none. `None` if the leader is not to ask.
     pub answers: Option<Result<Answers, String>>,
@@ -119,7 +117,8 @@ impl Sighting {
             (_, Some(Answers { has_version: true, .. }), _) => Enforcement::Enforces,
             (_, Some(_), _) => Enforcement::OldRules,
             (Some(Answers { acceptable: false, .. }), ..) => Enforcement::RefusesEverything,
-            (Some(_), ..) if self.is_samba => Enforcement::DoesNotEnforce,
+            // Samba is known to ask its check when it validates a password. For Windows that is open.
+            (Some(_), ..) if report.is_some_and(|report| report.is_samba) => Enforcement::DoesNotEnforce,
             (.., None) => Enforcement::DoesNotEnforce,
             (.., Some(version)) if version != present => Enforcement::OldRules,
             (.., Some(_)) => Enforcement::NotProved,
@@ -152,6 +151,7 @@ mod tests {
             release,
             written: 0,
             runs: true,
+            is_samba: false,
             version: has.map(version),
             filter_is_active,
             problems,
@@ -171,7 +171,8 @@ mod tests {
             agent_runs,
         });
         let answers = Some(answers.ok_or_else(|| "no answer".to_owned()));
-        let sighting = Sighting { name: "dc".into(), is_samba, report, answers };
+        let report = report.map(|report| AgentReport { is_samba, ..report });
+        let sighting = Sighting { name: "dc".into(), report, answers };
         let status = sighting.judged(&version("new"), Timestamp(hours * 3_600_000));
         (status.enforcement, status.agent_runs)
     }
