@@ -1350,7 +1350,7 @@ paths:
       x-body-limit: 1048576
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/WhatIf'}}}}
       responses:
-        '200': {description: The effects with the largest first., content: {application/json: {schema: {$ref: '#/components/schemas/Effects'}}}}
+        '200': {description: The effects. Changes come first and then the largest., content: {application/json: {schema: {$ref: '#/components/schemas/Effects'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}

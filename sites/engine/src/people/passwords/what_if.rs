@@ -31,6 +31,15 @@ pub struct Effect {
     pub differs_in_detail: bool,
 }
 
+impl Effect {
+    fn changes_nothing(&self) -> bool {
+        self.before == self.after
+            && self.added.is_empty()
+            && self.dropped.is_empty()
+            && !self.differs_in_detail
+    }
+}
+
 impl fmt::Display for Effect {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let named = |policy: &Option<String>| {
@@ -61,7 +70,7 @@ impl fmt::Display for Effect {
     }
 }
 
-/// The effects on the members of a group, the largest first. `None` if no domain has the group.
+/// The effects on the members of a group: changes first, and then by size. `None` if no domain has the group.
 pub async fn what_if(
     app: &App,
     present: &RealmConfig,
@@ -98,7 +107,7 @@ pub async fn what_if(
         .into_iter()
         .map(|([before, after], users)| effect(users, (present, before), (next, after)))
         .collect();
-    effects.sort_by_key(|effect| std::cmp::Reverse(effect.users));
+    effects.sort_by_key(|effect| (effect.changes_nothing(), std::cmp::Reverse(effect.users)));
     Ok(is_found.then_some(effects))
 }
 
