@@ -170,11 +170,11 @@ impl Domain {
         for agent in self.agents.into_iter().flatten() {
             agent.stop().await.unwrap();
         }
-        self.realm.cluster.stop().await.unwrap();
         for controller in self.controllers {
             controller.stop().await.unwrap();
         }
-        process::none_left(self.dir.path()).await.unwrap();
+        // Last, since it fails for any process that names the folder.
+        self.realm.cluster.stop().await.unwrap();
     }
 }
 
