@@ -185,9 +185,9 @@ impl Domain {
             let status = self.realm.status(self.node).await.ok()?;
             is_it(&status["controllers"][0]["controllers"]).then_some(())
         };
-        if let Err(error) = wait::until(after, PATIENCE, shown).await {
-            panic!("{error}: {:?}", self.realm.passquorum(self.node, &["passwords", "controllers"]).await);
-        }
+        let waited = wait::until(after, PATIENCE, shown).await;
+        let said = self.realm.passquorum(self.node, &["passwords", "controllers"]);
+        assert!(waited.is_ok(), "{waited:?}: {:?}", said.await);
         eprintln!("shown after {:.0?}: {after}", begun.elapsed());
     }
 
