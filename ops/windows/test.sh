@@ -239,7 +239,7 @@ without_the_bind_the_service_installs_the_rules_and_reports() {
     load "$work/shipped/passquorum_filter.dll"
     expect accepts carol '' Glacier-Owl-7
     start_service "$work/planted/passquorum-agent.exe"
-    wait_until 60 'the agent reports' report_has '"runs":true,"version":".*"filter_is_active":true,"problems":\[\]'
+    wait_until 60 'the agent reports' report_has '"runs":true,"is_samba":false,"version":".*"filter_is_active":true,"problems":\[\]'
     expect_soon refuses carol '' Glacier-Owl-7
     expect accepts ivan '' short
     (($(grep --count '^"crowd' "$folder/rules") == crowd)) || fail "the agent did not read all pages"
