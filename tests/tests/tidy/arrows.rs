@@ -3,9 +3,10 @@
 use crate::workspace::packages;
 
 /// The workspace packages that each package may depend on, also in its tests. [`RIG`] is an exception.
-const OURS: [(&str, &[&str]); 21] = [
+const OURS: &[(&str, &[&str])] = &[
     ("passquorum-text", &[]),
     ("passquorum-rules", &[]),
+    ("passquorum-offline", &[]),
     ("passquorum-rules-browser", &["passquorum-rules"]),
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),

@@ -1,0 +1,172 @@
+//! The two codes that people type or read aloud. Each ends with a check letter.
+
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::str::FromStr;
+
+/// Crockford's alphabet: without I, L, O and U.
+const ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+pub(crate) const LETTER_BITS: usize = 5;
+
+/// Why a text is not a code.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum CodeError {
+    #[error("the code has {expected} letters and digits, not {found}")]
+    Length { expected: usize, found: usize },
+    #[error("the code has no {0:?}")]
+    Letter(char),
+    #[error("the code has a typing error")]
+    Mistyped,
+}
+
+/// A code of `LETTERS` letters in groups of `GROUP`. It holds the bits of all letters but the last.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(into = "String", try_from = "String")]
+pub struct Code<const LETTERS: usize, const GROUP: usize>(u64);
+
+/// What the computer shows.
+pub type Challenge = Code<10, 5>;
+/// What the site shows.
+pub type Response = Code<12, 4>;
+
+/// The next remainder in GF(32), modulo x^5 + x^2 + 1. It finds any one wrong letter and any swap of two.
+fn step(remainder: u64, letter: u64) -> u64 {
+    let doubled = remainder << 1;
+    (if doubled & 32 == 0 { doubled } else { doubled ^ 0b10_0101 }) ^ letter
+}
+
+/// The ASCII form of what keyboards for Arabic, Persian and East Asian scripts type.
+fn plain(typed: char) -> char {
+    let code = u32::from(typed);
+    let ascii = match code {
+        0x0660..=0x0669 => code - 0x0660 + 0x30,
+        0x06F0..=0x06F9 => code - 0x06F0 + 0x30,
+        0xFF01..=0xFF5E => code - 0xFF01 + 0x21,
+        _ => code,
+    };
+    match char::from_u32(ascii).unwrap_or(typed).to_ascii_uppercase() {
+        'I' | 'L' => '1',
+        'O' => '0',
+        other => other,
+    }
+}
+
+/// Spaces, dashes, and the marks of direction that come along when a code is copied from a page.
+fn separates(letter: char) -> bool {
+    letter.is_whitespace()
+        || matches!(letter, '-' | '\u{200B}'..='\u{2015}' | '\u{2066}'..='\u{2069}' | '\u{2212}')
+}
+
+impl<const LETTERS: usize, const GROUP: usize> Code<LETTERS, GROUP> {
+    pub(crate) fn of(bits: u64) -> Self {
+        Self(bits & ((1 << (LETTER_BITS * (LETTERS - 1))) - 1))
+    }
+
+    pub(crate) fn bits(self) -> u64 {
+        self.0
+    }
+
+    fn values(self) -> impl Iterator<Item = u64> + Clone {
+        (0..LETTERS - 1).rev().map(move |place| self.0 >> (LETTER_BITS * place) & 31)
+    }
+
+    /// All letters, without dashes.
+    #[must_use]
+    pub fn letters(self) -> String {
+        let check = step(self.values().fold(0, step), 0);
+        self.values().chain([check]).filter_map(|value| ALPHABET.chars().nth(value as usize)).collect()
+    }
+}
+
+impl<const LETTERS: usize, const GROUP: usize> FromStr for Code<LETTERS, GROUP> {
+    type Err = CodeError;
+
+    fn from_str(typed: &str) -> Result<Self, CodeError> {
+        let letters = typed.chars().filter(|letter| !separates(plain(*letter)));
+        let found = letters.clone().count();
+        if found != LETTERS {
+            return Err(CodeError::Length { expected: LETTERS, found });
+        }
+        let (mut bits, mut remainder) = (0, 0);
+        for letter in letters {
+            let value = ALPHABET.find(plain(letter)).ok_or(CodeError::Letter(letter))? as u64;
+            (bits, remainder) = (bits << LETTER_BITS | value, step(remainder, value));
+        }
+        if remainder == 0 { Ok(Self(bits >> LETTER_BITS)) } else { Err(CodeError::Mistyped) }
+    }
+}
+
+impl<const LETTERS: usize, const GROUP: usize> fmt::Display for Code<LETTERS, GROUP> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (place, letter) in self.letters().chars().enumerate() {
+            let dash = if place > 0 && place % GROUP == 0 { "-" } else { "" };
+            write!(f, "{dash}{letter}")?;
+        }
+        Ok(())
+    }
+}
+
+/// A response must not reach a log.
+impl<const LETTERS: usize, const GROUP: usize> fmt::Debug for Code<LETTERS, GROUP> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Code(..)")
+    }
+}
+
+impl<const LETTERS: usize, const GROUP: usize> From<Code<LETTERS, GROUP>> for String {
+    fn from(code: Code<LETTERS, GROUP>) -> Self {
+        code.to_string()
+    }
+}
+
+impl<const LETTERS: usize, const GROUP: usize> TryFrom<String> for Code<LETTERS, GROUP> {
+    type Error = CodeError;
+
+    fn try_from(text: String) -> Result<Self, CodeError> {
+        text.parse()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    #[test]
+    fn a_code_is_the_same_however_it_was_typed() {
+        let code = Challenge::of(0b00001_00000_01010_00010 << 25);
+        let check = code.letters().pop().unwrap();
+        assert_eq!(code.to_string(), format!("10A20-0000{check}"));
+        for typed in [
+            "10a200000",
+            " lOA2o – 0000",
+            "I0A2 0000 0",
+            "١٠A٢٠-۰۰۰۰",
+            "１０ａ２０－００００",
+            "\u{2066}10A20-0000",
+        ] {
+            assert_eq!(format!("{typed}{check}\n").parse(), Ok(code), "{typed}");
+        }
+        assert_eq!("10A20".parse::<Challenge>(), Err(CodeError::Length { expected: 10, found: 5 }));
+        assert_eq!("10A20-0000u".parse::<Challenge>(), Err(CodeError::Letter('u')));
+    }
+
+    proptest! {
+        #[test]
+        fn any_wrong_letter_and_any_swap_is_found(bits: u64, one in 0..12_usize, other in 0..12_usize, letter in 0..32_usize) {
+            let letters: Vec<char> = Response::of(bits).letters().chars().collect();
+            let (mut wrong, mut swapped) = (letters.clone(), letters.clone());
+            wrong[one] = ALPHABET.chars().nth(letter).unwrap();
+            swapped.swap(one, other);
+            for typed in [wrong, swapped] {
+                let expected = if typed == letters { Ok(Response::of(bits)) } else { Err(CodeError::Mistyped) };
+                prop_assert_eq!(typed.iter().collect::<String>().parse(), expected);
+            }
+        }
+
+        #[test]
+        fn any_text_is_read_without_a_panic(typed: String) {
+            let _ = typed.parse::<Response>();
+        }
+    }
+}

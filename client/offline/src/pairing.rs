@@ -1,0 +1,127 @@
+//! What a realm and one computer calculate with the key that they share.
+
+use crate::code::{Challenge, LETTER_BITS, Response};
+use crate::keys::{PublicKey, SecretKey};
+use argon2::{Algorithm, Argon2, Params, Version};
+use hkdf::Hkdf;
+use hmac::{Hmac, Mac as _};
+use sha2::Sha256;
+use subtle::ConstantTimeEq as _;
+use uuid::Uuid;
+use zeroize::Zeroizing;
+
+const SALT: &[u8] = b"passquorum offline reset 1";
+/// A challenge is a random number, and then proof of the key.
+const RANDOM_BITS: usize = 6 * LETTER_BITS;
+const KEY_BITS: usize = 3 * LETTER_BITS;
+/// A response is proof of user and challenge, and then proof of the password too.
+const USER_BITS: usize = 4 * LETTER_BITS;
+const PASSWORD_BITS: usize = 7 * LETTER_BITS;
+/// Fixed by the protocol, whatever the library's defaults become.
+const COST: Result<Params, argon2::Error> = Params::new(19_456, 2, 1, Some(32));
+
+/// The key that a realm and a computer share. Neither stores it.
+#[derive(Clone)]
+pub struct Pairing(Hmac<Sha256>);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the other side's public key is not usable")]
+pub struct WeakKey;
+
+/// The password is longer than Argon2 takes, or memory is short.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("the password could not be hashed")]
+pub struct NotHashed;
+
+impl Pairing {
+    /// As the computer with this `objectGUID` derives it.
+    ///
+    /// # Errors
+    /// When the realm's key is a point of low order.
+    pub fn at_computer(computer: Uuid, own: &SecretKey, realm: &PublicKey) -> Result<Self, WeakKey> {
+        Self::derive(own.agree(realm), computer, &own.public(), realm)
+    }
+
+    /// As the realm derives it.
+    ///
+    /// # Errors
+    /// When the computer's key is a point of low order.
+    pub fn at_realm(computer: Uuid, own: &SecretKey, theirs: &PublicKey) -> Result<Self, WeakKey> {
+        Self::derive(own.agree(theirs), computer, theirs, &own.public())
+    }
+
+    fn derive(
+        agreed: Option<Zeroizing<[u8; 32]>>,
+        computer: Uuid,
+        of_computer: &PublicKey,
+        of_realm: &PublicKey,
+    ) -> Result<Self, WeakKey> {
+        let mut key = Zeroizing::new([0; 32]);
+        Hkdf::<Sha256>::new(Some(SALT), &*agreed.ok_or(WeakKey)?)
+            .expand_multi_info(&[computer.as_bytes(), &of_computer.0, &of_realm.0], &mut *key)
+            .map_err(|_| WeakKey)?;
+        Hmac::new_from_slice(&*key).map(Self).map_err(|_| WeakKey)
+    }
+
+    /// All parts after the label have a fixed length.
+    fn mac(&self, label: &str, parts: &[&[u8]]) -> [u8; 32] {
+        let start = self.0.clone().chain_update(label).chain_update([0]);
+        parts.iter().fold(start, |mac, part| mac.chain_update(part)).finalize().into_bytes().into()
+    }
+
+    fn first_bits(&self, bits: usize, label: &str, parts: &[&[u8]]) -> u64 {
+        self.mac(label, parts).iter().take(8).fold(0, |all, byte| all << 8 | u64::from(*byte)) >> (64 - bits)
+    }
+
+    /// The challenge for the low 30 bits of a random number.
+    #[must_use]
+    pub fn challenge(&self, random: u32) -> Challenge {
+        let random = random & ((1 << RANDOM_BITS) - 1);
+        let proof = self.first_bits(KEY_BITS, "challenge", &[&random.to_be_bytes()]);
+        Challenge::of(u64::from(random) << KEY_BITS | proof)
+    }
+
+    /// Whether the computer made this challenge with this key.
+    #[must_use]
+    pub fn has_made(&self, challenge: Challenge) -> bool {
+        let random = u32::try_from(challenge.bits() >> KEY_BITS).unwrap_or_default();
+        self.challenge(random).bits().ct_eq(&challenge.bits()).into()
+    }
+
+    fn user_proof(&self, challenge: Challenge, user: Uuid) -> u64 {
+        self.first_bits(USER_BITS, "user", &[challenge.letters().as_bytes(), user.as_bytes()])
+    }
+
+    /// Whether a response was made for this challenge and the user with this `objectGUID`, whatever the password.
+    #[must_use]
+    pub fn is_for(&self, response: Response, challenge: Challenge, user: Uuid) -> bool {
+        self.user_proof(challenge, user).ct_eq(&(response.bits() >> PASSWORD_BITS)).into()
+    }
+
+    /// The response. It takes 19 MiB and tens of milliseconds.
+    ///
+    /// # Errors
+    /// When the password cannot be hashed.
+    pub fn response(&self, challenge: Challenge, user: Uuid, password: &str) -> Result<Response, NotHashed> {
+        let letters = challenge.letters();
+        let salt = self.mac("salt", &[letters.as_bytes(), user.as_bytes()]);
+        let mut slow = Zeroizing::new([0; 32]);
+        Argon2::new(Algorithm::Argon2id, Version::V0x13, COST.map_err(|_| NotHashed)?)
+            .hash_password_into(password.as_bytes(), &salt, &mut *slow)
+            .map_err(|_| NotHashed)?;
+        let proof =
+            self.first_bits(PASSWORD_BITS, "password", &[letters.as_bytes(), user.as_bytes(), &*slow]);
+        Ok(Response::of(self.user_proof(challenge, user) << PASSWORD_BITS | proof))
+    }
+
+    /// Whether this is the response, compared in constant time.
+    pub(crate) fn accepts(
+        &self,
+        response: Response,
+        challenge: Challenge,
+        user: Uuid,
+        password: &str,
+    ) -> Result<bool, NotHashed> {
+        Ok(self.response(challenge, user, password)?.bits().ct_eq(&response.bits()).into())
+    }
+}
