@@ -12,13 +12,13 @@ use crate::rights::{self, Question};
 use crate::users::find::{self, Origin};
 use crate::users::list::List;
 use crate::users::profile::ProfileAttributes;
-use crate::users::{password, password_rules, profile, scope};
+use crate::users::{computers, password, password_rules, profile, scope};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{
-    AdSite, ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser,
-    LoginName, PersonQuery, Server, UserRecord, UserRef,
+    AdSite, ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges,
+    DomainPasswordRules, ListedUser, LoginName, PersonQuery, Server, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
@@ -207,6 +207,29 @@ impl Directory for Ldaps {
         self.pool
             .run("look for objects", Prefer::First, |lease| async move {
                 scope::missing(&lease.connection, names).await
+            })
+            .await
+    }
+
+    async fn computer(
+        &self,
+        name: &ComputerName,
+        groups: &[DistinguishedName],
+    ) -> Result<Option<Computer>, DirectoryError> {
+        self.pool
+            .run("find computer", Prefer::First, |lease| async move {
+                computers::find(&lease.connection, name, groups).await
+            })
+            .await
+    }
+
+    async fn enrolled_computers(
+        &self,
+        groups: &[DistinguishedName],
+    ) -> Result<Vec<Computer>, DirectoryError> {
+        self.pool
+            .run("list computers", Prefer::First, |lease| async move {
+                computers::enrolled(&lease.connection, groups).await
             })
             .await
     }

@@ -1,6 +1,7 @@
 //! The tasks on users over a connection to one domain controller: finding, listing, reading and changing them. Each
 //! task has a file.
 
+pub(crate) mod computers;
 pub(crate) mod find;
 pub(crate) mod list;
 pub(crate) mod password;

@@ -1,11 +1,12 @@
 //! Builds search filters (RFC 4515). No other module does, so that nothing a user types is ever read as filter syntax.
 
-use passquorum_domain::directory::{DistinguishedName, LoginName, PersonQuery};
+use passquorum_domain::directory::{ComputerName, DistinguishedName, LoginName, PersonQuery};
 
 /// Accounts of people (SAM_NORMAL_USER_ACCOUNT, MS-SAMR 2.2.1.9): no contacts, computers or trusts.
 pub(crate) const USER: &str = "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))";
 
 pub(crate) const ANY: &str = "(objectClass=*)";
+pub(crate) const COMPUTER: &str = "(objectCategory=computer)";
 /// The *NTDS Settings* of a read-only controller.
 pub(crate) const READ_ONLY_CONTROLLER: &str = "(objectClass=nTDSDSARO)";
 /// The computer account of a writable domain controller.
@@ -111,6 +112,14 @@ fn value(bytes: impl AsRef<[u8]>) -> String {
         }
     }
     out
+}
+
+pub(crate) fn computer_named(name: &ComputerName) -> String {
+    computers_that(&format!("(sAMAccountName={})", value(format!("{name}$"))))
+}
+
+pub(crate) fn computers_that(condition: &str) -> String {
+    format!("(&{COMPUTER}{condition})")
 }
 
 #[cfg(test)]

@@ -132,7 +132,7 @@ fn listed(entry: &Entry, (connection, dc): (ConnectionId, &str)) -> Option<Liste
 
 /// A filter for the members of a group: direct ones, those of groups in it, and those whose primary group is one of
 /// these.
-async fn members(connection: &Connection, group: &DistinguishedName) -> Result<String, Fault> {
+pub(super) async fn members(connection: &Connection, group: &DistinguishedName) -> Result<String, Fault> {
     let object = connection.read(group.as_str(), filter::ANY, &["objectSid"]).await?;
     let object = object.ok_or(Fault::Because(DirectoryReason::NotFound))?;
     let chain = filter::member_in_chain(group);

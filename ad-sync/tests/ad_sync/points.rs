@@ -23,7 +23,12 @@ fn open(samba: &DomainController, url: &str) -> Arc<dyn ConnectionPoints> {
 }
 
 fn point(node: u64) -> Point {
-    Point { realm: REALM, node: NodeId(node), url: format!("https://n{node}.example:8443/PMUser/") }
+    Point {
+        realm: REALM,
+        node: NodeId(node),
+        offer: None,
+        url: format!("https://n{node}.example:8443/PMUser/"),
+    }
 }
 
 fn fence(term: u64, index: u64) -> Fence {

@@ -231,6 +231,8 @@ fn label(purpose: Purpose) -> &'static [u8] {
         Purpose::Exchange => b"passquorum/1/exchange",
         Purpose::ServiceSecret => b"passquorum/1/service-secret",
         Purpose::EarlierPassword => b"passquorum/1/earlier-password",
+        Purpose::OfflineKey => b"passquorum/1/offline-key",
+        Purpose::OfflineResponse => b"passquorum/1/offline-response",
     }
 }
 

@@ -8,8 +8,8 @@ use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
-    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, LoginName, PersonQuery,
-    UserRecord, UserRef,
+    ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
+    LoginName, PersonQuery, UserRecord, UserRef,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
@@ -293,6 +293,21 @@ impl Directory for ObservedDirectory {
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
         self.count("write-profile", self.inner.write_profile(user, expected, new)).await
+    }
+
+    async fn computer(
+        &self,
+        name: &ComputerName,
+        groups: &[DistinguishedName],
+    ) -> Result<Option<Computer>, DirectoryError> {
+        self.count("find-computer", self.inner.computer(name, groups)).await
+    }
+
+    async fn enrolled_computers(
+        &self,
+        groups: &[DistinguishedName],
+    ) -> Result<Vec<Computer>, DirectoryError> {
+        self.count("list-computers", self.inner.enrolled_computers(groups)).await
     }
 
     async fn check(&self) -> Result<(), DirectoryError> {

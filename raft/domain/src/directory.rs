@@ -1,12 +1,14 @@
 //! The terms of Active Directory: object ids, logon names, and what a user record says.
 
 mod ad_site;
+mod computer;
 mod login_name;
 mod person_query;
 mod server;
 mod spelling;
 
 pub use ad_site::AdSite;
+pub use computer::{Computer, ComputerName};
 pub use login_name::{LoginName, implicit_upn};
 pub use person_query::PersonQuery;
 pub use server::{Address, AddressError, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, Server};

@@ -5,10 +5,12 @@
 
 use crate::authentication::secret::{Answer, Password};
 use crate::config::{ConfigChange, RealmConfig};
-use crate::directory::{DistinguishedName, LoginName};
+use crate::directory::{ComputerName, DistinguishedName, LoginName};
 use crate::state::command::NewNode;
 use crate::state::label::LabelKey;
 use crate::types::ids::{Revision, TicketId};
+use passquorum_offline::code::{Challenge, Response};
+use passquorum_offline::record::{Enrolment, Offer};
 use passquorum_rules::corpus::Corpus;
 use passquorum_rules::facts::{Facts, Owner};
 use passquorum_rules::words::WordLists;
@@ -48,6 +50,28 @@ fn take(change: ConfigChange) -> bool {
         Err(problems) => {
             assert!(!problems.is_empty());
             false
+        }
+    }
+}
+
+/// Lines as the keywords that realm and computers publish, and as the names and codes that people type.
+pub fn offline(data: &[u8]) {
+    let lines: Vec<String> = String::from_utf8_lossy(data).lines().map(str::to_owned).collect();
+    if let Some(enrolment) = Enrolment::read(&lines) {
+        assert_eq!(Enrolment::read(&enrolment.keywords()), Some(enrolment));
+    }
+    if let Some(offer) = Offer::read(&lines) {
+        assert_eq!(Offer::read(&offer.keywords()), Some(offer));
+    }
+    for line in &lines {
+        if let Ok(name) = ComputerName::parse(line) {
+            assert_eq!(ComputerName::parse(name.as_str()), Ok(name));
+        }
+        if let Ok(challenge) = line.parse::<Challenge>() {
+            assert_eq!(challenge.to_string().parse(), Ok(challenge));
+        }
+        if let Ok(response) = line.parse::<Response>() {
+            assert_eq!(response.to_string().parse(), Ok(response));
         }
     }
 }
@@ -183,6 +207,17 @@ pub(crate) mod tests {
             ("node", json(&node)),
         ];
         replay("config_json", config_json, seeds);
+    }
+
+    #[test]
+    fn every_input_of_offline_passes() {
+        let key = "pOCSkrZRwni5dyxWn1-puxPZBrRqtoyd-dwrRAn4ogk";
+        let computer =
+            format!("passquorum.keys=1;{key};{key};7\npassquorum.client=linux 1\npassquorum.seen=9");
+        let realm = format!("passquorum.offline-key={key}\npassquorum.offline-url=https://pw.example");
+        let typed = "CORP\\lap1$\n3NQK8-NZQMG\nsxjm 8ypn g3ol".to_owned();
+        let seeds = [("computer", computer), ("realm", realm), ("typed", typed)];
+        replay("offline", offline, seeds.map(|(name, text)| (name, text.into_bytes())).into());
     }
 
     #[test]

@@ -23,6 +23,8 @@ pub enum Plant {
     ReuseRecoveryCode,
     /// An exchange with an outside service can be begun again.
     RepeatExchange,
+    /// The realm forgets that it has answered a computer's challenge.
+    AnswerAgain,
 }
 
 #[cfg(feature = "planted")]

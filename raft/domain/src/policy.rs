@@ -60,8 +60,8 @@ impl ManagementPolicy {
     /// The lowest feature level that allows this policy.
     pub(crate) fn needs(&self) -> FeatureLevel {
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
-        let has_factors = self.helpdesk.has_factors() || activities.any(Activity::came_with_factors);
-        if has_factors { FeatureLevel::SEVENTH } else { FeatureLevel::START }
+        let is_later = self.helpdesk.is_of_seventh_level() || activities.any(Activity::is_of_seventh_level);
+        if is_later { FeatureLevel::SEVENTH } else { FeatureLevel::START }
     }
 
     /// Whether it has a workflow in which a passcode proves the user's identity.
@@ -72,6 +72,14 @@ impl ManagementPolicy {
             .filter(|workflow| workflow.enabled)
             .flat_map(|workflow| &workflow.activities)
             .any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
+    }
+
+    /// Whether its users may reset a forgotten password for a computer that is away from the network.
+    #[must_use]
+    pub fn resets_offline(&self) -> bool {
+        let mut activities =
+            self.workflow(WorkflowKind::ForgotPassword).into_iter().flat_map(|one| &one.activities);
+        activities.any(|activity| matches!(activity, Activity::ResetPassword(reset) if reset.offline))
     }
 
     /// Whether it refuses passwords that are known from breaches, for which nodes need a list of them.

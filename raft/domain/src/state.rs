@@ -13,6 +13,7 @@ pub mod daily_task;
 pub mod drill;
 pub mod instance;
 pub mod label;
+pub mod offline;
 pub mod outcome;
 pub mod realm_keys;
 pub mod ticket;
@@ -137,6 +138,7 @@ pub struct State {
     /// What password policies need to know about earlier passwords, by subject.
     pub(crate) password_records: OrdMap<KeyedHash, PasswordRecord>,
     pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
+    pub(crate) offline: offline::Offline,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

@@ -10,7 +10,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-rules-browser", &["passquorum-rules"]),
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),
-    ("passquorum-domain", &["passquorum-rules", "passquorum-text"]),
+    ("passquorum-domain", &["passquorum-offline", "passquorum-rules", "passquorum-text"]),
     ("passquorum-containment", &[]),
     ("passquorum-storage", &[]),
     ("passquorum-raft", &["passquorum-domain", "passquorum-storage"]),
@@ -19,6 +19,7 @@ const OURS: &[(&str, &[&str])] = &[
         &[
             "passquorum-domain",
             "passquorum-containment",
+            "passquorum-offline",
             "passquorum-rules",
             "passquorum-samr",
             "passquorum-text",
@@ -27,13 +28,20 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-factors", &["passquorum-domain"]),
     (
         "passquorum-sites-engine",
-        &["passquorum-domain", "passquorum-factors", "passquorum-rules", "passquorum-text"],
+        &[
+            "passquorum-domain",
+            "passquorum-factors",
+            "passquorum-offline",
+            "passquorum-rules",
+            "passquorum-text",
+        ],
     ),
     (
         "passquorum-sites",
         &[
             "passquorum-domain",
             "passquorum-factors",
+            "passquorum-offline",
             "passquorum-rules",
             "passquorum-sites-engine",
             "passquorum-text",
@@ -64,6 +72,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-storage",
             "passquorum-ad-sync",
             "passquorum-factors",
+            "passquorum-offline",
             "passquorum-sites",
         ],
     ),

@@ -62,7 +62,12 @@ impl Duty {
 
     fn point(self) -> Point {
         let node = self.number();
-        Point { realm: REALM, node: NodeId(node), url: format!("https://n{node}.example:8443/PMUser/") }
+        Point {
+            realm: REALM,
+            node: NodeId(node),
+            offer: None,
+            url: format!("https://n{node}.example:8443/PMUser/"),
+        }
     }
 }
 

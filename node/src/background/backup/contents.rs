@@ -80,6 +80,9 @@ fn section(key: &CellKey) -> &'static str {
         CellKey::Exchange(..) => "exchanges with services",
         CellKey::PasswordRecord(_) => "earlier passwords",
         CellKey::Controllers(_) => "states of domain controllers",
+        CellKey::OfflineKeys => "keys for offline reset",
+        CellKey::RevokedComputer(_) => "revoked computers",
+        CellKey::AnsweredChallenge(_) | CellKey::OfflineResponse(_) => "answered challenges",
     }
 }
 

@@ -91,6 +91,17 @@ impl RealmConfig {
         for (index, scope) in self.general.leavers.iter().enumerate() {
             add_scope(&mut found, &format!("general.leavers[{index}]"), "people who have left", scope);
         }
+        if let Some(connection) = self.general.offline_domain() {
+            found.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
+                NamedObject {
+                    field: format!("general.offline.computers[{index}]"),
+                    whose: "offline reset".to_owned(),
+                    connection,
+                    name,
+                    is_group: true,
+                }
+            }));
+        }
         for (index, policy) in self.general.passwords.policies.iter().enumerate() {
             for (place, scope) in policy.scope.iter().enumerate() {
                 for (part, names, is_group) in [("ous", &scope.ous, false), ("groups", &scope.groups, true)] {

@@ -307,4 +307,8 @@ pub enum Fault {
     Factor(FactorFault),
     #[error(transparent)]
     Password(PasswordFault),
+    #[error(
+        "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
+    )]
+    OfflineWithoutMirror,
 }

@@ -1,5 +1,6 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
+use super::OfflineSettings;
 use super::{LogonSettings, Looks, PersonalData};
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
@@ -72,6 +73,9 @@ pub struct GeneralSettings {
     /// Password policies, and the domains whose controllers enforce them.
     #[serde(default, with = "document::only", skip_serializing_if = "PasswordSettings::is_usual")]
     pub passwords: Box<PasswordSettings>,
+    /// Which computers may take a new password while they are away from the network.
+    #[serde(default, with = "document::only", skip_serializing_if = "OfflineSettings::is_usual")]
+    pub offline: Box<OfflineSettings>,
 }
 
 fn certificate_life() -> Span {
@@ -113,6 +117,7 @@ impl GeneralSettings {
             schedules: BTreeMap::new(),
             factors: Box::default(),
             passwords: Box::default(),
+            offline: Box::default(),
         }
     }
 
@@ -126,6 +131,7 @@ impl GeneralSettings {
     pub(super) fn needs(&self) -> FeatureLevel {
         let is_of_first_release = self.factors.is_usual()
             && self.passwords.is_usual()
+            && self.offline.is_usual()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)

@@ -61,6 +61,7 @@ impl ManagementPolicy {
                     verification: _,
                     caller_factors: _,
                     another_way: _,
+                    offline: _,
                 },
             qa: _,
             lockout: _,

@@ -152,7 +152,7 @@ impl MailTemplate {
     }
 
     /// Whether nodes of the release before do not know it.
-    pub(super) fn came_with_factors(self) -> bool {
+    pub(super) fn is_of_seventh_level(self) -> bool {
         matches!(self, Self::MethodAdded | Self::MethodRemoved)
     }
 }

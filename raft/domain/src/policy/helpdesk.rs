@@ -38,6 +38,9 @@ pub struct HelpdeskPolicy {
     /// Whether an operator may verify a caller in another way, with a reason for the audit.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub another_way: bool,
+    /// Whether an operator who sets a password may get a response for the caller's computer.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub offline: bool,
 }
 
 /// A task that an operator does for a user.
@@ -206,6 +209,7 @@ impl Default for HelpdeskPolicy {
             verification: None,
             caller_factors: Vec::new(),
             another_way: false,
+            offline: false,
         }
     }
 }
@@ -216,11 +220,11 @@ impl HelpdeskPolicy {
         *self == Self::default()
     }
 
-    /// Whether it uses something that came with factors.
-    pub(super) fn has_factors(&self) -> bool {
+    /// Whether it uses something that the first release does not know.
+    pub(super) fn is_of_seventh_level(&self) -> bool {
         let removes = self.tasks.contains(&HelpdeskTask::RemoveMethod)
             || self.workflows.iter().any(|workflow| workflow.tasks.contains(HelpdeskTask::RemoveMethod));
-        removes || self.another_way || !self.caller_factors.is_empty()
+        removes || self.another_way || self.offline || !self.caller_factors.is_empty()
     }
 
     /// The workflow with this id, while operators may use it.

@@ -11,6 +11,7 @@ use crate::types::blob::Blob;
 use crate::types::ids::{NodeId, RealmId};
 use crate::types::time::Timestamp;
 use crate::types::utc;
+use passquorum_offline::record::Offer;
 use serde::{Deserialize, Serialize};
 
 /// The container of a domain's points, relative to the domain's DN.
@@ -31,12 +32,14 @@ pub struct Point {
     pub node: NodeId,
     /// Where its Self-Service site is, under the path that the replaced product had.
     pub url: String,
+    /// What computers need to enrol for offline reset.
+    pub offer: Option<Offer>,
 }
 
 impl Point {
-    pub(crate) fn of(realm: RealmId, instance: &Instance) -> Self {
+    pub(crate) fn of(realm: RealmId, instance: &Instance, offer: Option<Offer>) -> Self {
         let url = format!("{}/PMUser/", instance.site_url.trim_end_matches('/'));
-        Self { realm, node: instance.id, url }
+        Self { realm, node: instance.id, url, offer }
     }
 
     /// Its common name.
@@ -61,12 +64,13 @@ impl Point {
     }
 
     fn lasting(&self) -> Vec<String> {
-        vec![
+        let own = [
             format!("{SERVER_URLS}={}", self.url),
             format!("{PRODUCT_VERSION}={}", env!("CARGO_PKG_VERSION")),
             format!("{REALM}={}", self.realm),
             format!("{NODE}={}", self.node),
-        ]
+        ];
+        own.into_iter().chain(self.offer.iter().flat_map(Offer::keywords)).collect()
     }
 
     pub(crate) fn is_too_long(&self) -> bool {

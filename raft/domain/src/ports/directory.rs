@@ -3,8 +3,8 @@
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
 use crate::directory::{
-    ClientController, DistinguishedName, DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName,
-    PersonQuery, UserRecord, UserRef,
+    ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
+    ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
 };
 use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
 use crate::policy::scope::Belonging;
@@ -380,6 +380,20 @@ pub trait Directory: Send + Sync {
 
     /// Starts a list of users, in no particular order.
     async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError>;
+
+    /// Looks a computer up, and whether it is in one of these groups. The default implementation knows no computers.
+    async fn computer(
+        &self,
+        _: &ComputerName,
+        _: &[DistinguishedName],
+    ) -> Result<Option<Computer>, DirectoryError> {
+        Ok(None)
+    }
+
+    /// The computers that have enrolled for offline reset, and whether each is in one of these groups.
+    async fn enrolled_computers(&self, _: &[DistinguishedName]) -> Result<Vec<Computer>, DirectoryError> {
+        Ok(Vec::new())
+    }
 
     /// Reaches a domain controller and binds as the access account.
     async fn check(&self) -> Result<(), DirectoryError>;

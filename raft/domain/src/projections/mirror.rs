@@ -174,6 +174,7 @@ pub fn shows_the_same(one: &State, other: &State) -> bool {
     let revision = |state: &State| state.config().map(|config| config.revision);
     one.level() == other.level()
         && revision(one) == revision(other)
+        && one.offline().offered() == other.offline().offered()
         && (one.instances.ptr_eq(&other.instances) || one.instances == other.instances)
 }
 

@@ -26,7 +26,7 @@ const AHEAD: Span = Span::minutes(10);
 pub fn wanted(state: &State) -> Vec<Point> {
     let Some(realm) = state.realm() else { return Vec::new() };
     let active = state.instances().filter(|instance| instance.is_active());
-    active.map(|instance| Point::of(realm.id, instance)).collect()
+    active.map(|instance| Point::of(realm.id, instance, state.offline_offer())).collect()
 }
 
 /// A point as operators are shown it. Serialised, this is a row of `passquorum directory points list --json`.

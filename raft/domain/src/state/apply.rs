@@ -14,6 +14,7 @@ mod level;
 mod mail;
 mod memory;
 mod node;
+mod offline;
 mod passcode;
 mod password;
 mod person;
@@ -152,6 +153,7 @@ impl Change<'_> {
             Action::RecordControllers { connection, status } => {
                 self.record_controllers(connection, status.map(|status| status.0))
             }
+            Action::Offline(change) => self.offline(change),
             Action::Record { event, subject } => {
                 self.audit(event, subject);
                 Ok(Effect::Done)

@@ -130,7 +130,9 @@ pub enum AuditEvent {
     /// The realm runs at this feature level from now on.
     LevelRaised(FeatureLevel),
     /// A drill was started on the live realm.
-    DrillBegun { drill: DrillName },
+    DrillBegun {
+        drill: DrillName,
+    },
     /// A drill on the live realm ended.
     DrillEnded {
         drill: DrillName,
@@ -179,7 +181,9 @@ pub enum AuditEvent {
         until: Timestamp,
     },
     /// An operator is about to see answers of a user.
-    AnswersShown { answers: u32 },
+    AnswersShown {
+        answers: u32,
+    },
     /// A code was created, and sent by mail if the visitor is a user.
     MailCodeSent {
         /// When it expires.
@@ -196,7 +200,10 @@ pub enum AuditEvent {
     /// An operator requested an immediate run of a daily task.
     DailyTaskAsked(DailyTask),
     /// A daily task mailed these users. There is one record per step.
-    PeopleReminded { task: DailyTask, people: Vec<KeyedHash> },
+    PeopleReminded {
+        task: DailyTask,
+        people: Vec<KeyedHash>,
+    },
     /// A daily task ended.
     DailyTaskEnded {
         task: DailyTask,
@@ -231,7 +238,20 @@ pub enum AuditEvent {
     /// A password policy in shadow mode would have refused a new password; the detail names the rules.
     PasswordWouldBeRefused(PolicyId),
     /// The leader has found a domain controller in another state than before.
-    ControllerChanged { controller: String, enforcement: Enforcement },
+    ControllerChanged {
+        controller: String,
+        enforcement: Enforcement,
+    },
+    /// The realm has a new key for offline reset, with this fingerprint.
+    OfflineKeyMade(String),
+    OfflineKeyRetired(String),
+    /// A computer gets no more responses; the detail names it.
+    ComputerRevoked,
+    ComputerReinstated,
+    /// A response for a user's computer was made; the detail names the computer.
+    ChallengeAnswered,
+    /// A user or an operator got no response; the detail says why.
+    ChallengeRefused,
 }
 
 /// What is done to many profiles.
@@ -264,6 +284,12 @@ impl AuditEvent {
             | Self::ExchangeFailed(_)
             | Self::PasswordWouldBeRefused(_)
             | Self::ControllerChanged { .. }
+            | Self::OfflineKeyMade(_)
+            | Self::OfflineKeyRetired(_)
+            | Self::ComputerRevoked
+            | Self::ComputerReinstated
+            | Self::ChallengeAnswered
+            | Self::ChallengeRefused
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

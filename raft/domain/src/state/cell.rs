@@ -9,6 +9,7 @@ use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::session::SessionId;
 use crate::config::RealmConfig;
+use crate::directory::ObjectGuid;
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
@@ -17,6 +18,7 @@ use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::label::{Label, LabelKey};
+use crate::state::offline::{KeptResponse, OfflineKeys};
 use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
@@ -28,6 +30,7 @@ use crate::types::ids::{
     Revision, TicketId, WebhookId,
 };
 use crate::types::time::Timestamp;
+use passquorum_offline::keys::PublicKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -87,6 +90,11 @@ pub enum CellKey {
     PasswordRecord(KeyedHash),
     /// The status of a domain's controllers.
     Controllers(ConnectionId),
+    OfflineKeys,
+    RevokedComputer(ObjectGuid),
+    AnsweredChallenge(KeyedHash),
+    /// The response that a run has got.
+    OfflineResponse(KeyedHash),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -147,6 +155,10 @@ pub enum Cell {
     Exchange(Exchange),
     PasswordRecord(PasswordRecord),
     Controllers(Document<DomainStatus>),
+    OfflineKeys(OfflineKeys),
+    RevokedComputer(Timestamp),
+    AnsweredChallenge(PublicKey),
+    OfflineResponse(KeptResponse),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -168,6 +180,7 @@ impl State {
             self.keys.as_ref().map(|_| CellKey::Keys),
             self.raised_level().map(|_| CellKey::Level),
             self.statistics.as_ref().map(|_| CellKey::Statistics),
+            self.offline.keys.as_ref().map(|_| CellKey::OfflineKeys),
         ];
         single
             .into_iter()
@@ -197,6 +210,9 @@ impl State {
             .chain(self.exchanges.keys().map(|(subject, id)| CellKey::Exchange(*subject, *id)))
             .chain(self.password_records.keys().map(|subject| CellKey::PasswordRecord(*subject)))
             .chain(self.controllers.keys().map(|id| CellKey::Controllers(*id)))
+            .chain(self.offline.revoked.keys().map(|computer| CellKey::RevokedComputer(*computer)))
+            .chain(self.offline.answered.keys().map(|challenge| CellKey::AnsweredChallenge(*challenge)))
+            .chain(self.offline.responses.keys().map(|run| CellKey::OfflineResponse(*run)))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -241,6 +257,16 @@ impl State {
             }
             CellKey::Controllers(id) => {
                 self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status)))
+            }
+            CellKey::OfflineKeys => self.offline.keys.clone().map(Cell::OfflineKeys),
+            CellKey::RevokedComputer(computer) => {
+                self.offline.revoked.get(computer).copied().map(Cell::RevokedComputer)
+            }
+            CellKey::AnsweredChallenge(challenge) => {
+                self.offline.answered.get(challenge).copied().map(Cell::AnsweredChallenge)
+            }
+            CellKey::OfflineResponse(run) => {
+                self.offline.responses.get(run).cloned().map(Cell::OfflineResponse)
             }
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
@@ -310,6 +336,16 @@ impl State {
             }
             (CellKey::Controllers(id), Cell::Controllers(Document(status))) => {
                 self.controllers.insert(id, status);
+            }
+            (CellKey::OfflineKeys, Cell::OfflineKeys(keys)) => self.offline.keys = Some(keys),
+            (CellKey::RevokedComputer(computer), Cell::RevokedComputer(at)) => {
+                self.offline.revoked.insert(computer, at);
+            }
+            (CellKey::AnsweredChallenge(challenge), Cell::AnsweredChallenge(key)) => {
+                self.offline.answered.insert(challenge, key);
+            }
+            (CellKey::OfflineResponse(run), Cell::OfflineResponse(kept)) => {
+                self.offline.responses.insert(run, kept);
             }
             (key, _) => return Err(MismatchedCell { key }),
         }

@@ -15,6 +15,7 @@ use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::instance::{KeyWrap, Role};
 use crate::state::label::{LabelCondition, LabelKey};
+use crate::state::offline::OfflineChange;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::state::token::{ApiToken, JoinToken};
 use crate::state::webhook::WebhookStep;
@@ -319,6 +320,7 @@ pub enum Action {
         connection: ConnectionId,
         status: Option<Document<DomainStatus>>,
     },
+    Offline(OfflineChange),
 }
 
 impl Action {
@@ -386,6 +388,7 @@ impl Action {
             | Self::EndExchange { .. }
             | Self::DailyTask { task: DailyTask::PasswordAge(_), .. }
             | Self::RememberPasswords { .. }
+            | Self::Offline(_)
             | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

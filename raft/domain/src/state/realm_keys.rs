@@ -10,6 +10,7 @@
 use crate::config::{DirectoryEndpoint, Fault, InvalidField, RealmConfig};
 use crate::mail::MailServer;
 use crate::state::State;
+use crate::state::offline::OfflineKey;
 use crate::types::ids::NodeId;
 use crate::types::sealed::{Purpose, Sealed};
 use crate::types::time::{Span, Timestamp};
@@ -153,7 +154,13 @@ impl State {
         let services = configs.flat_map(|config| config.general.factors.secrets()).map(|secret| {
             SealedValue { purpose: Purpose::ServiceSecret, context: secret.context, sealed: secret.sealed }
         });
-        authority.chain(passwords).chain(notes).chain(accounts).chain(mails).chain(webhooks).chain(services)
+        let offline = self.offline.keys().iter().map(|key| SealedValue {
+            purpose: Purpose::OfflineKey,
+            context: OfflineKey::context(key.public),
+            sealed: &key.secret,
+        });
+        let others = passwords.chain(notes).chain(accounts).chain(mails).chain(webhooks).chain(services);
+        authority.chain(others).chain(offline)
     }
 
     /// What each generation seals.

@@ -78,4 +78,8 @@ pub enum Purpose {
     ServiceSecret,
     /// Keyed hash of an earlier password, stretched and salted.
     EarlierPassword,
+    /// The realm's private keys for offline reset; context: the public key.
+    OfflineKey,
+    /// Responses of offline reset; context: the run. Also the keyed hash of a challenge and its computer.
+    OfflineResponse,
 }

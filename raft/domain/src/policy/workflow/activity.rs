@@ -90,6 +90,9 @@ pub struct ResetPassword {
     pub unlock: bool,
     /// The user must change it again at next logon.
     pub must_change: bool,
+    /// The user may get a response for a computer that is away from the network.
+    #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
+    pub offline: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub around: Option<Box<Around>>,
@@ -273,10 +276,10 @@ impl Activity {
     }
 
     /// Whether it uses something that the first release does not know.
-    pub(crate) fn came_with_factors(&self) -> bool {
+    pub(crate) fn is_of_seventh_level(&self) -> bool {
         match self {
             Self::AuthenticationMethods(methods) if !methods.takes_any_one() => true,
-            Self::RegisterMethods(_) => true,
+            Self::RegisterMethods(_) | Self::ResetPassword(ResetPassword { offline: true, .. }) => true,
             other => other.factors().next().is_some(),
         }
     }

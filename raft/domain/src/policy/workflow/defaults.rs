@@ -28,7 +28,12 @@ impl Workflow {
                 "Answer your security questions and choose a new password.",
                 vec![
                     questions(),
-                    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+                    Activity::ResetPassword(ResetPassword {
+                        unlock: true,
+                        must_change: false,
+                        offline: false,
+                        around: None,
+                    }),
                 ],
             ),
             workflow(

@@ -26,7 +26,14 @@ fn the_default_workflows_are_valid() {
 
 #[test]
 fn an_action_without_authentication_is_refused() {
-    let reset = || Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None });
+    let reset = || {
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        })
+    };
     let agreement = |text: &str| Activity::AcceptAgreement(AcceptAgreement::new(text));
     assert_eq!(problems(vec![reset()]), [WorkflowProblem::ActsUnauthenticated(1)]);
     assert_eq!(problems(vec![agreement("Read this."), reset()]), [WorkflowProblem::ActsUnauthenticated(2)]);

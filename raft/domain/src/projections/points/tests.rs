@@ -10,7 +10,12 @@ const OWN: Fence = Fence { term: 5, index: 50 };
 const NOW: Timestamp = Timestamp(1_795_647_600_000);
 
 fn point(node: u64) -> Point {
-    Point { realm: OURS, node: NodeId(node), url: format!("https://n{node}.example:8443/PMUser/") }
+    Point {
+        realm: OURS,
+        node: NodeId(node),
+        offer: None,
+        url: format!("https://n{node}.example:8443/PMUser/"),
+    }
 }
 
 /// The point as it is found after it was written.

@@ -135,6 +135,7 @@ impl Change<'_> {
         self.state.passcodes.clear();
         self.state.mail_codes.clear();
         self.void_recovery_codes();
+        self.close_offline_reset();
     }
 
     fn revoke_api_tokens(&mut self) {

@@ -123,6 +123,7 @@ impl Change<'_> {
             found = true;
         }
         found |= self.reseal_mail(old, new);
+        found |= self.reseal_offline_key(old, new);
         if found { Ok(Effect::Done) } else { Err(Rejection::NotFound) }
     }
 

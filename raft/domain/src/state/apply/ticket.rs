@@ -30,6 +30,7 @@ impl State {
             || self.mail_codes.values().any(|code| code.is_past(at))
             || self.exchanges.values().any(|exchange| at >= exchange.until)
             || self.ended.values().any(|until| at >= *until)
+            || self.offline.responses.values().any(|kept| at >= kept.until)
             || self.has_needless_passwords()
             || self.outbox.values().any(|mail| mail.is_overdue(at) || mail.is_past(at))
     }
@@ -132,6 +133,7 @@ impl Change<'_> {
         self.forget_sessions();
         self.forget_exchanges();
         self.forget_passwords();
+        self.forget_responses();
         self.sweep_outbox()?;
         Ok(Effect::Done)
     }

@@ -34,6 +34,8 @@ impl AuditEvent {
             | Self::ExchangeBegun(_)
             | Self::ExchangeFailed(_)
             | Self::PasswordWouldBeRefused(_)
+            | Self::ChallengeAnswered
+            | Self::ChallengeRefused
             | Self::AnswersShown { .. }
             | Self::NotificationsChosen => EventGroup::Accounts,
             Self::AttemptCounted { .. }
@@ -49,6 +51,8 @@ impl AuditEvent {
             | Self::ApiTokenRevoked(_)
             | Self::PointRemoved
             | Self::MirrorRebuilt
+            | Self::ComputerRevoked
+            | Self::ComputerReinstated
             | Self::WorkflowRehearsed(_) => EventGroup::Configuration,
             Self::RealmCreated
             | Self::JoinTokenCreated(..)
@@ -68,6 +72,8 @@ impl AuditEvent {
             | Self::KeyRotationBegun(_)
             | Self::KeyInUse(_)
             | Self::KeyRetired(_)
+            | Self::OfflineKeyMade(_)
+            | Self::OfflineKeyRetired(_)
             | Self::LevelRaised(_)
             | Self::ControllerChanged { .. }
             | Self::DrillBegun { .. }

@@ -1,0 +1,183 @@
+//! What the realm keeps for offline reset: its keys, the revoked computers, and which challenges it has answered.
+
+use super::State;
+use crate::directory::ObjectGuid;
+use crate::types::ids::KeyedHash;
+use crate::types::sealed::Sealed;
+use crate::types::time::{Span, Timestamp};
+use imbl::OrdMap;
+use passquorum_offline::keeper;
+use passquorum_offline::keys::PublicKey;
+use passquorum_offline::record::Offer;
+use serde::{Deserialize, Serialize};
+
+/// No computer accepts a response for longer than this after it made the challenge, with room for the nodes' clocks.
+pub const CHALLENGE_LIFE: Span = Span::minutes(keeper::LIFE / 60 + 5);
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OfflineKey {
+    pub public: PublicKey,
+    pub secret: Sealed,
+    pub made: Timestamp,
+}
+
+impl OfflineKey {
+    /// The most keys of a realm, except for those that a restore adds.
+    pub const MOST: usize = 8;
+
+    /// What the sealed secret of this key is bound to.
+    #[must_use]
+    pub fn context(public: PublicKey) -> Vec<u8> {
+        public.to_string().into_bytes()
+    }
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OfflineKeys {
+    /// The oldest first. The realm offers the last one.
+    pub keys: Vec<OfflineKey>,
+    /// A restored realm does not know what was answered since its backup. It answers nothing until all that has expired.
+    pub closed_until: Timestamp,
+    /// A restored realm may have a key back that was retired because it had leaked. It offers none until it has made a new one.
+    pub is_restored: bool,
+}
+
+/// A response, for the run that asked for it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct KeptResponse {
+    pub challenge: KeyedHash,
+    pub response: Sealed,
+    pub until: Timestamp,
+}
+
+/// One challenge of one computer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ChallengeRef {
+    pub computer: ObjectGuid,
+    /// The realm's key with which the computer made it.
+    pub key: PublicKey,
+    /// Keyed hash of the computer and the challenge.
+    pub hash: KeyedHash,
+}
+
+/// A change of this part of the state.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OfflineChange {
+    /// Offers a new key; refused unless the realm still offers `after`.
+    AddKey {
+        after: Option<PublicKey>,
+        public: PublicKey,
+        secret: Sealed,
+    },
+    /// Removes a key that is no longer offered, and with it the memory of its challenges.
+    RetireKey(PublicKey),
+    Revoke(ObjectGuid),
+    Reinstate(ObjectGuid),
+    /// Answers a challenge for a user, before the response is shown; refused if it was ever answered.
+    Answer {
+        challenge: ChallengeRef,
+        subject: KeyedHash,
+        run: KeyedHash,
+        response: Sealed,
+    },
+}
+
+/// Why the realm does not answer a challenge.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Unanswerable {
+    Answered,
+    Revoked,
+    UnknownKey,
+    Closed { until: Timestamp },
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Offline {
+    pub(super) keys: Option<OfflineKeys>,
+    /// When each computer was revoked.
+    pub(super) revoked: OrdMap<ObjectGuid, Timestamp>,
+    /// The realm's key of each challenge that was answered.
+    pub(super) answered: OrdMap<KeyedHash, PublicKey>,
+    /// By keyed hash of the run.
+    pub(super) responses: OrdMap<KeyedHash, KeptResponse>,
+}
+
+impl Offline {
+    /// The oldest first.
+    #[must_use]
+    pub fn keys(&self) -> &[OfflineKey] {
+        self.keys.as_ref().map_or(&[], |keys| &keys.keys)
+    }
+
+    #[must_use]
+    pub fn key(&self, public: PublicKey) -> Option<&OfflineKey> {
+        self.keys().iter().find(|key| key.public == public)
+    }
+
+    #[must_use]
+    pub fn offered(&self) -> Option<PublicKey> {
+        self.keys().last().map(|key| key.public)
+    }
+
+    /// Whether there is no key that computers may take.
+    #[must_use]
+    pub fn needs_key(&self) -> bool {
+        self.keys.as_ref().is_none_or(|keys| keys.is_restored)
+    }
+
+    #[must_use]
+    pub fn has_room(&self) -> bool {
+        self.needs_key() || self.keys().len() < OfflineKey::MOST
+    }
+
+    #[must_use]
+    pub fn closed_until(&self, now: Timestamp) -> Option<Timestamp> {
+        self.keys.as_ref().map(|keys| keys.closed_until).filter(|until| now < *until)
+    }
+
+    #[must_use]
+    pub fn revoked_at(&self, computer: ObjectGuid) -> Option<Timestamp> {
+        self.revoked.get(&computer).copied()
+    }
+
+    #[must_use]
+    pub fn answered(&self) -> usize {
+        self.answered.len()
+    }
+
+    #[must_use]
+    pub fn response_for(&self, run: KeyedHash, now: Timestamp) -> Option<&KeptResponse> {
+        self.responses.get(&run).filter(|kept| now < kept.until)
+    }
+
+    #[must_use]
+    pub fn obstacle(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<Unanswerable> {
+        if self.revoked.contains_key(&challenge.computer) {
+            Some(Unanswerable::Revoked)
+        } else if self.key(challenge.key).is_none() {
+            Some(Unanswerable::UnknownKey)
+        } else if self.answered.contains_key(&challenge.hash) {
+            Some(Unanswerable::Answered)
+        } else {
+            self.closed_until(now).map(|until| Unanswerable::Closed { until })
+        }
+    }
+}
+
+impl State {
+    #[must_use]
+    pub fn offline(&self) -> &Offline {
+        &self.offline
+    }
+
+    /// What the realm publishes for computers, while offline reset is on.
+    #[must_use]
+    pub fn offline_offer(&self) -> Option<Offer> {
+        let general = &self.config()?.general;
+        general.offline_domain().filter(|_| !self.offline.needs_key())?;
+        Some(Offer {
+            key: self.offline.offered()?,
+            origin: general.offline.address.clone().map(String::from),
+        })
+    }
+}
