@@ -722,6 +722,27 @@ class Recipes:
             self.get("retireKey", [409], path={"id": older["generation"]})
         self.get("retireKey", [404, 409], path={"id": keys["sealing"]})
 
+    def showOffline(self):
+        self.get("showOffline")
+
+    def rotateOfflineKey(self):
+        self.get("rotateOfflineKey", [201, 409])
+
+    def retireOfflineKey(self):
+        self.rotateOfflineKey()
+        self.rotateOfflineKey()
+        *older, offered = self.get("showOffline").json()["keys"]
+        self.get("retireOfflineKey", [204], path={"id": older[0]["fingerprint"]})
+        self.get("retireOfflineKey", [409], path={"id": offered["fingerprint"]})
+        self.get("retireOfflineKey", [404], path={"id": older[0]["fingerprint"]})
+
+    def listComputers(self):
+        self.get("listComputers", [200, 404])
+
+    def setComputerRevoked(self):
+        self.get("setComputerRevoked", [404], body={"name": "NOWHERE", "revoked": True})
+        self.get("setComputerRevoked", [400], body={"name": "*", "revoked": True})
+
     def renewCertificate(self):
         self.get("renewCertificate")
 

@@ -29,6 +29,7 @@ mod mail;
 mod methods;
 mod monitors;
 mod nodes;
+mod offline;
 mod passwords;
 mod problem;
 mod profiles;
@@ -160,6 +161,13 @@ pub const ROUTES: &[Route] = &[
     route(Method::GET, "/api/v1/passwords/controllers", READ, SMALL, || routing::get(passwords::controllers)),
     route(Method::POST, "/api/v1/passwords/explain", PROFILES, SMALL, || routing::post(passwords::explain)),
     route(Method::POST, "/api/v1/passwords/what-if", CONFIGURE, CONFIG, || routing::post(passwords::what_if)),
+    route(Method::GET, "/api/v1/offline", READ, SMALL, || routing::get(offline::show)),
+    route(Method::POST, "/api/v1/offline/keys", NODES, SMALL, || routing::post(offline::rotate)),
+    route(Method::DELETE, "/api/v1/offline/keys/{id}", NODES, SMALL, || routing::delete(offline::retire)),
+    route(Method::GET, "/api/v1/computers", PROFILES, SMALL, || routing::get(offline::computers)),
+    route(Method::POST, "/api/v1/computers/revocation", CONFIGURE, SMALL, || {
+        routing::post(offline::set_revoked)
+    }),
     route(Method::GET, "/api/v1/tasks", READ, SMALL, || routing::get(tasks::show)),
     route(Method::POST, "/api/v1/tasks/run", CONFIGURE, SMALL, || routing::post(tasks::run)),
     route(Method::GET, "/api/v1/scripts/runs", CONFIGURE, SMALL, || routing::get(scripts::runs)),

@@ -113,6 +113,7 @@ mod tests {
             within: Within::default(),
             left_out: Vec::new(),
             values: Values::default(),
+            offline: None,
         };
         let seeds = vec![
             ("staff", serde_json::to_vec(&(expires, staff)).unwrap()),

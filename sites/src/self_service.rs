@@ -23,6 +23,7 @@ use axum::middleware::from_fn_with_state;
 use axum::response::Redirect;
 use axum::routing::get;
 use passquorum_domain::policy::workflow::WorkflowKind;
+use passquorum_offline::record;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Spoken;
 use passquorum_sites_engine::people::openid::RETURN_PATH;
@@ -49,7 +50,10 @@ struct Front {
 
 pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let front_of = |door| Front { app: app.clone(), port: Arc::clone(&port), door };
-    let returned = Router::new().route(RETURN_PATH, get(returned::show)).with_state(front_of(Door::Browser));
+    let returned = Router::new()
+        .route(RETURN_PATH, get(returned::show))
+        .route(record::PATH, get(identify::offline))
+        .with_state(front_of(Door::Browser));
     Door::ALL.into_iter().fold(returned, |doors, door| {
         let front = front_of(door);
         let start = format!("{}start/{{task}}", door.home());

@@ -11,6 +11,7 @@ mod legacy;
 mod mail;
 mod methods;
 mod node;
+mod offline;
 mod passwords;
 mod policy;
 mod profiles;
@@ -36,6 +37,7 @@ pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
 pub use methods::{ListMethodsArgs, MethodsCommand, RemoveMethodsArgs};
 pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
+pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, WhoArgs};
@@ -125,6 +127,12 @@ pub enum Command {
     /// Explain password rules, and enforce them on domain controllers.
     #[command(subcommand)]
     Passwords(PasswordsCommand),
+    /// List and revoke the computers that are enrolled for offline reset.
+    #[command(subcommand)]
+    Computers(ComputersCommand),
+    /// Show, rotate and retire the realm's keys for offline reset.
+    #[command(subcommand)]
+    Offline(OfflineCommand),
     /// Add a policy, count the users of each policy, and explain which policy serves a user.
     #[command(subcommand)]
     Policy(PolicyCommand),

@@ -19,6 +19,7 @@ mod join;
 mod keys;
 mod mail;
 mod node;
+mod offline;
 mod open_file;
 mod ownership;
 mod passwords;
@@ -38,13 +39,15 @@ mod workflows;
 #[cfg(any(test, fuzzing))]
 pub(crate) use profiles::fuzzing;
 
-use crate::cli::args::{Cli, Command, PolicyCommand};
+use crate::cli::args::{Cli, Command, Output, PolicyCommand};
 use crate::cli::client::ClientError;
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
 use crate::server::supervise::Failed;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::time::Timestamp;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
 use std::io::Write;
 use std::path::Path;
 use tokio::runtime::Runtime;
@@ -157,6 +160,8 @@ async fn dispatch(cli: Cli) -> Exit {
         Command::Methods(command) => profiles::methods::run(command).await,
         Command::Breaches(command) => return ended(breaches::run(&command)),
         Command::Passwords(command) => passwords::run(command).await,
+        Command::Computers(command) => offline::computers(command).await,
+        Command::Offline(command) => offline::run(command).await,
         Command::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
         Command::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         Command::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
@@ -190,9 +195,9 @@ fn tell(line: &str) {
 }
 
 /// Prints the node's warnings about a configuration that it has applied but that may be a mistake.
-fn tell_warnings(changed: &serde_json::Value) {
-    let warnings = changed.get("warnings").and_then(serde_json::Value::as_array).into_iter().flatten();
-    for warning in warnings.filter_map(serde_json::Value::as_str) {
+fn tell_warnings(changed: &Value) {
+    let warnings = changed.get("warnings").and_then(Value::as_array).into_iter().flatten();
+    for warning in warnings.filter_map(Value::as_str) {
         tell(&format!("warning: {}", plain(warning)));
     }
 }
@@ -201,6 +206,18 @@ fn tell_warnings(changed: &serde_json::Value) {
 fn answer(line: &str) -> Result<(), Failure> {
     let mut out = std::io::stdout();
     writeln!(out, "{line}").and_then(|()| out.flush()).map_err(Failure::from)
+}
+
+/// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
+fn print<T: DeserializeOwned>(
+    output: &Output,
+    answered: Value,
+    in_words: impl FnOnce(T) -> Result<Vec<String>, Failure>,
+) -> Result<(), Failure> {
+    if output.json {
+        return answer(&answered.to_string());
+    }
+    in_words(serde_json::from_value(answered)?)?.iter().try_for_each(|line| answer(&plain(line)))
 }
 
 fn day(at: Timestamp) -> String {

@@ -187,7 +187,7 @@ fn workflow() -> impl Strategy<Value = Workflow> {
             QuestionAuthentication { ask, from, too_few, name_wrong }
         });
     let reset = (any::<bool>(), any::<bool>()).prop_map(|(unlock, must_change)| {
-        Activity::ResetPassword(ResetPassword { unlock, must_change, around: None })
+        Activity::ResetPassword(ResetPassword { unlock, must_change, offline: false, around: None })
     });
     let action = prop_oneof![
         reset,
@@ -488,6 +488,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     leavers: leavers.into_iter().collect(),
                     factors: Box::default(),
                     passwords: Box::default(),
+                    offline: Box::default(),
                 },
                 connections,
             }

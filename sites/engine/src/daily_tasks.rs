@@ -14,6 +14,7 @@ mod statistics;
 pub use overview::{Overview, ask};
 
 use crate::failure::Failure;
+use crate::people::offline::fleet;
 use crate::ports::Ports;
 use futures::future::{join, join_all};
 use futures::{StreamExt as _, stream};
@@ -62,7 +63,13 @@ impl DailyTasks {
                 sleep(TASK_INTERVAL).await;
             }
         };
-        join(again(true), again(false)).await;
+        let missing_key = async {
+            loop {
+                self.make_missing_key().await;
+                sleep(TASK_INTERVAL).await;
+            }
+        };
+        join(missing_key, join(again(true), again(false))).await;
     }
 
     fn leads(&self, term: u64) -> bool {
@@ -71,12 +78,22 @@ impl DailyTasks {
 
     /// Continues each due task for the time of one spell.
     pub async fn look(&self) {
+        self.make_missing_key().await;
         self.go_on_with(|_| true).await;
     }
 
+    fn is_leader(&self) -> bool {
+        self.leadership.borrow().term_of(self.ports.consensus.node()).is_some()
+    }
+
+    async fn make_missing_key(&self) {
+        if self.is_leader() {
+            fleet::make_missing_key(&self.ports).await;
+        }
+    }
+
     async fn go_on_with(&self, is_meant: impl Fn(&DailyTask) -> bool) {
-        let is_leader = self.leadership.borrow().term_of(self.ports.consensus.node()).is_some();
-        if !is_leader || self.ports.consensus.local().due_tasks(self.ports.now()).is_empty() {
+        if !self.is_leader() || self.ports.consensus.local().due_tasks(self.ports.now()).is_empty() {
             return;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return };

@@ -5,6 +5,7 @@ pub mod decoy;
 pub mod explained;
 pub mod methods;
 pub mod notify;
+pub mod offline;
 pub mod openid;
 pub mod passcodes;
 pub mod passwords;

@@ -720,3 +720,34 @@ lost-method = Eine Methode entfernen
 lost-method-choose = Wählen Sie die Methode, die entfernt werden soll.
 lost-method-removed = Die Methode ist entfernt.
 lost-method-gone = Der Benutzer hat diese Methode nicht mehr.
+
+## Offline reset
+
+offline-task = Zurücksetzen für einen Computer ohne Firmennetz
+offline-task-about = Ihr Computer zeigt bei der Anmeldung eine Abfrage. Setzen Sie ein neues Kennwort, und Sie erhalten den Antwortcode.
+offline-legend = Was Ihr Computer anzeigt
+offline-computer = Name des Computers
+offline-challenge = Abfrage
+offline-challenge-optional = Lassen Sie das Feld leer, um das Kennwort ohne Antwortcode für den Computer zu setzen.
+offline-name-invalid = Geben Sie den Namen so ein, wie der Computer ihn anzeigt.
+offline-challenge-length = Geben Sie die 10 Buchstaben und Ziffern der Abfrage ein.
+offline-challenge-mistyped = Die Abfrage enthält einen Tippfehler. Vergleichen Sie sie mit dem Bildschirm des Computers.
+offline-not-for-you = Für Ihr Konto ist das Zurücksetzen ohne Firmennetz nicht verfügbar. Ihr Computer nimmt das neue Kennwort erst an, wenn er das Firmennetz erreicht.
+offline-account-closed = Das Konto ist deaktiviert oder abgelaufen. Deshalb gibt es dafür keinen Antwortcode.
+offline-not-allowed = Kein Computer mit diesem Namen darf Kennwörter ohne Firmennetz zurücksetzen. Prüfen Sie den Namen.
+offline-not-enrolled = Dieser Computer ist dafür noch nicht eingerichtet. Er muss zuerst das Firmennetz erreichen.
+offline-other-computer = Diese Abfrage stammt nicht von diesem Computer. Prüfen Sie den Namen des Computers.
+offline-revoked = Ein Administrator hat diesen Computer für das Zurücksetzen ohne Firmennetz gesperrt.
+offline-unknown-key = Dieser Computer verwendet einen Schlüssel, den dieser Dienst nicht hat: Der Schlüssel wurde gelöscht, oder der Dienst wurde aus einer älteren Sicherung wiederhergestellt. Der Computer muss zuerst das Firmennetz erreichen.
+offline-answered = Diese Abfrage wurde schon beantwortet. Starten Sie den Computer neu, um eine neue zu erhalten.
+offline-restored = Dieser Dienst wurde gerade aus einer Sicherung wiederhergestellt und beantwortet bis { $until } keine Abfrage. Versuchen Sie es dann mit einer neuen Abfrage.
+offline-no-response = Das neue Kennwort ist gesetzt, aber der Antwortcode für den Computer konnte nicht erstellt werden. Setzen Sie das Kennwort noch einmal, um einen zu erhalten.
+offline-done-title = Geben Sie diesen Antwortcode am Computer ein
+offline-done = Ihr neues Kennwort ist gesetzt. Ihr Computer fragt nach diesem Antwortcode und dann nach demselben neuen Kennwort.
+offline-done-more = Er gilt einmal, für Sie, an diesem Computer. Starten Sie den Computer vorher nicht neu, und geben Sie den Code keiner anderen Person.
+offline-callers-computer = Der Computer des Anrufers ist nicht im Firmennetz
+offline-callers-computer-hint = Geben Sie nur dann ein, was sein Anmeldebildschirm zeigt.
+offline-response = Antwortcode für den Computer
+offline-read-aloud = Lesen Sie ihn dem Anrufer vor. Der Computer fragt nach diesem Code und dann nach dem neuen Kennwort.
+# One word for each letter from A to Z.
+spelling-alphabet = Anton Berta Cäsar Dora Emil Friedrich Gustav Heinrich Ida Julius Kaufmann Ludwig Martha Nordpol Otto Paula Quelle Richard Samuel Theodor Ulrich Viktor Wilhelm Xanthippe Ypsilon Zacharias

@@ -697,3 +697,34 @@ lost-method = Remove a method
 lost-method-choose = Choose the method to remove.
 lost-method-removed = The method is removed.
 lost-method-gone = The user does not have this method any more.
+
+## Offline reset
+
+offline-task = Reset for a computer away from the network
+offline-task-about = Your computer shows a challenge at its logon screen. Set a new password and get the response.
+offline-legend = What your computer shows
+offline-computer = Computer name
+offline-challenge = Challenge
+offline-challenge-optional = Leave it empty to set the password without a response for the computer.
+offline-name-invalid = Enter the computer name as the computer shows it.
+offline-challenge-length = Enter the 10 letters and digits of the challenge.
+offline-challenge-mistyped = The challenge has a typing error. Compare it with the computer’s screen.
+offline-not-for-you = Offline reset is not available for your account. Your computer accepts the new password only once it reaches the company network.
+offline-account-closed = The account is disabled or has expired, so no computer gets a response for it.
+offline-not-allowed = No computer with this name may reset passwords offline. Check the name.
+offline-not-enrolled = This computer has not enrolled for offline reset. It has to reach the company network first.
+offline-other-computer = This challenge does not come from this computer. Check the computer name.
+offline-revoked = An administrator has revoked offline reset for this computer.
+offline-unknown-key = This computer uses a key that this service does not have: the key was retired, or the service was restored from an older backup. The computer has to reach the company network first.
+offline-answered = This challenge was answered before. Restart the computer to get a new one.
+offline-restored = This service was just restored from a backup, and answers no challenge until { $until }. Try again then with a new challenge.
+offline-no-response = The new password is set, but no response for the computer could be made. Set the password again to get one.
+offline-done-title = Type this response at your computer
+offline-done = Your new password is set. Your computer asks for this response, and then for the same new password.
+offline-done-more = It works once, for you, at this computer. Do not restart the computer before, and give the response to no other person.
+offline-callers-computer = The caller’s computer is away from the network
+offline-callers-computer-hint = Only then, enter what its logon screen shows.
+offline-response = Response for the computer
+offline-read-aloud = Read it to the caller. The computer asks for this response, and then for the new password.
+# One word for each letter from A to Z.
+spelling-alphabet = Alfa Bravo Charlie Delta Echo Foxtrot Golf Hotel India Juliett Kilo Lima Mike November Oscar Papa Quebec Romeo Sierra Tango Uniform Victor Whiskey X-ray Yankee Zulu

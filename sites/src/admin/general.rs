@@ -21,6 +21,7 @@ pub(super) const PART: &str = "/admin/general";
 const AT: &str = "general";
 const SOURCE_LIMIT: &str = "general.source_limit";
 const MIRROR: &str = "general.mirror";
+const OFFLINE: &str = "general.offline";
 
 fn sections(config: &RealmConfig) -> Vec<Section> {
     let general = &config.general;
@@ -39,6 +40,11 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
         ),
         section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING),
         mirror(config),
+        Section::new(
+            "Offline reset",
+            "A computer that is away from the network takes a new password by challenge and response. Also allow it in the activity Reset password, or for the helpdesk of a policy.",
+            described::inputs(OFFLINE, settings::OFFLINE, &general.offline),
+        ),
     ]);
     sections.extend(leavers_form::sections(config));
     sections
@@ -138,6 +144,7 @@ fn read(fields: &mut Fields, present: &RealmConfig) -> GeneralSettings {
     GeneralSettings {
         source_limit: described::read(fields, SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
         mirror: read_mirror(fields, present),
+        offline: described::read(fields, OFFLINE, settings::OFFLINE, &general.offline),
         daily_tasks: read_time(fields, general.daily_tasks),
         logon: persons::read_logon(fields, &general.logon),
         leavers: leavers_form::read(fields, present),

@@ -48,6 +48,7 @@ tags:
   - {name: mail, description: Mail servers and the outbox}
   - {name: webhooks, description: 'HTTP receivers of audit records'}
   - {name: passwords, description: 'Password rules, and their enforcement on domain controllers'}
+  - {name: offline, description: 'Offline reset: keys and computers'}
   - {name: factors, description: 'The services behind factors, and the sign-in of staff'}
   - {name: tasks, description: What the realm does once a day}
   - {name: profiles, description: Users and their profiles}
@@ -1426,6 +1427,92 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/offline:
+    get:
+      operationId: showOffline
+      tags: [offline]
+      summary: Whether offline reset is on, and the keys of the realm for it.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: 'The keys, never their material.', content: {application/json: {schema: {$ref: '#/components/schemas/OfflineStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/offline/keys:
+    post:
+      operationId: rotateOfflineKey
+      tags: [offline]
+      summary: Makes a new key, which each computer takes when it next reaches the domain.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '201': {description: The new key., content: {application/json: {schema: {$ref: '#/components/schemas/OfflineKeyMade'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/offline/keys/{id}:
+    parameters:
+      - {name: id, in: path, required: true, schema: {type: string}, description: The fingerprint of the key.}
+    delete:
+      operationId: retireOfflineKey
+      tags: [offline]
+      summary: Deletes an older key. Computers that still use it get no response until they have reached the domain.
+      security: [{token: [nodes]}]
+      x-body-limit: 65536
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/computers:
+    get:
+      operationId: listComputers
+      tags: [offline]
+      summary: The computers that are enrolled for offline reset.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The computers by name., content: {application/json: {schema: {$ref: '#/components/schemas/Computers'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/computers/revocation:
+    post:
+      operationId: setComputerRevoked
+      tags: [offline]
+      summary: Revokes a computer from offline reset, or reinstates it.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}}
+      responses:
+        '204': {description: Done.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/tasks:
     get:
       operationId: dailyTasks
@@ -1827,11 +1914,11 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused]
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired]}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -2061,6 +2148,7 @@ components:
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.'}
         caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Factor that verifies a caller', description: 'The caller reads out a code or approves a notification.'}
         another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit. The service cannot check it.'}
+        offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
     Verification:
       type: object
       additionalProperties: false
@@ -2427,6 +2515,7 @@ components:
       properties:
         unlock: {type: boolean, title: 'Unlock the account too', description: 'Otherwise an account that the domain has locked stays locked until the domain unlocks it.'}
         must_change: {type: boolean, title: 'Require another change at the next logon', description: 'The new password then works for one logon only.'}
+        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response that a computer away from the network takes with the new password. Name the groups of computers under General.'}
         around: {$ref: '#/components/schemas/Around'}
     Captcha:
       type: object
@@ -2577,8 +2666,15 @@ components:
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
         factors: {$ref: '#/components/schemas/Factors'}
         passwords: {$ref: '#/components/schemas/Passwords'}
+        offline: {$ref: '#/components/schemas/OfflineSettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
+    OfflineSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        computers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Name'}, title: 'Groups of computers for offline reset', description: 'Distinguished names in the domain of the storage container. Without any, offline reset is off. An administrator of such a computer who sees a response can test guesses of that password.'}
+        address: {type: [string, 'null'], title: 'Address for phones', description: 'Where phones reach the Self-Service site, such as https://pw.example.com. Computers put it into their QR code. Without it they use the URL of a node.'}
     MirrorSettings:
       type: object
       additionalProperties: false
@@ -3033,6 +3129,37 @@ components:
         sections: {type: array, items: {type: object, additionalProperties: false, required: [section, bytes], properties: {section: {type: string}, bytes: {type: integer}}}}
         advice: {$ref: '#/components/schemas/TextOrNone'}
 
+    # Offline reset.
+    OfflineStatus:
+      type: object
+      additionalProperties: false
+      required: [is_on, keys, closed_until, answered]
+      properties:
+        is_on: {type: boolean}
+        keys: {type: array, items: {type: object, additionalProperties: false, required: [fingerprint, made], properties: {fingerprint: {type: string}, made: {$ref: '#/components/schemas/Time'}}}, description: The oldest first. The realm offers the last one.}
+        closed_until: {$ref: '#/components/schemas/TimeOrNone', description: Until when a restored realm answers no challenge.}
+        answered: {type: integer, minimum: 0, description: How many challenges were answered with these keys.}
+    OfflineKeyMade: {type: object, additionalProperties: false, required: [fingerprint], properties: {fingerprint: {type: string}}}
+    Computers:
+      type: object
+      additionalProperties: false
+      required: [computers]
+      properties:
+        computers: {type: array, items: {$ref: '#/components/schemas/Computer'}}
+    Computer:
+      type: object
+      additionalProperties: false
+      required: [name, guid, readiness, client, seen, key_made, realm_key]
+      properties:
+        name: {type: string}
+        guid: {$ref: '#/components/schemas/Id'}
+        readiness: {enum: [ready, older-key, unknown-key, not-in-groups, disabled, revoked], description: Only the first two get a response.}
+        client: {type: string, description: 'This and the two times are what the computer says of itself.'}
+        seen: {$ref: '#/components/schemas/Time'}
+        key_made: {$ref: '#/components/schemas/Time'}
+        realm_key: {type: string, description: The fingerprint of the key of the realm that it uses.}
+    Revocation: {type: object, additionalProperties: false, required: [name, revoked], properties: {name: {type: string}, revoked: {type: boolean}}}
+
     # Mail.
     TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
     QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
@@ -3328,6 +3455,8 @@ components:
         workflow: {type: string, description: 'As in the address of its first page: forgot-password, unlock-account, change-password, register, manage-profile, use-passcode, my-notifications, or the id of a custom workflow.'}
         name: {type: string, description: 'The user name, as the user types it at the site.'}
         domain: {type: [string, 'null'], description: 'The domain that was chosen, where people are offered a list.'}
+        computer: {type: [string, 'null'], description: 'Offline reset: the name that the computer shows.'}
+        challenge: {type: [string, 'null'], description: 'Offline reset: the challenge that it shows. The step of the new password has both as fields, to correct them.'}
         language: {type: [string, 'null'], description: 'Of all that the person reads, mails too, such as de; left out, the realm''s.'}
     StepTaken:
       type: object
@@ -3352,6 +3481,7 @@ components:
           properties:
             outcome: {enum: [done, unknown], description: '`unknown`: it was sent to the directory, and no answer came.'}
             title: {type: string}
+            response: {type: string, description: 'Offline reset: what the user types at the computer.'}
             text: {type: array, items: {type: string}}
         problems: {type: array, minItems: 1, items: {$ref: '#/components/schemas/FieldProblem'}, description: 'What is wrong with what was entered, for the person; `field` is empty where it is the step as a whole.'}
     Step:
@@ -3474,6 +3604,8 @@ components:
       properties:
         new: {type: [string, 'null'], description: 'reset-password: the new password. Leave out to have one generated, which is returned once.'}
         must_change: {type: [boolean, 'null'], description: 'reset-password: whether it has to be changed at the next logon, where the policy leaves that to the operator; left out, it has to.'}
+        computer: {type: [string, 'null'], description: 'reset-password: the name that the computer of an offline reset shows.'}
+        challenge: {type: [string, 'null'], description: 'reset-password: the challenge that it shows. Refused unless the policy lets operators reset offline.'}
         length: {type: [integer, 'null'], minimum: 8, maximum: 32, description: 'assign-passcode: its characters; left out, 10.'}
         hours: {type: [integer, 'null'], minimum: 1, maximum: 168, description: 'assign-passcode: how long it is good for; left out, 24.'}
         credential: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Id'}], description: 'remove-method: the id of one of `credentials`.'}
@@ -3538,6 +3670,7 @@ components:
         text: {type: string, description: 'The result, for the operator.', examples: [The new password is set.]}
         steps: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [task, end, text], properties: {task: {$ref: '#/components/schemas/HelpdeskTask'}, end: {enum: [done, nothing-to-do, stopped, not-begun]}, text: {type: string}}}, description: The tasks of a workflow.}
         password: {type: string, description: 'A generated password. It is returned only this once.'}
+        response: {type: string, description: 'Offline reset: what the caller types at the computer.'}
         passcode: {type: object, additionalProperties: false, required: [text, until], properties: {text: {type: string, examples: [01ZA4-56789]}, until: {$ref: '#/components/schemas/Time'}}, description: 'Returned only this once.'}
         proof: {$ref: '#/components/schemas/Carried'}
         step: {$ref: '#/components/schemas/Step'}

@@ -1,41 +1,71 @@
-//! The domain controller of the visitor's computer. A legacy client at the logon screen sends it as `?dc=NAME` in the
-//! first URL. Each page passes it on to the next, until the form with the user name submits it. From then on the run
-//! stays with the controller that it began on.
+//! What the visitor's computer says in the first URL. A client at the logon screen names its domain controller as
+//! `?dc=NAME`. The QR code of an offline reset has `?computer=NAME&challenge=CODE`. Each page passes them on to the
+//! next, until the form with the user name submits them.
 //!
-//! Invariant: only a host name is passed on. The code that knows the controllers decides whether to use it.
+//! Invariant: only a host name is passed on as a controller. The code that knows the controllers decides whether to use it.
 
 use axum::extract::FromRequestParts;
 use http::Uri;
 use http::request::Parts;
 use passquorum_domain::directory::ClientController;
+use passquorum_sites_engine::people::offline::{CHALLENGE, COMPUTER};
 use passquorum_sites_engine::self_service::tasks::CONTROLLER;
+use passquorum_sites_engine::visitor::Form;
 use std::convert::Infallible;
 
-/// The domain controller that the request names for the visitor's computer, if any.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Computer(Option<ClientController>);
+pub(crate) struct Computer {
+    controller: Option<ClientController>,
+    /// Present in an offline reset.
+    pub(crate) offline: Option<OfflineFields>,
+}
+
+/// What the visitor has typed of the computer's screen so far.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct OfflineFields {
+    pub(crate) computer: String,
+    pub(crate) challenge: String,
+}
 
 impl Computer {
     pub(crate) fn of(uri: &Uri) -> Self {
-        let pairs = uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
-        let value = pairs.filter(|(key, _)| *key == CONTROLLER).map(|(_, value)| value).next();
-        // A backslash is the only escaped character that such a name may contain.
-        let value = value.map(|value| value.replace("%5C", "\\").replace("%5c", "\\"));
-        Self(value.as_deref().and_then(ClientController::parse))
+        let pairs = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
+        Self::in_form(&pairs.into_owned().collect::<Vec<_>>().into())
     }
 
-    pub(crate) fn named(text: Option<&str>) -> Self {
-        Self(text.and_then(ClientController::parse))
+    pub(crate) fn in_form(form: &Form) -> Self {
+        let short = |text: &str| text.chars().filter(|letter| !letter.is_control()).take(64).collect();
+        let offline = form.text(CHALLENGE).map(|challenge| OfflineFields {
+            computer: short(form.text(COMPUTER).unwrap_or("")),
+            challenge: short(challenge),
+        });
+        Self { controller: form.text(CONTROLLER).and_then(ClientController::parse), offline }
     }
 
-    /// The query string for a URL: `?dc=NAME`, or empty.
+    /// The same as the beginning of an offline reset.
+    pub(crate) fn away(self) -> Self {
+        Self { offline: Some(self.offline.unwrap_or_default()), ..self }
+    }
+
+    /// The same for any other task.
+    pub(crate) fn at_home(self) -> Self {
+        Self { offline: None, ..self }
+    }
+
+    /// The query string for a URL, with its `?`, or empty.
     pub(crate) fn query(&self) -> String {
-        self.0.as_ref().map_or_else(String::new, |named| format!("?{CONTROLLER}={}", named.as_str()))
+        let mut query = form_urlencoded::Serializer::new(String::new());
+        query.extend_pairs(self.controller.iter().map(|named| (CONTROLLER, named.as_str())));
+        if let Some(OfflineFields { computer, challenge }) = &self.offline {
+            query.append_pair(COMPUTER, computer).append_pair(CHALLENGE, challenge);
+        }
+        let query = query.finish();
+        if query.is_empty() { query } else { format!("?{query}") }
     }
 
     /// The value for the form: the controller's name, or empty.
     pub(crate) fn name(&self) -> &str {
-        self.0.as_ref().map_or("", ClientController::as_str)
+        self.controller.as_ref().map_or("", ClientController::as_str)
     }
 }
 

@@ -8,6 +8,7 @@ use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::locale::Key;
@@ -25,6 +26,8 @@ struct HomePage {
     tasks: Vec<Task>,
     /// The query string for the link of each task.
     query: String,
+    /// Whether a link leads to the offline reset.
+    offers_offline: bool,
 }
 
 pub(super) async fn show(
@@ -48,5 +51,7 @@ pub(super) async fn show(
     let own = own.filter_map(|workflow| shown(workflow, workflow.id.to_string()));
     let tasks = ready.chain(own).collect();
     let page = Page::without_forms(&front.app, &visit, Site::SelfService, Key("home-title"));
-    view::render(&HomePage { page, tasks, query: computer.query() })
+    let is_on = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
+    let offers_offline = is_on && !page.is_small() && policies().any(ManagementPolicy::resets_offline);
+    view::render(&HomePage { page, tasks, query: computer.at_home().query(), offers_offline })
 }

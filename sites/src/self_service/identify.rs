@@ -20,10 +20,11 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::failure::problems::Wrong;
-use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::locale::{Key, text};
+use passquorum_sites_engine::people::offline::{Asked, CHALLENGE};
 use passquorum_sites_engine::run::plan;
 use passquorum_sites_engine::self_service::run_page::{Part, bar};
-use passquorum_sites_engine::self_service::tasks::{CONTROLLER, DOMAIN, PERSON, Wanted, offered};
+use passquorum_sites_engine::self_service::tasks::{DOMAIN, PERSON, Wanted, offered};
 use passquorum_sites_engine::visitor::Form;
 
 #[derive(Template)]
@@ -112,6 +113,11 @@ pub(super) async fn show(
     view::render_as(status, &page.map_err(|failure| failure.again(front.door.home()))?)
 }
 
+/// Where a computer's QR code leads, and the address that the computer shows.
+pub(super) async fn offline(State(front): State<Front>, computer: Computer) -> Response {
+    view::go_to(&format!("{}start/forgot-password{}", front.door.home(), computer.away().query()), None)
+}
+
 pub(super) async fn submit(
     State(front): State<Front>,
     visit: Visit,
@@ -120,12 +126,17 @@ pub(super) async fn submit(
 ) -> Result<Response, PageError> {
     let task = task(&front, &slug)?;
     let typed = form.text("name").unwrap_or("");
+    let mut problems = Problems::default();
+    if Asked::read(&form, &mut problems).is_none() && problems.is_empty() && form.text(CHALLENGE).is_some() {
+        problems.add(CHALLENGE, Key("offline-challenge-length"));
+    }
     if form.text(PERSON).is_none() && LoginName::parse(typed).is_err() {
-        let mut problems = Problems::default();
         problems.add("name", text::NAME_INVALID);
+    }
+    if !problems.is_empty() {
         let shown: String = typed.chars().take(LoginName::MAX).collect();
         let domain = form.text(DOMAIN).unwrap_or("");
-        let computer = Computer::named(form.text(CONTROLLER));
+        let computer = Computer::in_form(&form);
         let entered = vec![("name".to_owned(), shown.clone()), (DOMAIN.to_owned(), domain.to_owned())];
         let visit = Visit { computer: computer.clone(), ..visit };
         if let Some(told) = said::wrong(&front.app, &visit, &Wrong { problems: problems.clone(), entered }) {

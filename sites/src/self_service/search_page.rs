@@ -18,7 +18,6 @@ use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::Key;
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::self_service::tasks::CONTROLLER;
 use passquorum_sites_engine::self_service::{FoundPerson, Search};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
@@ -89,7 +88,7 @@ pub(super) async fn submit(
     task(&front, &slug)?;
     must_be_on(&front)?;
     let typed: String = form.text("name").unwrap_or("").chars().take(PersonQuery::MAX).collect();
-    let about = (slug, typed.as_str(), Computer::named(form.text(CONTROLLER)));
+    let about = (slug, typed.as_str(), Computer::in_form(&form));
     let mut problems = Problems::default();
     if PersonQuery::parse(form.text("name").unwrap_or("")).is_err() {
         problems.add("name", text::SEARCH_INVALID);

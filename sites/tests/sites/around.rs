@@ -33,7 +33,7 @@ fn password() -> Activity {
 
 fn reset(command: Option<&str>) -> Activity {
     let around = around(command);
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around })
 }
 
 /// Alice's browser and the next page, after she has entered her password.

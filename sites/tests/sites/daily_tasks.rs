@@ -68,7 +68,7 @@ fn hire(world: &World, names: impl IntoIterator<Item = String>) {
 }
 
 /// The daily tasks of a new leader, which take one step at a time. The returned sender can end its leadership.
-fn leader(world: &World, term: u64) -> (DailyTasks, watch::Sender<Leadership>) {
+pub(crate) fn leader(world: &World, term: u64) -> (DailyTasks, watch::Sender<Leadership>) {
     *world.consensus.term.lock().unwrap() = term;
     let leader = Some(passquorum_domain::types::ids::NodeId(1));
     let (leads, leadership) = watch::channel(Leadership { leader, term });

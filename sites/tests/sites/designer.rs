@@ -99,7 +99,12 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
     let expected = [
         Activity::AcceptAgreement(AcceptAgreement::new("Be good.\n\nReally.")),
         Activity::AuthenticateWithQuestions(asks),
-        Activity::ResetPassword(ResetPassword { unlock: false, must_change: true, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: false,
+            must_change: true,
+            offline: false,
+            around: None,
+        }),
     ];
     assert_eq!(made.activities, expected);
     let shown = browser.get(location(&saved)).await;

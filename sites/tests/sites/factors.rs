@@ -22,7 +22,7 @@ const PASSED: &str = "Choose a new password";
 const OVERVIEW: &str = "Your methods";
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
 /// A realm whose *Register* takes a password and then every method that needs no service.

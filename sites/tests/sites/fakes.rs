@@ -14,6 +14,7 @@ mod directory;
 mod extensions;
 #[path = "fakes/host.rs"]
 mod host;
+mod legacy;
 #[path = "fakes/realm.rs"]
 mod realm;
 #[path = "fakes/services.rs"]

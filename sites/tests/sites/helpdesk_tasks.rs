@@ -69,12 +69,17 @@ async fn find(browser: &mut Browser, account: &str) -> Page {
 }
 
 /// The fields that identify the user and the form on a user's page.
-fn named(world: &World, account: &str, once: &str) -> Vec<(&'static str, String)> {
+pub(crate) fn named(world: &World, account: &str, once: &str) -> Vec<(&'static str, String)> {
     let guid = world.directory.user(account).record.user.guid.to_string();
     vec![("name", format!("EXAMPLE\\{account}")), ("guid", guid), ("once", once.to_owned())]
 }
 
-async fn act(browser: &mut Browser, path: &str, fields: &[(&str, String)], more: &[(&str, &str)]) -> Page {
+pub(crate) async fn act(
+    browser: &mut Browser,
+    path: &str,
+    fields: &[(&str, String)],
+    more: &[(&str, &str)],
+) -> Page {
     let fields: Vec<_> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
     browser.submit(path, &[&fields, more].concat()).await
 }

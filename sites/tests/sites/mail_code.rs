@@ -17,7 +17,7 @@ const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
 /// A realm with mail but without notifications.

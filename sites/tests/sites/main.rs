@@ -31,6 +31,7 @@ mod looks;
 mod mail_code;
 mod mail_texts;
 mod notify;
+mod offline;
 mod openid;
 mod outage;
 mod own_tasks;

@@ -32,7 +32,12 @@ pub(crate) fn by_identity() -> (World, Arc<Played>) {
         Activity::AuthenticateWithFactor(FactorAuthentication {
             factor: Factor::Identity("corp".parse().unwrap()),
         }),
-        Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        }),
     ]);
     (world, issuer)
 }

@@ -27,7 +27,12 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
         agreement(),
         Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(AskedQuestions::All)),
         agreement(),
-        Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        }),
     ]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     show(&world, personal_data);

@@ -28,7 +28,7 @@ const PASSED: &str = "Choose a new password";
 const CHANGED: &str = "Your private mail address was changed";
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
 fn by_code(to: CodeAddress) -> Activity {

@@ -76,7 +76,7 @@ fn proof(factor: &str) -> Activity {
 }
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
 async fn begin(world: &World, name: &str) -> Browser {

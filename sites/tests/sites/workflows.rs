@@ -26,7 +26,7 @@ fn questions(settings: QuestionAuthentication) -> Activity {
 }
 
 fn reset() -> Activity {
-    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None })
+    Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
 fn enable() -> Activity {

@@ -1,6 +1,6 @@
 //! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
-use super::{Failure, answer, connection_of, data_dir, plain};
+use super::{Failure, answer, connection_of, data_dir, plain, print};
 use crate::cli::args::{AgentSettingsArgs, ExplainArgs, Output, PasswordsCommand, WhatIfArgs};
 use crate::cli::client::Client;
 use crate::config_tree::folder;
@@ -14,8 +14,7 @@ use passquorum_domain::types::ids::RealmId;
 use passquorum_sites_engine::people::passwords::explained::Explained;
 use passquorum_sites_engine::people::passwords::what_if::Effect;
 use serde::Deserialize;
-use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
+use serde_json::json;
 
 const CONTROLLERS: &str = "/api/v1/passwords/controllers";
 
@@ -38,18 +37,6 @@ pub(super) async fn run(command: PasswordsCommand) -> Result<(), Failure> {
         PasswordsCommand::Controllers(output) => controllers(&output).await,
         PasswordsCommand::AgentSettings(args) => agent_settings(&args).await,
     }
-}
-
-/// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
-fn print<T: DeserializeOwned>(
-    output: &Output,
-    answered: Value,
-    in_words: impl FnOnce(T) -> Result<Vec<String>, Failure>,
-) -> Result<(), Failure> {
-    if output.json {
-        return answer(&answered.to_string());
-    }
-    in_words(serde_json::from_value(answered)?)?.iter().try_for_each(|line| answer(&plain(line)))
 }
 
 async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failure> {

@@ -81,12 +81,16 @@ fn use_factors(
 ) {
     let [has_privileged, questions_fade, another_way, asks_nothing] = flags;
     policy.helpdesk.another_way = another_way;
+    policy.helpdesk.offline = questions_fade;
     policy.helpdesk.caller_factors = vec![Factor::App];
     if let Some(verification) = policy.helpdesk.verification.as_mut().filter(|_| asks_nothing) {
         verification.questions = 0;
     }
     for workflow in &mut policy.workflows {
         for activity in &mut workflow.activities {
+            if let Activity::ResetPassword(reset) = activity {
+                reset.offline = another_way;
+            }
             let Activity::AuthenticationMethods(methods) = activity else { continue };
             methods.offered.extend(settings.available().into_iter().map(AuthenticationMethod::Factor));
             methods.needs = Requirement { methods: 2, strong: 1, phishing_resistant: false };

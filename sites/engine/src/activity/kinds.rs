@@ -20,7 +20,12 @@ pub fn kinds() -> [Activity; 18] {
             AuthenticationMethod::MailCode(MailCodeAuthentication::default()),
         ])),
         Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
-        Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        }),
         Activity::ChangePassword(ChangePassword::default()),
         Activity::UnlockAccount(UnlockAccount::default()),
         Activity::EnableAccount(EnableAccount::default()),

@@ -12,13 +12,16 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
 use crate::people;
+use crate::people::offline::{self, Asked, Asker, CHALLENGE, COMPUTER, Prepared};
 use crate::people::sign_in;
-use crate::run::{Context, StepView, under_ticket};
+use crate::run::{Context, StepView, Verdict, under_ticket};
 use crate::visitor::Form;
+use crate::visitor::step_form::{Field, Group, Legend, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::workflow::ResetPassword;
 use passquorum_domain::ports::ResetOptions;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 
@@ -51,6 +54,12 @@ impl ActivityHandler for ResetPassword {
                     "The new password then works for one logon only.",
                     Entry::Check,
                 ),
+                setting(
+                    "offline",
+                    "Allow users to reset passwords offline",
+                    "The user gets a response that a computer away from the network takes with the new password. Name the groups of computers under General.",
+                    Entry::Check,
+                ),
             ]
         }
     }
@@ -65,11 +74,15 @@ impl ActivityHandler for ResetPassword {
         Some(format!("Would set the new password{unlocks}{then}."))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
         permit(context, context.known_user()?).await?;
         let rules = new_password::rules_for(context, context.known_user()?).await?;
         rules.can_check(context.app).await?;
-        new_password::page(context, false, &rules)
+        let page = new_password::page(context, false, &rules)?;
+        Ok(match &context.progress.offline {
+            Some(asked) => StepView::Drawn(for_computer(self, context, page, asked).filled_from(form)),
+            None => page,
+        })
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
@@ -80,20 +93,101 @@ impl ActivityHandler for ResetPassword {
         let user = context.known_user()?.clone();
         permit(context, &user).await?;
         let mut problems = Problems::default();
-        let Some(new) = new_password::chosen(form, &mut problems) else { return Ok(Taken::Wrong(problems)) };
+        let asked = asked(self, context, form, &mut problems).await?;
+        let Some(new) = new_password::chosen(form, &mut problems).filter(|_| problems.is_empty()) else {
+            return Ok(Taken::Wrong(problems));
+        };
+        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
+        // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
+        let pending = match asked {
+            Some(asked) => {
+                let (subject, run) = (context.subject(), context.progress.response_name(&ports)?);
+                let (actor, note) = (Actor::User(subject), context.note());
+                let asker = Asker { actor, user: &directory.read(&user).await?, subject, run, note };
+                match offline::prepare(context.app, asker, &asked, &new, &mut problems).await? {
+                    Some(Prepared::New(pending)) => Some(pending),
+                    Some(Prepared::Repeated(_)) => return Ok(Verdict::Acted.into()),
+                    None => return Ok(Taken::Wrong(problems)),
+                }
+            }
+            None => None,
+        };
         let rules = new_password::rules_for(context, &user).await?;
         let Some(accepted) =
             rules.judge(context.app, (&new, None), context.language(), &mut problems).await?
         else {
             return Ok(Taken::Wrong(problems));
         };
-        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let work = async move {
-            accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await
+            accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
+            Ok(offline::commit(pending, &ports).await)
         };
-        Ok(Taken::right(under_ticket(context, TicketKind::Reset, work)?, new_password::verdict))
+        let ticketed = under_ticket(context, TicketKind::Reset, work)?;
+        Ok(Taken::Right(Box::pin(async move {
+            Ok(match ticketed.await?.apart() {
+                (_, Some(Err(failure))) => Verdict::Failed(failure),
+                (end, _) => new_password::verdict(end),
+            })
+        })))
     }
+
+    fn shows_again(&self, field: &str) -> bool {
+        [COMPUTER, CHALLENGE].contains(&field)
+    }
+}
+
+fn is_offline(settings: &ResetPassword, context: &Context<'_>) -> bool {
+    settings.offline
+        && context.progress.offline.is_some()
+        && context.config().general.offline_domain().is_some()
+}
+
+/// The computer that is to take the password. A program need not send again what it began the run with.
+async fn asked(
+    settings: &ResetPassword,
+    context: &Context<'_>,
+    form: &Form,
+    problems: &mut Problems,
+) -> Result<Option<Asked>, Failure> {
+    if !is_offline(settings, context) {
+        return Ok(None);
+    }
+    let asked = if form.text(CHALLENGE).is_some() {
+        Asked::read(form, problems)
+    } else {
+        context.progress.offline.clone()
+    };
+    let ports = &context.app.ports;
+    // The last page would show a response for the password before.
+    if asked.is_none()
+        && problems.is_empty()
+        && offline::kept(ports, &*ports.current().await?, context.progress.response_name(ports)?)?.is_some()
+    {
+        problems.add(CHALLENGE, Key("offline-answered"));
+    }
+    Ok(asked)
+}
+
+/// Adds what the user's computer shows, so that the user can correct it or go on without it.
+fn for_computer(settings: &ResetPassword, context: &Context<'_>, page: StepView, asked: &Asked) -> StepForm {
+    let texts = context.texts();
+    let mut form = super::form(page, &texts);
+    if !is_offline(settings, context) {
+        return form.saying(texts.text("offline-not-for-you").into());
+    }
+    let field = |name, Key(label), value| Field {
+        value,
+        is_required: false,
+        is_secret: false,
+        ..Field::typed(name, texts.text(label), Typing::Passcode).long(None, 255)
+    };
+    let computer = field(COMPUTER, Key("offline-computer"), asked.0.to_string());
+    let mut challenge = field(CHALLENGE, Key("offline-challenge"), asked.1.to_string());
+    challenge.hints.push(texts.text("offline-challenge-optional"));
+    let legend = Some(Legend::Heading(texts.text("offline-legend")));
+    form.groups.push(Group { legend, fields: vec![computer, challenge] });
+    form
 }
 
 async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {

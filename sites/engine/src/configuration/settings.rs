@@ -283,6 +283,7 @@ pub const ALL: &[Described] = &[
         "general.toml, [mirror]",
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),
+    described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
     described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
     described("Mail", "Mail", "mail.toml", &[mail::MAIL]),

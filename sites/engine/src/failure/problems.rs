@@ -23,6 +23,10 @@ impl Problems {
         self.0.sort_by_key(|(field, _)| place(field));
     }
 
+    pub fn extend(&mut self, more: Self) {
+        self.0.extend(more.0);
+    }
+
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

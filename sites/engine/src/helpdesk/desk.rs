@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
+use crate::people::offline::spelling::Spelled;
 use crate::ports::app::App;
 use crate::visitor::Form;
 use crate::visitor::Visitor;
@@ -50,12 +51,14 @@ pub struct Said {
     pub proof: Option<(SealedCookie, String)>,
 }
 
-/// Secrets that the operator sees once and that are kept nowhere.
+/// Secrets that the operator sees once.
 #[derive(Default)]
 pub struct Shown {
     pub passcode: Option<Given>,
     /// A generated password that was set.
     pub password: Option<Zeroizing<String>>,
+    /// What the caller types at a computer that is away from the network.
+    pub response: Option<Spelled>,
 }
 
 impl Said {

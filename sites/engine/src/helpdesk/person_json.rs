@@ -141,6 +141,9 @@ pub struct OutcomeJson {
     /// A generated password.
     #[serde(skip_serializing_if = "Option::is_none")]
     password: Option<String>,
+    /// What the caller types at the computer of an offline reset.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    response: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     passcode: Option<Passcode>,
     /// The proof about the caller that the program has to send from now on.
@@ -266,8 +269,15 @@ impl Check {
 impl OutcomeJson {
     pub fn of(desk: &Desk, user: &PersonStatus, said: Said) -> Self {
         let texts = &desk.texts;
-        let Said { notice, run, asking, shown: Shown { passcode, password }, code, proof, problems: _ } =
-            said;
+        let Said {
+            notice,
+            run,
+            asking,
+            shown: Shown { passcode, password, response },
+            code,
+            proof,
+            problems: _,
+        } = said;
         let step = |workflow::Step { task, end, told }| Step { task, end, text: texts.say(&told) };
         let (page, sealed) = asking.map(|Asking { form, run }| (form.into(), run)).unzip();
         Self {
@@ -281,6 +291,7 @@ impl OutcomeJson {
             text: notice.map(|notice| texts.say(&notice)),
             steps: run.into_iter().flat_map(|run| run.steps).map(step).collect(),
             password: password.map(|password| password.to_string()),
+            response: response.map(|response| response.code()),
             passcode: passcode.map(|Given { text, until }| Passcode { text: text.to_string(), until }),
             proof: proof.map(|(_, sealed)| sealed),
             step: page,

@@ -247,6 +247,11 @@ impl PersonStatus {
         if self.caller.may_be_helped() { Ok(()) } else { forbidden(Key("verify-first")) }
     }
 
+    /// Whether an operator who sets a password may get a response for the caller's computer.
+    pub fn resets_offline(&self) -> bool {
+        self.policy.helpdesk.offline && self.config.general.offline_domain().is_some()
+    }
+
     /// Whether the operator may verify the caller in another way now.
     pub fn offers_another_way(&self) -> bool {
         !self.caller.may_be_helped() && caller::allows_another_way(&self.policy.helpdesk, self.is_staff)

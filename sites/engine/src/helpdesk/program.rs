@@ -12,6 +12,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Texts;
 use crate::locale::text;
+use crate::people::offline::{CHALLENGE, COMPUTER};
 use crate::people::sign_in;
 use crate::ports::app::App;
 use crate::self_service::refusal::Refusal;
@@ -143,6 +144,8 @@ struct Fields {
     /// The new password. Without it one is generated.
     new: Option<String>,
     must_change: Option<bool>,
+    computer: Option<String>,
+    challenge: Option<String>,
     length: Option<usize>,
     hours: Option<u64>,
     credential: Option<CredentialId>,
@@ -151,7 +154,7 @@ struct Fields {
 impl Fields {
     /// Adds these values to the form.
     fn onto(self, form: Form) -> Form {
-        let Self { new, must_change, length, hours, credential } = self;
+        let Self { new, must_change, computer, challenge, length, hours, credential } = self;
         let how = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
         let length = length.unwrap_or(PasscodeText::USUAL);
@@ -161,6 +164,8 @@ impl Fields {
             .with("confirm", new.clone())
             .with("new", new)
             .with("must-change", must_change)
+            .with(COMPUTER, computer)
+            .with(CHALLENGE, challenge)
             .with("length", Some(length.to_string()))
             .with("hours", Some(hours.to_string()))
             .with("credential", credential.map(|id| id.to_string()))

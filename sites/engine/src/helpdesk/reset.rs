@@ -9,7 +9,9 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
 use crate::locale::{Key, Message};
-use crate::people::passwords::{Accepted, UserRules};
+use crate::people::offline::spelling::Spelled;
+use crate::people::offline::{self, Asked, Asker, Prepared};
+use crate::people::passwords::Accepted;
 use crate::run::TicketEnd;
 use crate::visitor::Form;
 use passquorum_domain::authentication::secret::Password;
@@ -18,6 +20,7 @@ use passquorum_domain::policy::helpdesk::MustChange;
 use passquorum_domain::ports::{DirectoryReason, ResetOptions};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::sealed::Purpose;
 use zeroize::Zeroizing;
 
 /// A password that meets the rules.
@@ -27,6 +30,7 @@ pub struct NewPassword {
     /// Whether it was generated, so that the operator has to see it.
     is_made: bool,
     must_change: bool,
+    offline: Option<Prepared>,
 }
 
 /// Whether the form asks for a generated password.
@@ -44,27 +48,70 @@ impl NewPassword {
     ) -> Result<Option<Self>, Failure> {
         let rules = user.rules.as_ref().ok_or_else(|| Failure::new(ErrorCode::Forbidden))?;
         let is_made = is_made(form);
+        let mut wrong = Problems::default();
+        let asked = Asked::read(form, &mut wrong);
+        if asked.is_some() && !user.resets_offline() {
+            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("policy-forbids")));
+        }
         let new = if is_made {
-            rules.generated(&desk.app.ports).map(|new| (new, Accepted::default())).or_else(|| {
+            rules.generated(&desk.app.ports).or_else(|| {
                 problems.add("", text::NO_PASSWORD_CAN_BE_MADE);
                 None
             })
         } else {
-            typed(desk, form, rules, problems).await?
+            new_password::chosen(form, problems)
+        };
+        let offline = match asked.zip(new.as_ref()) {
+            Some((asked, new)) => {
+                offline::prepare(&desk.app, asker(desk, form, user)?, &asked, new, &mut wrong).await?
+            }
+            None => None,
+        };
+        let new = new.filter(|_| wrong.is_empty());
+        problems.extend(wrong);
+        let Some(new) = new else { return Ok(None) };
+        let accepted = if is_made || matches!(offline, Some(Prepared::Repeated(_))) {
+            Some(Accepted::default())
+        } else {
+            rules.judge(&desk.app, (&new, None), Some(desk.texts.language()), problems).await?
         };
         let must_change = match user.policy.helpdesk.must_change {
             MustChange::Always => true,
             MustChange::OperatorChooses => form.text("must-change") == Some("on"),
         };
-        Ok(new.map(|(new, accepted)| Self { new, accepted, is_made, must_change }))
+        Ok(accepted.map(|accepted| Self { new, accepted, is_made, must_change, offline }))
     }
+}
+
+fn asker<'u>(desk: &Desk, form: &Form, user: &'u PersonStatus) -> Result<Asker<'u>, Failure> {
+    let once = form.text("once").unwrap_or("").as_bytes();
+    let named =
+        [b"passquorum helpdesk response".as_slice(), &desk.staff.subject.0, &user.subject.0, once].concat();
+    let run = desk.app.ports.vault.keyed_hash(Purpose::Session, &named)?;
+    Ok(Asker {
+        actor: desk.staff.actor(),
+        user: &user.record,
+        subject: user.subject,
+        run,
+        note: desk.note(user),
+    })
 }
 
 pub(crate) async fn reset(
     help: &Help<'_>,
-    NewPassword { new, accepted, is_made, must_change }: NewPassword,
+    NewPassword { new, accepted, is_made, must_change, offline }: NewPassword,
     shown: &mut Shown,
 ) -> Result<Message, Failure> {
+    let notice = if must_change { Key("reset-done-must-change") } else { Key("reset-done") }.into();
+    let spelled = |response| Spelled::of(response, &help.desk.texts);
+    let pending = match offline {
+        Some(Prepared::Repeated(response)) => {
+            shown.response = Some(spelled(response));
+            return Ok(notice);
+        }
+        Some(Prepared::New(pending)) => Some(pending),
+        None => None,
+    };
     // Unlocking the account is a task of its own.
     let options = ResetOptions { unlock: false, must_change };
     let (directory, who) = help.directory().await?;
@@ -76,9 +123,10 @@ pub(crate) async fn reset(
     };
     let ports = help.desk.app.ports.clone();
     let work = async move {
-        accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await
+        accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await?;
+        Ok(offline::commit(pending, &ports).await)
     };
-    let end = help.under_ticket(known, work).await?;
+    let (end, response) = help.under_ticket(known, work).await?.apart();
     match &end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {
             return Err(Failure::new(ErrorCode::PasswordPolicy).saying(text::DOMAIN_REFUSES_PASSWORD));
@@ -90,16 +138,6 @@ pub(crate) async fn reset(
         _ => done(end)?,
     }
     shown.password = made;
-    Ok(if must_change { Key("reset-done-must-change") } else { Key("reset-done") }.into())
-}
-
-async fn typed(
-    desk: &Desk,
-    form: &Form,
-    rules: &UserRules,
-    problems: &mut Problems,
-) -> Result<Option<(Password, Accepted)>, Failure> {
-    let Some(new) = new_password::chosen(form, problems) else { return Ok(None) };
-    let accepted = rules.judge(&desk.app, (&new, None), Some(desk.texts.language()), problems).await?;
-    Ok(accepted.map(|accepted| (new, accepted)))
+    shown.response = response.transpose()?.flatten().map(spelled);
+    Ok(notice)
 }

@@ -127,11 +127,11 @@ impl Help<'_> {
     }
 
     /// Runs `work` under the ticket of the form.
-    pub(crate) async fn under_ticket(
+    pub(crate) async fn under_ticket<T: Send + 'static>(
         &self,
         known: Known,
-        work: impl Future<Output = Result<(), DirectoryError>> + Send + 'static,
-    ) -> Result<TicketEnd, Failure> {
+        work: impl Future<Output = Result<T, DirectoryError>> + Send + 'static,
+    ) -> Result<TicketEnd<T>, Failure> {
         let Known { kind, task, mail } = known;
         let Self { desk, user, .. } = self;
         let (whom, actor) = ((&user.record.user, user.subject), desk.staff.actor());

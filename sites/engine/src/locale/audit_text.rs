@@ -129,6 +129,12 @@ pub fn event(event: &AuditEvent) -> String {
             format!("Domain controller {controller} {enforcement}")
         }
         AuditEvent::KeyRetired(generation) => format!("Data key {generation} retired"),
+        AuditEvent::OfflineKeyMade(key) => format!("Key {key} for offline reset created"),
+        AuditEvent::OfflineKeyRetired(key) => format!("Key {key} for offline reset retired"),
+        AuditEvent::ComputerRevoked => "Computer revoked from offline reset".to_owned(),
+        AuditEvent::ComputerReinstated => "Computer reinstated for offline reset".to_owned(),
+        AuditEvent::ChallengeAnswered => "Response for an offline reset given".to_owned(),
+        AuditEvent::ChallengeRefused => "Response for an offline reset refused".to_owned(),
     }
 }
 

@@ -5,6 +5,7 @@ use super::values::Values;
 use crate::failure::Failure;
 use crate::failure::problems::Wrong;
 use crate::locale::Key;
+use crate::people::offline::Asked;
 use crate::ports::Ports;
 use crate::ports::attempt::AttemptNames;
 use crate::visitor::session::KeptRun;
@@ -97,6 +98,9 @@ pub struct Progress {
     /// The values that custom activities store for later ones.
     #[serde(default, skip_serializing_if = "Values::is_empty")]
     pub values: Values,
+    /// What the user's computer shows, if the run began as an offline reset.
+    #[serde(default, rename = "pc", skip_serializing_if = "Option::is_none")]
+    pub offline: Option<Asked>,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -183,6 +187,11 @@ impl Progress {
     /// The id under which the realm remembers that the run has ended.
     pub fn session(&self, ports: &Ports) -> Result<SessionId, Failure> {
         Ok(SessionId(KeyedHash(self.draw(ports, "end", 0)?)))
+    }
+
+    /// The name under which the realm keeps the run's response for a computer.
+    pub fn response_name(&self, ports: &Ports) -> Result<KeyedHash, Failure> {
+        self.draw(ports, "response", 0).map(KeyedHash)
     }
 
     /// The id of the request that uses up a code at this state of the run. A repeated form has the same id and gets the same answer;
@@ -273,7 +282,7 @@ fn as_uuid(hash: [u8; 32]) -> Result<Uuid, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_domain::directory::ObjectGuid;
+    use passquorum_domain::directory::{ComputerName, ObjectGuid};
     use passquorum_domain::types::ids::ConnectionId;
 
     #[test]
@@ -344,6 +353,10 @@ mod tests {
             },
             left_out: (0..12).collect(),
             values: Values::default(),
+            offline: Some(Asked(
+                ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX)).unwrap(),
+                "00000-00000".parse().unwrap(),
+            )),
         }
     }
 }

@@ -58,6 +58,18 @@ pub enum TicketEnd<T = (), E = DirectoryError> {
     NotOpened(Failure),
 }
 
+impl<T> TicketEnd<T> {
+    /// The end without its value, and the value if the work was done.
+    pub fn apart(self) -> (TicketEnd, Option<T>) {
+        match self {
+            Self::Done(value) => (TicketEnd::Done(()), Some(value)),
+            Self::Refused(error) => (TicketEnd::Refused(error), None),
+            Self::Unknown => (TicketEnd::Unknown, None),
+            Self::NotOpened(failure) => (TicketEnd::NotOpened(failure), None),
+        }
+    }
+}
+
 impl TicketEnd {
     /// The result of a step whose user cannot correct a refusal of the directory.
     pub fn verdict(self) -> Verdict {

@@ -6,10 +6,10 @@ use super::{Answer, Ask, Run, Search, Searched, SelfService, Shown, Step};
 use super::{search, steps};
 use crate::activity;
 use crate::failure::Failure;
-use crate::failure::problems::Wrong;
+use crate::failure::problems::{Problems, Wrong};
 use crate::locale::Texts;
 use crate::locale::text;
-use crate::people::{self, Person};
+use crate::people::{self, Person, offline};
 use crate::ports::app::App;
 use crate::ports::limits::{self, Origin};
 use crate::run::{self, Plan, Progress, Stage, Subject, Values, Within, plan};
@@ -31,6 +31,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
+use passquorum_offline::code::Response;
 
 #[derive(Clone)]
 pub struct Engine(pub App);
@@ -132,8 +133,14 @@ impl Engine {
             domain: form.text(DOMAIN).filter(|domain| !domain.is_empty()),
             near: form.text(CONTROLLER).and_then(ClientController::parse),
         };
+        let mut problems = Problems::default();
+        let offline = offline::Asked::read(form, &mut problems);
+        if let Some((_, message)) = problems.all().first() {
+            return Err(Failure::bad_input(message.clone()));
+        }
         let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
         progress.language = language_of(form, LANGUAGE);
+        progress.offline = offline;
         Ok(Answer::Begun(progress.keep(&self.0.ports, visitor.browser(), progress.expires)?))
     }
 
@@ -160,10 +167,20 @@ impl Engine {
         let shown = Shown { run: Run::of(progress, &stage, called), step };
         Ok(Box::new(if self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH {
             let problems = progress.within.wrong.as_ref().map(|wrong| wrong.problems.clone());
-            shown.for_any_node(problems.unwrap_or_default(), &self.texts_in(stage.language()))?
+            let response = self.response(progress).await?;
+            shown.for_any_node(problems.unwrap_or_default(), response, &self.texts_in(stage.language()))?
         } else {
             shown
         }))
+    }
+
+    /// The response for the user's computer. The last page shows it.
+    async fn response(&self, progress: &Progress) -> Result<Option<Response>, Failure> {
+        if progress.ending.is_none() || progress.offline.is_none() {
+            return Ok(None);
+        }
+        let ports = &self.0.ports;
+        offline::kept(ports, &*ports.current().await?, progress.response_name(ports)?)
     }
 
     async fn submit(
@@ -311,6 +328,7 @@ async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Re
         within: Within::default(),
         left_out: Vec::new(),
         values: Values::default(),
+        offline: None,
     })
 }
 

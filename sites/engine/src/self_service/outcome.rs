@@ -2,6 +2,7 @@
 
 use super::Run;
 use crate::locale::{Key, Texts};
+use crate::people::offline::spelling::Spelled;
 use crate::run::Ending;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use serde::{Deserialize, Serialize};
@@ -12,6 +13,9 @@ pub struct End {
     pub is_certain: bool,
     pub title: String,
     pub text: Vec<String>,
+    /// What the user types at a computer that is away from the network.
+    #[serde(default)]
+    pub response: Option<Spelled>,
 }
 
 impl End {
@@ -21,12 +25,13 @@ impl End {
             && run.activities.iter().any(|activity| matches!(activity, Activity::RegisterMethods(_)));
         if is_registration && ending != Ending::Unknown {
             let (title, text) = (texts.text("done-title-methods"), vec![texts.text("done-methods")]);
-            return Self { is_certain: true, title, text };
+            return Self { is_certain: true, title, text, response: None };
         }
         Self {
             is_certain: ending != Ending::Unknown,
             title: texts.text(end_title(about, ending).0),
             text: end_texts(about, ending).into_iter().map(|text| texts.text(text.0)).collect(),
+            response: None,
         }
     }
 }

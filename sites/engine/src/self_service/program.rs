@@ -11,6 +11,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Texts;
 use crate::locale::text;
+use crate::people::offline::{CHALLENGE, COMPUTER};
 use crate::ports::app::App;
 use crate::run::Progress;
 use crate::self_service::refusal::Refusal;
@@ -39,6 +40,11 @@ pub struct Beginning {
     /// The language of all texts for the user, including mails.
     #[serde(default)]
     language: Option<Language>,
+    /// What the user's computer shows, for an offline reset.
+    #[serde(default)]
+    computer: Option<String>,
+    #[serde(default)]
+    challenge: Option<String>,
 }
 
 /// A request to submit or show the present step.
@@ -79,10 +85,12 @@ pub struct Person {
 impl Person {
     /// Starts a run and returns its first step.
     pub async fn begin(app: &App, visitor: Visitor, beginning: Beginning) -> Result<Turn, Refusal> {
-        let Beginning { workflow, name, domain, language } = beginning;
+        let Beginning { workflow, name, domain, language, computer, challenge } = beginning;
         let person = Self::new(app, visitor, language.as_ref());
         let form = Form::from(vec![("name".to_owned(), name)])
             .with(DOMAIN, domain)
+            .with(COMPUTER, computer)
+            .with(CHALLENGE, challenge)
             .with(LANGUAGE, language.map(String::from));
         let begun = async {
             let task = Wanted::named(&workflow)

@@ -75,6 +75,7 @@ pub async fn rehearse(app: &App, trial: Trial<'_>) -> Result<Vec<Tried>, Failure
         within: Within::default(),
         left_out: Vec::new(),
         values: Values::default(),
+        offline: None,
     };
     let names = trial.workflow.names.clone();
     let mut stage = Stage {

@@ -6,8 +6,10 @@ use crate::activity;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts};
+use crate::people::offline::spelling::Spelled;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::Activity;
+use passquorum_offline::code::Response;
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize, Deserialize)]
@@ -64,11 +66,17 @@ impl Shown {
     }
 
     /// Converts the step to [`Step::InWords`], for a node that may not know the activity.
-    pub(super) fn for_any_node(self, wrong: Problems, texts: &Texts) -> Result<Self, Failure> {
+    pub(super) fn for_any_node(
+        self,
+        wrong: Problems,
+        response: Option<Response>,
+        texts: &Texts,
+    ) -> Result<Self, Failure> {
         let run = Run { activities: Vec::new(), ..self.run.clone() };
         let mut page = self.in_words(texts)?;
-        if let At::Step { problems, .. } = &mut page.at {
-            *problems = wrong;
+        match &mut page.at {
+            At::Step { problems, .. } => *problems = wrong,
+            At::End(end) => end.response = response.map(|response| Spelled::of(response, texts)),
         }
         let step = Step::InWords(serde_json::to_string(&page).map_err(Failure::internal)?);
         Ok(Self { run, step })

@@ -20,6 +20,9 @@ pub(super) struct EndJson {
     outcome: &'static str,
     title: String,
     text: Vec<String>,
+    /// What the user types at the computer of an offline reset.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    response: Option<String>,
 }
 
 /// A field or a button.
@@ -107,8 +110,9 @@ impl From<StepForm> for StepJson {
 }
 
 impl From<End> for EndJson {
-    fn from(End { is_certain, title, text }: End) -> Self {
-        Self { outcome: if is_certain { "done" } else { "unknown" }, title, text }
+    fn from(End { is_certain, title, text, response }: End) -> Self {
+        let response = response.map(|response| response.code());
+        Self { outcome: if is_certain { "done" } else { "unknown" }, title, text, response }
     }
 }
 

@@ -144,7 +144,12 @@ mod tests {
             Activity::RegisterPrivateAddress(RegisterPrivateAddress { required: true, around: None }),
             Activity::Captcha(Captcha { difficulty: 20, pause: Span(9_000) }),
             Activity::SubscribeToNotifications(SubscribeToNotifications::of([NotificationEvent::Helpdesk])),
-            Activity::ResetPassword(ResetPassword { unlock: false, must_change: true, around: None }),
+            Activity::ResetPassword(ResetPassword {
+                unlock: false,
+                must_change: true,
+                offline: false,
+                around: None,
+            }),
             Activity::AcceptAgreement(AcceptAgreement::new("One.\n\nTwo.")),
             Activity::AcceptAgreement(AcceptAgreement {
                 texts: [("de".parse().unwrap(), "Eins.\n\nZwei.")].into(),

@@ -4,6 +4,7 @@ use super::{Answer, Api, PROXY};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::enumeration::world_with;
 use crate::fakes::{Controller, World, config};
+use crate::offline;
 use axum::Router;
 use axum::body::Body;
 use http::{Request, StatusCode};
@@ -296,4 +297,21 @@ async fn what_cannot_be_begun_is_refused_by_the_field() {
     assert!(in_german["detail"].as_str().unwrap().contains("Benutzernamen"), "{in_german}");
     let refused = portal.ask("step", json!({ "run": "x", "planted": 1 })).await;
     assert!(!refused.problem(400, "PQ-BAD-INPUT").to_string().contains("planted"));
+}
+
+#[tokio::test]
+async fn a_program_gets_the_response_of_an_offline_reset_at_the_end_of_its_run() {
+    let world = offline::world().await;
+    let laptop = offline::enrol(&world, 1, |_| {});
+    let challenge = laptop.challenge(1);
+    let mut program = Program::of(world);
+    let begin =
+        json!({ "workflow": "forgot-password", "name": "alice", "computer": "LAP1", "challenge": challenge });
+    program.ask("run", begin).await;
+    program.take(&ANSWERS).await;
+    let end = program.take(&NEW).await;
+    assert_eq!(
+        end.json()["end"]["response"],
+        offline::expected(program.world(), &laptop, challenge, NEW[0].1)
+    );
 }

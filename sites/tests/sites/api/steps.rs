@@ -177,7 +177,12 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
         Activity::EditProfile(EditProfile::default()),
         Activity::UnlockAccount(UnlockAccount::default()),
         Activity::EnableAccount(EnableAccount::default()),
-        Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        }),
     ];
     let worlds = [world(steps.clone()).await, world(steps).await];
     let mut pair = Pair::begin(worlds, "forgot-password").await;

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
+use super::legacy::Legacy;
 use super::{CONNECTION, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
@@ -9,9 +10,7 @@ use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::*;
 use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
-use passquorum_domain::ports::connection_point::{FoundPoint, Point};
 use passquorum_domain::ports::*;
-use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
@@ -76,74 +75,7 @@ pub(crate) struct FakeDirectory {
     tried: Mutex<usize>,
     /// What is kept for legacy clients.
     pub(crate) legacy: Arc<Legacy>,
-}
-
-/// Service connection points, and the container that the realm is mirrored in.
-#[derive(Default)]
-pub(crate) struct Legacy {
-    pub(crate) points: Mutex<Vec<FoundPoint>>,
-    pub(crate) held: Mutex<Option<Held>>,
-    pub(crate) is_mirrored: Mutex<bool>,
-}
-
-impl Legacy {
-    fn not_theirs() -> DirectoryError {
-        FakeDirectory::error("write", DirectoryReason::Refused, Retry::Pointless)
-    }
-
-    /// Puts a point there, with these keywords.
-    pub(crate) fn put(&self, name: &str, keywords: Vec<String>) -> DistinguishedName {
-        let dn =
-            DistinguishedName::parse(&format!("CN={name},CN=One Identity,CN=System,DC=example")).unwrap();
-        let (name, bindings) = (name.to_owned(), Vec::new());
-        let point = FoundPoint { dn: dn.clone(), name, keywords, bindings, token: None, fence: None };
-        lock(&self.points).push(point);
-        dn
-    }
-}
-
-#[async_trait]
-impl ConnectionPoints for Legacy {
-    async fn mark(&self) -> Result<Mark, PointsError> {
-        Ok(Mark(0))
-    }
-
-    async fn list(&self) -> Result<Vec<FoundPoint>, PointsError> {
-        Ok(lock(&self.points).clone())
-    }
-
-    async fn publish(
-        &self,
-        _: Option<&FoundPoint>,
-        _: &Point,
-        _: Timestamp,
-        _: Fence,
-    ) -> Result<(), PointsError> {
-        // The sites publish nothing.
-        Err(Self::not_theirs().into())
-    }
-
-    async fn remove(&self, point: &FoundPoint) -> Result<(), PointsError> {
-        lock(&self.points).retain(|held| held != point);
-        Ok(())
-    }
-}
-
-#[async_trait]
-impl Container for Legacy {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
-        Ok(lock(&self.held).clone())
-    }
-
-    async fn remove(&self) -> Result<(), ContainerError> {
-        *lock(&self.held) = None;
-        Ok(())
-    }
-
-    async fn swap(&self, _: Option<Fence>, _: Fence, _: &Blob) -> Result<(), ContainerError> {
-        // The sites write no container.
-        Err(Self::not_theirs().into())
-    }
+    pub(crate) computers: Mutex<BTreeMap<ComputerName, Computer>>,
 }
 
 impl FakeDirectory {
@@ -156,6 +88,7 @@ impl FakeDirectory {
             lost: Mutex::default(),
             tried: Mutex::default(),
             legacy: Arc::default(),
+            computers: Mutex::default(),
         }
     }
 
@@ -194,7 +127,7 @@ impl FakeDirectory {
         user.profile_version += u32::from(user.profile != before);
     }
 
-    fn error(operation: &'static str, reason: DirectoryReason, retry: Retry) -> DirectoryError {
+    pub(super) fn error(operation: &'static str, reason: DirectoryReason, retry: Retry) -> DirectoryError {
         DirectoryError { dc: "dc1.example.com".into(), operation, reason, ad_code: None, retry }
     }
 
@@ -244,6 +177,18 @@ impl FakeDirectory {
 
 #[async_trait]
 impl Directory for FakeDirectory {
+    async fn computer(
+        &self,
+        name: &ComputerName,
+        _: &[DistinguishedName],
+    ) -> Result<Option<Computer>, DirectoryError> {
+        Ok(lock(&self.computers).get(name).cloned())
+    }
+
+    async fn enrolled_computers(&self, _: &[DistinguishedName]) -> Result<Vec<Computer>, DirectoryError> {
+        Ok(lock(&self.computers).values().cloned().collect())
+    }
+
     async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
         self.reach("find")?;
         let same = |left: &str, right: &str| left.to_lowercase() == right.to_lowercase();

@@ -64,6 +64,21 @@ pub const MIRROR_CONTAINER: Setting = setting(
 pub const MIRROR_CONNECTION: Setting =
     setting("connection", "Domain", "The domain that contains it.", Entry::Own);
 
+pub const OFFLINE: &[Setting] = &[
+    setting(
+        "computers",
+        "Groups of computers for offline reset",
+        "Distinguished names in the domain of the storage container. Without any, offline reset is off. An administrator of such a computer who sees a response can test guesses of that password.",
+        Entry::Lines,
+    ),
+    setting(
+        "address",
+        "Address for phones",
+        "Where phones reach the Self-Service site, such as https://pw.example.com. Computers put it into their QR code. Without it they use the URL of a node.",
+        Entry::LineOrNone,
+    ),
+];
+
 /// How users identify themselves.
 pub const LOGON: &[Setting] = &[setting(
     "list_domains",

@@ -13,6 +13,12 @@ pub const TASKS: &[Setting] = &[
             named("operator-chooses", "The operator decides whether the user must change it"),
         ]),
     ),
+    setting(
+        "offline",
+        "Operators may reset passwords offline",
+        "With a new password they get a response for the caller's computer. Name the groups of computers under General.",
+        Entry::Check,
+    ),
 ];
 
 const EACH_TASK: &[Named] = &[

@@ -1,0 +1,51 @@
+//! The grammar of `computers` and `offline`.
+
+use super::Output;
+use clap::{Args, Subcommand};
+use passquorum_domain::directory::ComputerName;
+
+/// `computers`.
+#[derive(Debug, Subcommand)]
+pub enum ComputersCommand {
+    /// List the enrolled computers: whether each would get a response, its client, when it was last seen, and its keys.
+    List(Output),
+    /// Give no more responses for a computer, such as a stolen one, whatever keys it publishes.
+    Revoke(ComputerArgs),
+    /// Give responses for a revoked computer again.
+    Reinstate(ComputerArgs),
+}
+
+/// `computers revoke` and `computers reinstate`.
+#[derive(Debug, Clone, Args)]
+pub struct ComputerArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The computer's name.
+    #[arg(value_parser = ComputerName::parse)]
+    pub name: ComputerName,
+}
+
+/// `offline`.
+#[derive(Debug, Subcommand)]
+pub enum OfflineCommand {
+    /// Show whether offline reset is on, and the realm's keys for it.
+    Status(Output),
+    /// Make a new key. Each computer takes it when it next reaches the domain, and the older keys work until then.
+    Rotate(Output),
+    /// Delete an older key for good.
+    Retire(RetireOfflineKeyArgs),
+}
+
+/// `offline retire`.
+#[derive(Debug, Clone, Args)]
+pub struct RetireOfflineKeyArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The key's fingerprint, as `passquorum offline status` shows it.
+    pub fingerprint: String,
+    /// Delete it even if computers still use it. They get no response until they have reached the domain.
+    #[arg(long)]
+    pub lose_computers: bool,
+}

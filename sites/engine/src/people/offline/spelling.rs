@@ -1,0 +1,37 @@
+//! A response as pages show it: in groups, each with the words to read it aloud.
+
+use crate::locale::Texts;
+use passquorum_offline::code::Response;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Spelled {
+    pub groups: Vec<SpelledGroup>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SpelledGroup {
+    pub letters: String,
+    pub words: String,
+}
+
+impl Spelled {
+    pub fn of(response: Response, texts: &Texts) -> Self {
+        let alphabet = texts.text("spelling-alphabet");
+        let word = |letter: char| {
+            let place = letter.to_digit(36).and_then(|value| value.checked_sub(10));
+            let word = place.and_then(|place| alphabet.split_whitespace().nth(place as usize));
+            word.map_or_else(|| letter.to_string(), str::to_owned)
+        };
+        let group = |letters: &str| SpelledGroup {
+            letters: letters.to_owned(),
+            words: letters.chars().map(word).collect::<Vec<_>>().join(", "),
+        };
+        Self { groups: response.to_string().split('-').map(group).collect() }
+    }
+
+    /// As it is typed.
+    pub fn code(&self) -> String {
+        self.groups.iter().map(|group| group.letters.as_str()).collect::<Vec<_>>().join("-")
+    }
+}

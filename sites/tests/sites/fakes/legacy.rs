@@ -1,0 +1,80 @@
+//! What the fake domain keeps for legacy clients.
+
+#![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
+
+use super::{FakeDirectory, lock};
+use async_trait::async_trait;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::connection_point::{FoundPoint, Point};
+use passquorum_domain::ports::*;
+use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::time::Timestamp;
+use std::sync::Mutex;
+
+/// Service connection points, and the container that the realm is mirrored in.
+#[derive(Default)]
+pub(crate) struct Legacy {
+    pub(crate) points: Mutex<Vec<FoundPoint>>,
+    pub(crate) held: Mutex<Option<Held>>,
+    pub(crate) is_mirrored: Mutex<bool>,
+}
+
+impl Legacy {
+    fn not_theirs() -> DirectoryError {
+        FakeDirectory::error("write", DirectoryReason::Refused, Retry::Pointless)
+    }
+
+    /// Puts a point there, with these keywords.
+    pub(crate) fn put(&self, name: &str, keywords: Vec<String>) -> DistinguishedName {
+        let dn =
+            DistinguishedName::parse(&format!("CN={name},CN=One Identity,CN=System,DC=example")).unwrap();
+        let (name, bindings) = (name.to_owned(), Vec::new());
+        let point = FoundPoint { dn: dn.clone(), name, keywords, bindings, token: None, fence: None };
+        lock(&self.points).push(point);
+        dn
+    }
+}
+
+#[async_trait]
+impl ConnectionPoints for Legacy {
+    async fn mark(&self) -> Result<Mark, PointsError> {
+        Ok(Mark(0))
+    }
+
+    async fn list(&self) -> Result<Vec<FoundPoint>, PointsError> {
+        Ok(lock(&self.points).clone())
+    }
+
+    async fn publish(
+        &self,
+        _: Option<&FoundPoint>,
+        _: &Point,
+        _: Timestamp,
+        _: Fence,
+    ) -> Result<(), PointsError> {
+        // The sites publish nothing.
+        Err(Self::not_theirs().into())
+    }
+
+    async fn remove(&self, point: &FoundPoint) -> Result<(), PointsError> {
+        lock(&self.points).retain(|held| held != point);
+        Ok(())
+    }
+}
+
+#[async_trait]
+impl Container for Legacy {
+    async fn read(&self) -> Result<Option<Held>, ContainerError> {
+        Ok(lock(&self.held).clone())
+    }
+
+    async fn remove(&self) -> Result<(), ContainerError> {
+        *lock(&self.held) = None;
+        Ok(())
+    }
+
+    async fn swap(&self, _: Option<Fence>, _: Fence, _: &Blob) -> Result<(), ContainerError> {
+        // The sites write no container.
+        Err(Self::not_theirs().into())
+    }
+}
