@@ -1,5 +1,6 @@
 //! The invariants, which must hold after every step or at the end of a run. Each has a file of its own.
 
+pub mod answered_once;
 pub mod asked_once;
 pub mod at_most_once;
 pub mod audit_chain;

@@ -7,6 +7,9 @@ use passquorum_domain::state::State;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, MailId, NodeId, TicketId};
 use passquorum_domain::types::time::Timestamp;
+use passquorum_offline::code::{Challenge, Response};
+use passquorum_offline::keys::{PublicKey, SecretKey};
+use passquorum_offline::pairing::Pairing;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -64,6 +67,25 @@ pub enum Proof {
     Factor(String),
 }
 
+/// A computer that has enrolled with one key of the realm.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Laptop {
+    pub guid: ObjectGuid,
+    pub realm: PublicKey,
+}
+
+impl Laptop {
+    #[must_use]
+    pub fn key(self) -> SecretKey {
+        SecretKey::from_bytes([self.guid.0[0]; 32])
+    }
+
+    #[must_use]
+    pub fn pairing(self) -> Option<Pairing> {
+        Pairing::at_computer(uuid::Uuid::from_bytes_le(self.guid.0), &self.key(), &self.realm).ok()
+    }
+}
+
 /// One recorded event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Fact {
@@ -117,6 +139,10 @@ pub enum Fact {
     Offered(String, String),
     /// A mail server accepted the mail with this `Message-ID`.
     Delivered(String),
+    /// A run of this user began with a challenge of this computer.
+    Challenged { run: Run, user: ObjectGuid, laptop: Laptop, challenge: Challenge },
+    /// In a run, a user sent this new password and read this response.
+    Responded(Run, String, Response),
 }
 
 #[derive(Debug, Default)]

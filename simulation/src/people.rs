@@ -4,7 +4,8 @@
 //! users leave a task early, and an attacker tries to continue it.
 //!
 //! Half of the runs with users have a realm at the first feature level. The other realms are at the newest one and send mail. There a
-//! code by mail or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead.
+//! code by mail or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead,
+//! or [`travel`] with laptops.
 //!
 //! The ledger records everything, and [`Company`]'s `judge` passes it to the invariants.
 
@@ -19,6 +20,7 @@ mod post;
 mod realm;
 mod services;
 mod sites;
+mod travel;
 mod walk;
 mod witness;
 
@@ -73,6 +75,14 @@ const GUESSED: [&str; 3] = ["forgot-password", "unlock-account", "change-passwor
 const TASKS: [&str; 6] =
     ["register", "manage-profile", "forgot-password", "forgot-password", "unlock-account", "change-password"];
 
+/// What the users of a run do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Theme {
+    Everyday,
+    Factors,
+    Laptops,
+}
+
 /// The users of a run, and the sites that they use.
 pub struct Company {
     sites: Arc<Sites>,
@@ -80,7 +90,7 @@ pub struct Company {
     threshold: u32,
     /// The number of users who work at the same time.
     active_users: u32,
-    has_factors: bool,
+    theme: Theme,
 }
 
 impl Company {
@@ -110,17 +120,17 @@ impl Company {
         let services = OutsideServices::new(Arc::clone(&ledger), SmallRng::seed_from_u64(seed ^ 0xfac7));
         let sites = Arc::new(Sites::new(controller, ledger, keys, post, services, plant));
         let (threshold, active_users) = (rng.gen_range(2..6), rng.gen_range(2..5));
-        Ok(Self { sites, persons, threshold, active_users, has_factors: false })
+        Ok(Self { sites, persons, threshold, active_users, theme: Theme::Everyday })
     }
 
     /// Users with factors. Their thieves make many wrong attempts, so they are locked later.
     fn with_factors(self) -> Self {
-        Self { has_factors: true, threshold: self.threshold * 4, ..self }
+        Self { theme: Theme::Factors, threshold: self.threshold * 4, ..self }
     }
 }
 
 /// The guests of a seed. Every third seed has users, and half of these realms send mail. Of the other seeds, every fourth has users with
-/// factors. With a planted bug that only users can reveal, every seed has them.
+/// factors, and every eighth has users with laptops. With a planted bug that only users can reveal, every seed has them.
 #[must_use]
 pub fn guests(seed: u64, plant: Option<crate::plant::Plant>) -> Vec<Arc<dyn Guest>> {
     let own = match plant {
@@ -129,6 +139,11 @@ pub fn guests(seed: u64, plant: Option<crate::plant::Plant>) -> Vec<Arc<dyn Gues
     };
     if plant.map_or(seed % 6 == 1, plant::needs_factors) {
         let company = Company::of(seed, true, own).map(Company::with_factors);
+        return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Guest>).collect();
+    }
+    if plant.map_or(seed % 12 == 11, |plant| plant.name() == "answer-again") {
+        let company =
+            Company::of(seed, true, own).map(|company| Company { theme: Theme::Laptops, ..company });
         return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Guest>).collect();
     }
     let needs_mail = plant.is_some_and(plant::needs_mail);
@@ -155,14 +170,18 @@ impl Guest for Company {
             persons: Arc::clone(&self.persons),
             runs: AtomicU32::new(0),
             left_in_doubt: Mutex::default(),
-            has_factors: self.has_factors,
+            theme: self.theme,
         });
         let (threshold, active_users) = (self.threshold, self.active_users);
         Box::pin(async move {
             let is_set_up = people.set_up(threshold).await;
-            if is_set_up && people.has_factors {
+            if is_set_up && people.theme == Theme::Factors {
                 let users = people.persons.all().into_iter().zip(0..active_users * 2);
                 join_all(users.map(|(person, _)| people.clone().use_factors(person))).await;
+            } else if is_set_up && people.theme == Theme::Laptops {
+                let screens = travel::Screens::default();
+                let users = (0..active_users * 2).map(|_| people.clone().travel(&screens));
+                join(join_all(users), people.clone().keep_laptops(&screens)).await;
             } else if is_set_up {
                 let work = (0..active_users).map(|_| people.clone().work());
                 let others = join(people.clone().attack(), people.clone().upheaval());
@@ -194,6 +213,7 @@ impl Guest for Company {
         invariant::passcode_once::check(&evidence)?;
         invariant::factor_once::check(&evidence)?;
         invariant::asked_once::check(&evidence)?;
+        invariant::answered_once::check(&evidence)?;
         invariant::codes_bounded::check(&evidence)?;
         invariant::reset_of_the_proved::check(&evidence)?;
         let tickets = invariant::one_change_per_ticket::check(&evidence)?;
@@ -224,7 +244,7 @@ struct People {
     runs: AtomicU32,
     /// Whether a user has left a run and it is unknown whether it ended. Locked while a user leaves a run.
     left_in_doubt: Mutex<bool>,
-    has_factors: bool,
+    theme: Theme,
 }
 
 impl People {
@@ -279,8 +299,11 @@ impl People {
             policy.workflows.extend(realm::tasks_with_codes());
             config.helpdesk.push(realm::operators().ok()?);
         }
-        if self.has_factors {
+        if self.theme == Theme::Factors {
             factors::add_to(&mut config, &self.sites.keys)?;
+        }
+        if self.theme == Theme::Laptops {
+            travel::add_to(&mut config)?;
         }
         Some(config)
     }

@@ -18,7 +18,7 @@ pub enum Plant {
 }
 
 impl Plant {
-    pub const ALL: [(&'static str, Self); 26] = [
+    pub const ALL: [(&'static str, Self); 27] = [
         ("ack-before-flush", Self::Storage(storage::Plant::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::Plant::SkipVoteFlush)),
@@ -33,6 +33,7 @@ impl Plant {
         ("reuse-app-code", Self::Domain(domain::Plant::ReuseAppCode)),
         ("reuse-recovery-code", Self::Domain(domain::Plant::ReuseRecoveryCode)),
         ("repeat-exchange", Self::Domain(domain::Plant::RepeatExchange)),
+        ("answer-again", Self::Domain(domain::Plant::AnswerAgain)),
         ("challenge-of-any-run", Self::People(people::Plant::ChallengeOfAnyRun)),
         ("count-after-check", Self::People(people::Plant::CountAfterCheck)),
         ("reset-by-name", Self::People(people::Plant::ResetByName)),

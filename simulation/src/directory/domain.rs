@@ -1,7 +1,9 @@
 //! The content of the simulated domain: users by `objectGUID`, groups, and the domain's rules.
 
 use super::account::User;
-use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, implicit_upn};
+use passquorum_domain::directory::{
+    Computer, ComputerName, DistinguishedName, LoginName, ObjectGuid, implicit_upn,
+};
 use passquorum_domain::types::time::Span;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,6 +28,7 @@ pub struct Domain {
     pub groups: BTreeMap<DistinguishedName, Vec<DistinguishedName>>,
     /// The name by which each object was last found.
     pub found_by: BTreeMap<ObjectGuid, String>,
+    pub computers: BTreeMap<ComputerName, Computer>,
 }
 
 /// Compares names without regard to case, as a directory does.

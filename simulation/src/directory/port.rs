@@ -7,8 +7,8 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{
-    DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid, PersonQuery, UserRecord,
-    UserRef, implicit_upn,
+    Computer, ComputerName, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid,
+    PersonQuery, UserRecord, UserRef, implicit_upn,
 };
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
@@ -102,6 +102,16 @@ impl Directory for SimulatedDirectory {
             Ok(found.take(most as usize).map(candidate).collect())
         })
         .await
+    }
+
+    async fn computer(
+        &self,
+        name: &ComputerName,
+        _: &[DistinguishedName],
+    ) -> Result<Option<Computer>, DirectoryError> {
+        let name = name.clone();
+        self.call("find computer", Kind::Reads, move |domain, _, _| Ok(domain.computers.get(&name).cloned()))
+            .await
     }
 
     async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {

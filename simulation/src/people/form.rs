@@ -1,5 +1,6 @@
 //! Parses a page as a browser without JavaScript sees it: its heading, its forms and their fields.
 
+use passquorum_offline::code::Response;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,6 +42,12 @@ impl Page {
     #[must_use]
     pub(super) fn passcode(&self) -> Option<&str> {
         between(&self.html, "<code class=\"passcode\">", "</code>")
+    }
+
+    /// The response for a computer.
+    #[must_use]
+    pub(super) fn response(&self) -> Option<Response> {
+        attribute(&self.html, "data-code")?.parse().ok()
     }
 
     /// The key or the codes that the page shows.

@@ -4,9 +4,11 @@ use crate::authority::REALM;
 use crate::time::SeededEntropy;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{Entropy, Vault as _, VaultError};
+use passquorum_domain::state::offline::OfflineKey;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_node::keys::keyring::{Keyring, WrapKey};
+use passquorum_offline::keys::SecretKey;
 use std::sync::Arc;
 
 pub(super) struct RealmKeys(Keyring);
@@ -30,6 +32,10 @@ impl RealmKeys {
     /// Seals the secret of an outside service, as the Admin site would.
     pub(super) fn seal_secret(&self, context: &[u8], secret: &[u8]) -> Result<Sealed, VaultError> {
         self.0.seal(Purpose::ServiceSecret, context, secret)
+    }
+
+    pub(super) fn seal_offline_key(&self, key: &SecretKey) -> Result<Sealed, VaultError> {
+        self.0.seal(Purpose::OfflineKey, &OfflineKey::context(key.public()), key.expose())
     }
 
     /// The key of a user's counters and tickets.

@@ -124,7 +124,12 @@ pub(super) fn tasks_with_codes() -> [Workflow; 2] {
     let code = MailCodeAuthentication { digits: DIGITS, ..MailCodeAuthentication::default() };
     let by_code = vec![
         Activity::AuthenticateWithMailCode(code),
-        Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, around: None }),
+        Activity::ResetPassword(ResetPassword {
+            unlock: true,
+            must_change: false,
+            offline: false,
+            around: None,
+        }),
     ];
     let by_passcode = vec![
         Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
@@ -154,6 +159,7 @@ pub(super) fn domain(users: u32, rng: &mut SmallRng) -> Result<Domain, NameError
         users: BTreeMap::new(),
         groups: BTreeMap::from([(primary_group()?, Vec::new())]),
         found_by: BTreeMap::new(),
+        computers: BTreeMap::new(),
     };
     for number in 0..users {
         add(&mut domain, &format!("person-{number}"), rng)?;
@@ -201,7 +207,7 @@ fn primary_group() -> Result<DistinguishedName, NameError> {
     group("Domain Users")
 }
 
-fn group(name: &str) -> Result<DistinguishedName, NameError> {
+pub(super) fn group(name: &str) -> Result<DistinguishedName, NameError> {
     DistinguishedName::parse(&format!("CN={name},OU=Groups,{BASE}"))
 }
 

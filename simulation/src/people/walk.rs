@@ -49,7 +49,7 @@ pub(super) struct Walk {
     browser: Browser,
     person: Person,
     manner: Manner,
-    run: Run,
+    pub(super) run: Run,
     /// The number of the user's codes that arrived before this run requested one.
     old_codes: usize,
     /// The last form that requested a change.
@@ -219,6 +219,9 @@ impl Walk {
             self.tell(|_| format!("asks for {wish:?} and is told {told:?}"));
             self.note(Fact::Answered(self.run, wish.clone(), told));
             if let Some(reply) = reply {
+                if let (Some(response), Wish::Password(new)) = (reply.page.response(), wish) {
+                    self.note(Fact::Responded(self.run, new, response));
+                }
                 return Some(reply.page);
             }
         }
@@ -230,7 +233,7 @@ impl Walk {
 fn told(reply: &Reply) -> UserOutcome {
     let page = &reply.page;
     let code = page.code().unwrap_or("");
-    if DONE.contains(&page.heading()) {
+    if DONE.contains(&page.heading()) || page.response().is_some() {
         UserOutcome::Done
     } else if page.heading() == UNKNOWN || code == "UNKNOWN-OUTCOME" {
         UserOutcome::Unknown

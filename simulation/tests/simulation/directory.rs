@@ -60,7 +60,7 @@ fn domain() -> Domain {
         (group("Admins"), Vec::new()),
     ]);
     let rules = Rules { min_length: 8, history: 5, lockout_threshold: 5, lockout_duration: Span::minutes(5) };
-    Domain { rules, users, groups, found_by: BTreeMap::new() }
+    Domain { rules, users, groups, found_by: BTreeMap::new(), computers: BTreeMap::new() }
 }
 
 fn controller(climate: Climate) -> (Arc<Controller>, Arc<Ledger>) {

@@ -58,6 +58,11 @@ fn bugs_of_factors_are_caught() {
     are_caught(&OF_FACTORS);
 }
 
+#[test]
+fn a_second_answer_to_a_computers_challenge_is_caught() {
+    are_caught(&[("answer-again", "answered-once", 0)]);
+}
+
 fn are_caught(plants: &[(&str, &str, u64)]) {
     for &(plant, property, first) in plants {
         let is_caught = |seed| run(seed, plant).broken.is_some_and(|(by, _)| by == property);

@@ -1,0 +1,46 @@
+//! Invariant: a computer's challenge is answered once, ever. Only one run reads a response to it, and always the same one. The computer
+//! accepts that response for the run's user, with a password that the directory had taken before.
+
+use super::Broken;
+use crate::ledger::{Change, Evidence, Fact};
+use std::collections::BTreeMap;
+use uuid::Uuid;
+
+pub fn check(evidence: &Evidence) -> Result<(), Broken> {
+    let broken = |what: String| Err(Broken::new("answered-once", what));
+    let (mut asked, mut answers) = (BTreeMap::new(), BTreeMap::new());
+    for (place, fact) in evidence.facts.iter().enumerate() {
+        match fact {
+            Fact::Challenged { run, user, laptop, challenge } => {
+                asked.insert(run, (user, laptop, challenge));
+            }
+            Fact::Responded(run, password, response) => {
+                let Some(&(user, laptop, challenge)) = asked.get(run) else {
+                    return broken(format!("run {run} read a response without a challenge"));
+                };
+                let first = *answers.entry((laptop.guid, challenge.letters())).or_insert((run, response));
+                if first != (run, response) {
+                    return broken(format!(
+                        "run {run} read a response to {challenge}, and run {} before",
+                        first.0
+                    ));
+                }
+                let reset = Change::Reset(password.clone());
+                if !evidence
+                    .changes()
+                    .any(|(at, _, guid, change)| at < place && guid == *user && *change == reset)
+                {
+                    return broken(format!("run {run} read a response for a password that was not set"));
+                }
+                let user = Uuid::from_bytes_le(user.0);
+                let expected =
+                    laptop.pairing().and_then(|pairing| pairing.response(*challenge, user, password).ok());
+                if expected != Some(*response) {
+                    return broken(format!("the computer refuses the response of run {run}"));
+                }
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
