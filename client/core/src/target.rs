@@ -3,17 +3,18 @@
 use std::fmt;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Target {
-    pub(super) is_tls: bool,
+pub struct Target {
+    pub is_tls: bool,
     /// A name or an address in lower case. An IPv6 address has no brackets.
-    pub(super) host: String,
-    pub(super) port: u16,
-    pub(super) path: String,
+    pub host: String,
+    pub port: u16,
+    pub path: String,
 }
 
 impl Target {
     /// Accepts only `http` and `https`.
-    pub(super) fn parse(url: &str) -> Option<Self> {
+    #[must_use]
+    pub fn parse(url: &str) -> Option<Self> {
         let uri: http::Uri = url.trim().parse().ok()?;
         let is_tls = match uri.scheme_str()? {
             "https" => true,
@@ -35,7 +36,8 @@ impl Target {
     }
 
     /// Resolves a `Location` header against this URL.
-    pub(super) fn follow(&self, location: &str) -> Option<Self> {
+    #[must_use]
+    pub fn follow(&self, location: &str) -> Option<Self> {
         let location = location.split('#').next().unwrap_or_default();
         if location.starts_with("//") {
             let scheme = if self.is_tls { "https:" } else { "http:" };
@@ -56,7 +58,8 @@ impl Target {
     }
 
     /// `HOST:PORT`.
-    pub(super) fn authority(&self) -> String {
+    #[must_use]
+    pub fn authority(&self) -> String {
         if self.host.contains(':') {
             format!("[{}]:{}", self.host, self.port)
         } else {
@@ -64,8 +67,23 @@ impl Target {
         }
     }
 
+    /// Whether scheme, host and port are equal. A window that is locked to a site goes nowhere else.
+    #[must_use]
+    pub fn is_same_origin(&self, other: &Self) -> bool {
+        (self.is_tls, &self.host, self.port) == (other.is_tls, &other.host, other.port)
+    }
+
+    /// The origin as a browser writes it, without a default port.
+    #[must_use]
+    pub fn origin(&self) -> String {
+        let (scheme, default) = if self.is_tls { ("https", ":443") } else { ("http", ":80") };
+        let authority = self.authority();
+        format!("{scheme}://{}", authority.strip_suffix(default).unwrap_or(&authority))
+    }
+
     /// Whether both are on the same server. A redirect from `http` to `https` counts as the same server.
-    pub(super) fn is_same_host(&self, other: &Self) -> bool {
+    #[must_use]
+    pub fn is_same_host(&self, other: &Self) -> bool {
         self.host == other.host && (self.port == other.port || (!self.is_tls && other.is_tls))
     }
 }

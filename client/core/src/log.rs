@@ -1,0 +1,92 @@
+//! The client's log: two files of bounded size. Several processes may write to it at once.
+
+use crate::settings::Settings;
+use crate::store;
+use std::fmt::Display;
+use std::fs;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use time::OffsetDateTime;
+use time::macros::format_description;
+
+/// The most bytes of one file.
+pub const FILE_SIZE: u64 = 1024 * 1024;
+/// The most characters of one message.
+const LONGEST: usize = 1000;
+
+/// Each level includes those before it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    None,
+    Error,
+    Warning,
+    #[default]
+    Info,
+    All,
+}
+
+impl Level {
+    pub(crate) const NAMES: &str = "None, Error, Warning, Info or All";
+
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        let levels = [Self::None, Self::Error, Self::Warning, Self::Info, Self::All];
+        levels.into_iter().find(|level| format!("{level:?}").eq_ignore_ascii_case(name))
+    }
+}
+
+/// The default writes nothing.
+#[derive(Debug, Clone, Default)]
+pub struct Log(Option<(Level, PathBuf)>);
+
+impl Log {
+    /// Writes `NAME.log` and `NAME.old.log` in the folder of the settings, or else in `folder`.
+    #[must_use]
+    pub fn new(settings: &Settings, folder: &Path, name: &str) -> Self {
+        let folder = settings.log_folder.as_deref().unwrap_or(folder);
+        Self(Some((settings.log_level, folder.join(format!("{name}.log")))))
+    }
+
+    pub fn error(&self, message: impl Display) {
+        self.write(Level::Error, "error", &message);
+    }
+
+    pub fn warning(&self, message: impl Display) {
+        self.write(Level::Warning, "warning", &message);
+    }
+
+    pub fn info(&self, message: impl Display) {
+        self.write(Level::Info, "info", &message);
+    }
+
+    /// Only for the level `All`.
+    pub fn detail(&self, message: impl Display) {
+        self.write(Level::All, "detail", &message);
+    }
+
+    fn write(&self, level: Level, label: &str, message: &dyn Display) {
+        let Some((_, path)) = self.0.as_ref().filter(|(most, _)| level <= *most) else { return };
+        let format = format_description!("[year]-[month]-[day]T[hour]:[minute]:[second]Z");
+        let now = OffsetDateTime::now_utc().format(format).unwrap_or_default();
+        // A full disk must not keep anybody from logging on.
+        append(path, &format!("{now} {label} {}\n", one_line(&message.to_string()))).ok();
+    }
+}
+
+fn append(path: &Path, line: &str) -> io::Result<()> {
+    store::make_folder_of(path, store::Readers::Owner)?;
+    let _lock = store::lock(&path.with_extension("lock"))?;
+    if fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > FILE_SIZE) {
+        fs::rename(path, path.with_extension("old.log"))?;
+    }
+    store::options(store::Readers::Owner).append(true).create(true).open(path)?.write_all(line.as_bytes())
+}
+
+/// Escapes what could begin a line, steer a terminal or reverse the text.
+fn one_line(message: &str) -> String {
+    let shown = |letter: char| match letter {
+        _ if letter.is_control() => letter.escape_default().to_string(),
+        '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}' => letter.escape_default().to_string(),
+        _ => letter.to_string(),
+    };
+    message.chars().take(LONGEST).map(shown).collect()
+}

@@ -1,0 +1,155 @@
+//! Which proxy a client uses for a host.
+//!
+//! A proxy script is JavaScript, which is not run here. Only its string literals such as `PROXY host:port` and
+//! `DIRECT` are read. If there is only one, every path of the script returns it. Otherwise the result is an assumption.
+
+use crate::settings::{ProxyPlace, ProxySettings};
+use crate::target::Target;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Way {
+    Direct,
+    /// Through the proxy at this host and port.
+    Through(String, u16),
+}
+
+/// What the settings say for one host.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Route<'s> {
+    /// The host is reached without the proxy.
+    Bypassed,
+    Server(String, u16),
+    /// The script at this address decides.
+    Script(&'s str),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ProxyError {
+    #[error("{0:?} does not contain a host and a port")]
+    Server(String),
+    #[error("a proxy is enabled, but group policy names neither a server nor a script")]
+    Unnamed,
+}
+
+impl ProxySettings {
+    /// # Errors
+    /// When the host needs a proxy and the settings name none.
+    pub fn route(&self, target: &Target) -> Result<Route<'_>, ProxyError> {
+        if self.bypass.iter().any(|pattern| matches(pattern, &target.host)) {
+            return Ok(Route::Bypassed);
+        }
+        match &self.place {
+            ProxyPlace::Server(server) => {
+                let (host, port) = place(server).ok_or_else(|| ProxyError::Server(server.clone()))?;
+                Ok(Route::Server(host, port))
+            }
+            ProxyPlace::Script(script) => Ok(Route::Script(script)),
+            ProxyPlace::Unnamed => Err(ProxyError::Unnamed),
+        }
+    }
+}
+
+/// What can be read from a proxy script without running it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Script {
+    /// All that it can return.
+    pub results: Vec<String>,
+    /// The first result that names a proxy, or else the first.
+    pub taken: String,
+}
+
+impl Script {
+    /// `None` if it contains neither `PROXY host:port` nor `DIRECT`.
+    #[must_use]
+    pub fn read(text: &str) -> Option<Self> {
+        let mut results = results(text);
+        results.dedup();
+        let through = |result: &&String| result.to_ascii_uppercase().starts_with("PROXY");
+        let taken = results.iter().find(through).or_else(|| results.first())?.clone();
+        Some(Self { results, taken })
+    }
+
+    /// The connections to try, in order.
+    #[must_use]
+    pub fn ways(&self) -> Vec<Way> {
+        self.taken.split(';').filter_map(way).collect()
+    }
+}
+
+/// In a pattern, `*` matches any text.
+fn matches(pattern: &str, host: &str) -> bool {
+    match pattern.split_once('*') {
+        None => pattern == host,
+        Some((before, after)) => host.strip_prefix(before).is_some_and(|rest| {
+            (0..=rest.len()).filter_map(|at| rest.get(at..)).any(|rest| matches(after, rest))
+        }),
+    }
+}
+
+/// Reads `http://HOST:PORT` or `HOST:PORT`.
+fn place(server: &str) -> Option<(String, u16)> {
+    let url = if server.contains("://") { server.to_owned() } else { format!("http://{server}") };
+    Target::parse(&url).filter(|target| !target.is_tls).map(|target| (target.host, target.port))
+}
+
+fn way(entry: &str) -> Option<Way> {
+    let mut words = entry.split_whitespace();
+    match (words.next()?.to_ascii_uppercase().as_str(), words.next()) {
+        ("DIRECT", None) => Some(Way::Direct),
+        ("PROXY" | "HTTP", Some(server)) => place(server).map(|(host, port)| Way::Through(host, port)),
+        _ => None,
+    }
+}
+
+/// The string literals of a script that name a proxy or `DIRECT`. Comments are skipped.
+fn results(script: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    let mut rest = script;
+    while let Some(next) = rest.chars().next() {
+        if let Some(comment) = rest.strip_prefix("//") {
+            rest = comment.split_once('\n').map_or("", |(_, rest)| rest);
+        } else if let Some(comment) = rest.strip_prefix("/*") {
+            rest = comment.split_once("*/").map_or("", |(_, rest)| rest);
+        } else if matches!(next, '"' | '\'') {
+            let Some((text, behind)) = rest.get(1..).and_then(|text| text.split_once(next)) else { break };
+            if text.split(';').any(|entry| way(entry).is_some()) {
+                found.push(text.trim().to_owned());
+            }
+            rest = behind;
+        } else {
+            rest = rest.get(next.len_utf8()..).unwrap_or_default();
+        }
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    #[test]
+    fn a_proxy_is_named_with_or_without_a_scheme_and_hosts_go_around_it() {
+        for server in ["http://p.example:8080", "p.example:8080", "http://p.example:8080/"] {
+            assert_eq!(place(server), Some(("p.example".to_owned(), 8080)), "{server}");
+        }
+        assert_eq!(place("https://p:1"), None);
+        for (pattern, host, expected) in [
+            ("*.corp", "a.corp", true),
+            ("*.corp", "corp", false),
+            ("a", "a", true),
+            ("a*c*", "abc", true),
+            ("a", "ab", false),
+        ] {
+            assert_eq!(matches(pattern, host), expected, "{pattern} {host}");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn any_script_is_read_without_a_panic(script in any::<String>(), quoted in "['\"/*;é PROXY:1\n]{0,40}") {
+            results(&script);
+            results(&quoted);
+        }
+    }
+}

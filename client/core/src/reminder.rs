@@ -1,0 +1,264 @@
+//! Whether a user must register or update the profile, and when to remind them.
+//!
+//! The mirror's document says what each policy requires of a profile and which attribute holds it. The digest beside the
+//! sealed profile says under which requirements it was made. The result is only a hint: the site decides by the sealed
+//! content, which no client can read.
+
+use crate::directory::{ANY, Directory, DirectoryError, Entry, Scope, Search, escaped};
+use crate::language::Language;
+use crate::settings::Settings;
+use crate::texts::Text;
+use passquorum_text::chunks;
+use serde::Deserialize;
+use std::fmt;
+use std::time::Duration;
+
+const MIRROR: &str = "(&(objectClass=serviceConnectionPoint)(cn=_QPMStorageContainer))";
+const DOCUMENT: &str = "serviceBindingInformation";
+/// No computer, trust or managed service account.
+const USER: &str = "(sAMAccountType=805306368)";
+
+/// What a client can report to its user.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Registration {
+    NotServed,
+    MustRegister,
+    /// The user made the profile under other requirements.
+    MustUpdate,
+    /// The user made the profile under the policy's present requirements.
+    UpToDate,
+    /// The client cannot find out, for this reason.
+    NotKnown(&'static str),
+}
+
+impl Registration {
+    /// The reminder, if the user needs one.
+    #[must_use]
+    pub fn reminder(&self, language: &Language) -> Option<&'static str> {
+        match self {
+            Self::MustRegister => Some(Text::MustRegister.of(language)),
+            Self::MustUpdate => Some(Text::MustUpdate.of(language)),
+            Self::NotServed | Self::UpToDate | Self::NotKnown(_) => None,
+        }
+    }
+}
+
+impl fmt::Display for Registration {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotServed => f.write_str("no policy serves this user"),
+            Self::MustRegister => f.write_str("the user must register"),
+            Self::MustUpdate => f.write_str("the user must update the profile"),
+            Self::UpToDate => f.write_str("the user's profile is up to date"),
+            Self::NotKnown(why) => write!(f, "whether the user must register is not known: {why}"),
+        }
+    }
+}
+
+/// The wait until the next reminder, given the time since the last. `None` if reminders are turned off.
+#[must_use]
+pub fn due_in(settings: &Settings, since_last: Option<Duration>) -> Option<Duration> {
+    settings.reminders.map(|every| every.saturating_sub(since_last.unwrap_or(every)))
+}
+
+/// The part of the mirror's document that a client reads.
+#[derive(Deserialize)]
+struct Mirror {
+    realm: String,
+    policies: Vec<Policy>,
+}
+
+#[derive(Deserialize)]
+struct Policy {
+    scope: Vec<Served>,
+    requirements: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct Served {
+    allowed_groups: Vec<String>,
+    allowed_ous: Vec<String>,
+    denied_groups: Vec<String>,
+    denied_ous: Vec<String>,
+    #[serde(default)]
+    profile_attributes: Vec<String>,
+}
+
+/// Looks up a user by `name`, `DOMAIN\name` or UPN. With a `realm`, only that realm's mirror counts.
+///
+/// # Errors
+/// When the controller does not answer or refuses.
+pub fn registration(
+    directory: &mut dyn Directory,
+    account: &str,
+    realm: Option<&str>,
+) -> Result<Registration, DirectoryError> {
+    use Registration::NotKnown;
+    let domain = directory.domain()?;
+    let Some(mirror) = mirror(directory, &domain, realm)? else {
+        return Ok(NotKnown("the domain holds no mirror that this account may read"));
+    };
+    let Some(user) = find_user(directory, &domain, account)? else {
+        return Ok(NotKnown("the account is not found in the domain"));
+    };
+    for policy in &mirror.policies {
+        for served in &policy.scope {
+            if !serves(directory, &domain, served, &user)? {
+                continue;
+            }
+            let attributes: Vec<&str> = served.profile_attributes.iter().map(String::as_str).collect();
+            let Some(requirements) = policy.requirements.as_ref().filter(|_| !attributes.is_empty()) else {
+                return Ok(NotKnown("the realm does not say what it asks of a profile yet"));
+            };
+            let entry = directory.read(&user.dn, ANY, &attributes)?;
+            let held = attributes.iter().find_map(|name| entry.as_ref()?.values(name).next());
+            return Ok(judge(requirements, held));
+        }
+    }
+    Ok(Registration::NotServed)
+}
+
+/// Decides by the value of the profile attribute.
+fn judge(requirements: &str, held: Option<&[u8]>) -> Registration {
+    let Some(held) = held else { return Registration::MustRegister };
+    match String::from_utf8_lossy(held).splitn(3, ':').collect::<Vec<_>>()[..] {
+        ["pq2", digest, _] if digest == requirements => Registration::UpToDate,
+        ["pq2", _, _] => Registration::MustUpdate,
+        ["pq1", _] => Registration::NotKnown("the profile does not say under which requirements it was made"),
+        _ => Registration::NotKnown("the attribute holds something else than a profile"),
+    }
+}
+
+fn mirror(
+    directory: &mut dyn Directory,
+    domain: &str,
+    realm: Option<&str>,
+) -> Result<Option<Mirror>, DirectoryError> {
+    let search = Search { base: domain, scope: Scope::Subtree, filter: MIRROR, attributes: &["cn"] };
+    for found in directory.search(search)? {
+        if is_below_an_account(directory, &found.dn, domain)? {
+            continue;
+        }
+        let entry = directory.read(&found.dn, ANY, &[DOCUMENT])?;
+        let document = entry.and_then(|entry| chunks::join(&entry.values(DOCUMENT).collect::<Vec<_>>()));
+        let mirror = document.and_then(|document| serde_json::from_slice::<Mirror>(&document).ok());
+        if mirror
+            .as_ref()
+            .is_some_and(|mirror| realm.is_none_or(|realm| realm.eq_ignore_ascii_case(&mirror.realm)))
+        {
+            return Ok(mirror);
+        }
+    }
+    Ok(None)
+}
+
+/// Any computer can create objects below its account, and hide that account. So all above the object must be seen.
+fn is_below_an_account(
+    directory: &mut dyn Directory,
+    dn: &str,
+    domain: &str,
+) -> Result<bool, DirectoryError> {
+    for above in ancestors(dn).take_while(|above| !above.eq_ignore_ascii_case(domain)) {
+        let entry = directory.read(above, ANY, &["objectClass"])?;
+        if entry
+            .is_none_or(|entry| entry.texts("objectClass").any(|class| class.eq_ignore_ascii_case("user")))
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The DNs above this one, the nearest first.
+fn ancestors(dn: &str) -> impl Iterator<Item = &str> {
+    let mut is_escaped = false;
+    dn.char_indices().filter_map(move |(at, letter)| {
+        let separates = letter == ',' && !is_escaped;
+        is_escaped = letter == '\\' && !is_escaped;
+        dn.get(at + 1..).filter(|_| separates).map(str::trim_start)
+    })
+}
+
+fn is_within(dn: &str, container: &str) -> bool {
+    let container = container.to_lowercase();
+    std::iter::once(dn).chain(ancestors(dn)).any(|above| above.to_lowercase() == container)
+}
+
+fn find_user(
+    directory: &mut dyn Directory,
+    domain: &str,
+    account: &str,
+) -> Result<Option<Entry>, DirectoryError> {
+    let names = match account.rsplit_once('@') {
+        None => vec![("sAMAccountName", account.rsplit('\\').next().unwrap_or_default())],
+        Some((name, suffix))
+            if format!("DC={}", suffix.replace('.', ",DC=")).eq_ignore_ascii_case(domain) =>
+        {
+            vec![("userPrincipalName", account), ("sAMAccountName", name)]
+        }
+        Some(_) => vec![("userPrincipalName", account)],
+    };
+    for (attribute, name) in names.into_iter().filter(|(_, name)| !name.is_empty()) {
+        let filter = format!("(&{USER}({attribute}={}))", escaped(name));
+        let attributes = &["objectSid", "primaryGroupID"];
+        let search = Search { base: domain, scope: Scope::Subtree, filter: &filter, attributes };
+        if let Ok([user]) = <[Entry; 1]>::try_from(directory.search(search)?) {
+            return Ok(Some(user));
+        }
+    }
+    Ok(None)
+}
+
+/// As the realm decides: a denied group or OU that is gone keeps everybody out. Those of other domains do not count.
+fn serves(
+    directory: &mut dyn Directory,
+    domain: &str,
+    served: &Served,
+    user: &Entry,
+) -> Result<bool, DirectoryError> {
+    let own = |name: &&String| is_within(name, domain);
+    let mut belongs = |groups: &[String], ous: &[String]| {
+        let mut all = Vec::new();
+        for group in groups.iter().filter(own) {
+            all.push(is_member(directory, domain, user, group)?);
+        }
+        for ou in ous.iter().filter(own) {
+            // The controller returns the name in its own spelling.
+            all.push(directory.read(ou, ANY, &["objectGUID"])?.map(|ou| is_within(&user.dn, &ou.dn)));
+        }
+        Ok::<_, DirectoryError>(all)
+    };
+    Ok(belongs(&served.allowed_groups, &served.allowed_ous)?.contains(&Some(true))
+        && belongs(&served.denied_groups, &served.denied_ous)?.iter().all(|is_in| *is_in == Some(false)))
+}
+
+/// Directly, through other groups, or through the primary group. `None` if there is no such group.
+fn is_member(
+    directory: &mut dyn Directory,
+    domain: &str,
+    user: &Entry,
+    group: &str,
+) -> Result<Option<bool>, DirectoryError> {
+    let Some(group) = directory.read(group, ANY, &["objectSid"])? else { return Ok(None) };
+    let chain = format!("(memberOf:1.2.840.113556.1.4.1941:={})", escaped(&group.dn));
+    // Where the user's `memberOf` may not be read, the group's `member` still shows a direct member.
+    let listed = format!("(member={})", escaped(&user.dn));
+    if directory.read(&user.dn, &chain, &["cn"])?.is_some()
+        || directory.read(&group.dn, &listed, &["cn"])?.is_some()
+    {
+        return Ok(Some(true));
+    }
+    let Some(primary) = primary_group(user) else { return Ok(Some(false)) };
+    if group.values("objectSid").any(|sid| sid == primary) {
+        return Ok(Some(true));
+    }
+    let filter = format!("(&(objectSid={}){chain})", escaped(primary));
+    let search = Search { base: domain, scope: Scope::Subtree, filter: &filter, attributes: &["cn"] };
+    Ok(Some(!directory.search(search)?.is_empty()))
+}
+
+/// Its SID is the user's with another relative id, which is the last four bytes (MS-DTYP 2.4.2.2).
+fn primary_group(user: &Entry) -> Option<Vec<u8>> {
+    let (domain, _) = user.values("objectSid").next()?.split_last_chunk::<4>()?;
+    Some([domain, &user.text("primaryGroupID")?.parse::<u32>().ok()?.to_le_bytes()].concat())
+}

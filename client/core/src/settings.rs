@@ -1,0 +1,325 @@
+//! The settings of a client: the values of our administrative template (`ops/admx`).
+//!
+//! A platform reads them into [`Values`], from TOML or from the registry. All checks are here.
+
+use crate::language::{Language, Texts};
+use crate::log::Level;
+use crate::texts::Text;
+use passquorum_text::with_lookalike;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use std::time::Duration;
+use uuid::Uuid;
+
+/// Every value of the template. A test compares this list with the template.
+pub const NAMES: [&str; 23] = [
+    "SelfServiceUrl",
+    "OverrideUrl",
+    "RealmAffinity",
+    "MaximumConnectionAttempts",
+    "CredentialProviderGuid",
+    "SeparateTile",
+    "RefreshIntervalMinutes",
+    "EnableProxy",
+    "ProxyServer",
+    "ProxyScriptUrl",
+    "ProxyBypass",
+    "ProxyDirectFallback",
+    "DesktopShortcut",
+    "StartMenuShortcut",
+    "ToastRecurrenceMinutes",
+    "TileTexts",
+    "LinkTexts",
+    "OfflineResetButton",
+    "OfflineResetTexts",
+    "SharedSecretReaders",
+    "ToastEnabled",
+    "LogLevel",
+    "LogFolder",
+];
+
+/// The names that are subkeys in the registry, and become a [`Value::Table`].
+pub const TABLES: [&str; 4] = ["TileTexts", "LinkTexts", "OfflineResetTexts", "SharedSecretReaders"];
+
+/// How many URLs a client tries, unless group policy sets another number.
+pub const ATTEMPTS: u32 = 5;
+/// The default of both intervals.
+const MINUTES: u32 = 5;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Value {
+    Text(String),
+    /// A switch is 1 or 0, as in the registry.
+    Number(i64),
+    /// Texts by name.
+    Table(BTreeMap<String, String>),
+    /// Of a type that no setting has.
+    Other,
+}
+
+/// The values that are set, by their names in [`NAMES`].
+pub type Values = BTreeMap<String, Value>;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Settings {
+    /// Used when no service connection point can be read.
+    pub url: Option<String>,
+    /// Used instead of any service connection point.
+    pub override_url: Option<String>,
+    /// Only points of this realm are used.
+    pub affinity: Option<String>,
+    /// How many URLs are tried.
+    pub attempts: u32,
+    /// Whether and how a proxy is used.
+    pub proxy: Option<ProxySettings>,
+    /// How often settings and points are read again.
+    pub refresh: Duration,
+    /// The credential provider whose tile shows the link, if not that for passwords.
+    pub credential_provider: Option<Uuid>,
+    pub separate_tile: bool,
+    pub desktop_shortcut: bool,
+    pub start_menu_shortcut: bool,
+    /// The time between two reminders. `None` if they are turned off.
+    pub reminders: Option<Duration>,
+    pub offline_reset: bool,
+    pub tile_texts: Texts,
+    pub link_texts: Texts,
+    pub offline_texts: Texts,
+    pub log_level: Level,
+    /// `None` for the platform's own.
+    pub log_folder: Option<PathBuf>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ProxySettings {
+    pub place: ProxyPlace,
+    /// Hosts that are reached without the proxy. `*` matches any text.
+    pub bypass: Vec<String>,
+    /// Whether the client connects directly when the proxy cannot be reached.
+    pub direct_fallback: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ProxyPlace {
+    /// `http://HOST:PORT` or `HOST:PORT`.
+    Server(String),
+    /// The address of a proxy script.
+    Script(String),
+    /// Group policy enables a proxy but does not name it.
+    Unnamed,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self::of(&Values::new()).0
+    }
+}
+
+/// What is wrong with a settings file or a value.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum SettingsError {
+    #[error("it is not TOML: {0}")]
+    Form(String),
+    #[error("{0}: the template has no such value")]
+    Unknown(String),
+    /// A value has the wrong type.
+    #[error("{0}: use {1}")]
+    Kind(&'static str, &'static str),
+}
+
+impl Settings {
+    /// The settings, and what is wrong with the values. A wrong value has its default.
+    #[must_use]
+    pub fn of(values: &Values) -> (Self, Vec<SettingsError>) {
+        let unknown = values.keys().filter(|name| !NAMES.contains(&name.as_str()));
+        let mut read = Reader { values, errors: unknown.cloned().map(SettingsError::Unknown).collect() };
+        let recurrence = read.minutes("ToastRecurrenceMinutes");
+        let settings = Self {
+            attempts: read
+                .number("MaximumConnectionAttempts", 100, "a number from 1 to 100")
+                .unwrap_or(ATTEMPTS),
+            url: read.text("SelfServiceUrl"),
+            override_url: read.text("OverrideUrl"),
+            affinity: read.text("RealmAffinity"),
+            proxy: read.proxy(),
+            refresh: read.minutes("RefreshIntervalMinutes"),
+            credential_provider: read.parsed("CredentialProviderGuid", "a GUID", |text| text.parse().ok()),
+            separate_tile: read.is_on("SeparateTile"),
+            desktop_shortcut: read.is_on("DesktopShortcut"),
+            start_menu_shortcut: read.is_on("StartMenuShortcut"),
+            reminders: read.switch("ToastEnabled").unwrap_or(true).then_some(recurrence),
+            offline_reset: read.is_on("OfflineResetButton"),
+            tile_texts: read.texts("TileTexts"),
+            link_texts: read.texts("LinkTexts"),
+            offline_texts: read.texts("OfflineResetTexts"),
+            log_level: read.parsed("LogLevel", Level::NAMES, Level::named).unwrap_or_default(),
+            log_folder: read.text("LogFolder").map(PathBuf::from),
+        };
+        (settings, read.errors)
+    }
+
+    /// Reads the text of a settings file.
+    ///
+    /// # Errors
+    /// The text is not TOML, a value is not in the template, or a value has the wrong type.
+    pub fn read(text: &str) -> Result<Self, SettingsError> {
+        let (settings, errors) = Self::of(&values_of_text(text)?);
+        errors.into_iter().next().map_or(Ok(settings), Err)
+    }
+
+    /// Reads a settings file in UTF-8, UTF-16 or Windows-1252.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn read_bytes(bytes: &[u8]) -> Result<Self, SettingsError> {
+        let decoded = passquorum_text::decode(bytes).map_err(|why| SettingsError::Form(why.to_string()))?;
+        Self::read(&decoded.text)
+    }
+
+    #[must_use]
+    pub fn tile_text(&self, language: &Language) -> &str {
+        self.tile_texts.pick(language).unwrap_or(Text::Link.of(language))
+    }
+
+    #[must_use]
+    pub fn link_text(&self, language: &Language) -> &str {
+        self.link_texts.pick(language).unwrap_or(Text::Link.of(language))
+    }
+
+    #[must_use]
+    pub fn offline_text(&self, language: &Language) -> &str {
+        self.offline_texts.pick(language).unwrap_or(Text::OfflineReset.of(language))
+    }
+}
+
+fn values_of_text(text: &str) -> Result<Values, SettingsError> {
+    let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
+        SettingsError::Form(with_lookalike(&error.to_string(), text, error.span().unwrap_or_default().start))
+    })?;
+    let value = |value| match value {
+        toml::Value::String(text) => Value::Text(text),
+        toml::Value::Integer(number) => Value::Number(number),
+        toml::Value::Boolean(is_on) => Value::Number(is_on.into()),
+        toml::Value::Table(table) => {
+            let texts = table.into_iter().map(|(name, text)| Some((name, text.as_str()?.to_owned())));
+            texts.collect::<Option<_>>().map_or(Value::Other, Value::Table)
+        }
+        _ => Value::Other,
+    };
+    Ok(table.into_iter().map(|(name, any)| (name, value(any))).collect())
+}
+
+/// Splits a list of hosts at its semicolons.
+#[must_use]
+pub fn bypass(list: &str) -> Vec<String> {
+    list.split(';').map(|host| host.trim().to_ascii_lowercase()).filter(|host| !host.is_empty()).collect()
+}
+
+struct Reader<'v> {
+    values: &'v Values,
+    errors: Vec<SettingsError>,
+}
+
+impl Reader<'_> {
+    fn take<T>(
+        &mut self,
+        name: &'static str,
+        kind: &'static str,
+        read: impl Fn(&Value) -> Option<T>,
+    ) -> Option<T> {
+        let taken = read(self.values.get(name)?);
+        if taken.is_none() {
+            self.errors.push(SettingsError::Kind(name, kind));
+        }
+        taken
+    }
+
+    /// An empty text counts as not set.
+    fn parsed<T>(
+        &mut self,
+        name: &'static str,
+        kind: &'static str,
+        parse: fn(&str) -> Option<T>,
+    ) -> Option<T> {
+        let read = |value: &Value| match value {
+            Value::Text(text) if text.trim().is_empty() => Some(None),
+            Value::Text(text) => parse(text.trim()).map(Some),
+            _ => None,
+        };
+        self.take(name, kind, read).flatten()
+    }
+
+    fn text(&mut self, name: &'static str) -> Option<String> {
+        self.parsed(name, "a text", |text| Some(text.to_owned()))
+    }
+
+    fn number(&mut self, name: &'static str, most: u32, kind: &'static str) -> Option<u32> {
+        self.take(name, kind, |value| match value {
+            Value::Number(number) => u32::try_from(*number).ok().filter(|number| (1..=most).contains(number)),
+            _ => None,
+        })
+    }
+
+    fn minutes(&mut self, name: &'static str) -> Duration {
+        Duration::from_mins(self.number(name, 1440, "a number from 1 to 1440").unwrap_or(MINUTES).into())
+    }
+
+    fn switch(&mut self, name: &'static str) -> Option<bool> {
+        self.take(name, "true or false", |value| match value {
+            Value::Number(number @ (0 | 1)) => Some(*number == 1),
+            _ => None,
+        })
+    }
+
+    fn is_on(&mut self, name: &'static str) -> bool {
+        self.switch(name).unwrap_or(false)
+    }
+
+    fn texts(&mut self, name: &'static str) -> Texts {
+        let read = |value: &Value| match value {
+            Value::Table(table) => Some(Texts::of(table)),
+            _ => None,
+        };
+        self.take(name, "texts by language, such as { en = \"Help\", de = \"Hilfe\" }", read)
+            .unwrap_or_default()
+    }
+
+    fn proxy(&mut self) -> Option<ProxySettings> {
+        if !self.is_on("EnableProxy") {
+            return None;
+        }
+        let place = match (self.text("ProxyServer"), self.text("ProxyScriptUrl")) {
+            (Some(server), _) => ProxyPlace::Server(server),
+            (None, Some(script)) => ProxyPlace::Script(script),
+            (None, None) => ProxyPlace::Unnamed,
+        };
+        let bypass = self.text("ProxyBypass").map(|list| bypass(&list)).unwrap_or_default();
+        Some(ProxySettings { place, bypass, direct_fallback: self.is_on("ProxyDirectFallback") })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_has_the_values_of_the_template_and_no_others() {
+        let text = "OverrideUrl = ' https://a/PMUser/ '\nEnableProxy = 1\nProxyServer = 'http://p:8080'\n\
+                    ProxyBypass = '*.Corp; b'\nTileTexts = { en = 'x' }\nMaximumConnectionAttempts = 3\n";
+        let settings = Settings::read(text).unwrap();
+        assert_eq!(settings.override_url.as_deref(), Some("https://a/PMUser/"));
+        assert_eq!(settings.attempts, 3);
+        let proxy = settings.proxy.unwrap();
+        assert_eq!(proxy.place, ProxyPlace::Server("http://p:8080".to_owned()));
+        assert_eq!((proxy.bypass, proxy.direct_fallback), (vec!["*.corp".to_owned(), "b".to_owned()], false));
+        assert_eq!(Settings::read("ProxyServer = 'p:1'").unwrap(), Settings::default(), "it is not enabled");
+        for (bad, what) in [
+            ("Nonsense = 1", "Nonsense: the template has no such value"),
+            ("OverrideUrl = 5", "OverrideUrl: use a text"),
+            ("MaximumConnectionAttempts = 0", "MaximumConnectionAttempts: use a number from 1 to 100"),
+            ("EnableProxy = 'yes'", "EnableProxy: use true or false"),
+        ] {
+            assert_eq!(Settings::read(bad).unwrap_err().to_string(), what);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! What a client keeps on its disk. Each file is replaced whole and durably, so a crash leaves the old or the new.
+
+use crate::choice;
+use crate::settings::Settings;
+use crate::target::Target;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use std::fs::{self, File, OpenOptions};
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use zeroize::Zeroizing;
+
+const FORMAT: u32 = 1;
+
+#[derive(Debug, thiserror::Error)]
+pub enum StoreError {
+    #[error("cannot use {path}: {1}; check the rights and the free space", path = .0.display())]
+    Io(PathBuf, #[source] io::Error),
+    #[error("{path} is damaged; connect the computer to the domain, and the client replaces it", path = .0.display())]
+    Damaged(PathBuf),
+    #[error("{path} has format {1}, which a newer client wrote; upgrade the client or delete the file", path = .0.display())]
+    Newer(PathBuf, u32),
+}
+
+/// What the last sync learnt about the site. Every user may read it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Remembered {
+    /// The URLs of the usable points, in order.
+    pub point_urls: Vec<String>,
+    /// The realm of the first of these points that names one.
+    pub realm: Option<String>,
+    /// When the points were read, in seconds since 1970.
+    pub synced: u64,
+}
+
+impl Remembered {
+    /// The URLs to try, in order. All begin with `https://` or `http://`.
+    #[must_use]
+    pub fn urls(&self, settings: &Settings) -> Vec<String> {
+        let urls = choice::urls(settings, &self.point_urls).into_iter().flat_map(|(_, urls)| urls);
+        urls.filter(|url| Target::parse(url).is_some()).collect()
+    }
+}
+
+#[derive(Debug, Clone)]
+pub struct Store {
+    folder: PathBuf,
+    public: PathBuf,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Versioned<T> {
+    format: u32,
+    content: T,
+}
+
+/// The files of the private folder. No other process reads or writes them while this exists.
+pub(crate) struct Locked<'s> {
+    folder: &'s Path,
+    _lock: File,
+}
+
+impl Store {
+    /// `folder` holds the keys. On Windows the caller must create it so that only the system can use it. `public` is
+    /// the file of [`Remembered`], in another folder. Touches no file yet.
+    pub fn new(folder: impl Into<PathBuf>, public: impl Into<PathBuf>) -> Self {
+        Self { folder: folder.into(), public: public.into() }
+    }
+
+    /// Needs no rights and no lock. Empty before the first sync.
+    ///
+    /// # Errors
+    /// When the file cannot be read.
+    pub fn remembered(&self) -> Result<Remembered, StoreError> {
+        Ok(load(&self.public)?.unwrap_or_default())
+    }
+
+    pub(crate) fn remember(&self, remembered: &Remembered) -> Result<(), StoreError> {
+        save(&self.public, remembered, Readers::All)
+    }
+
+    /// Never hold this while waiting for a person or the network.
+    pub(crate) fn lock(&self) -> Result<Locked<'_>, StoreError> {
+        Ok(Locked { folder: &self.folder, _lock: self.lock_file("state.lock")? })
+    }
+
+    /// Keeps a second sync waiting, but no logon.
+    pub(crate) fn lock_for_sync(&self) -> Result<File, StoreError> {
+        self.lock_file("sync.lock")
+    }
+
+    fn lock_file(&self, name: &str) -> Result<File, StoreError> {
+        let path = self.folder.join(name);
+        make_folder_of(&path, Readers::Owner)
+            .and_then(|()| lock(&path))
+            .map_err(|why| StoreError::Io(path, why))
+    }
+}
+
+impl Locked<'_> {
+    pub(crate) fn load<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+        load(&self.folder.join(name))
+    }
+
+    pub(crate) fn save(&self, name: &str, content: &impl Serialize) -> Result<(), StoreError> {
+        save(&self.folder.join(name), content, Readers::Owner)
+    }
+}
+
+fn load<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, StoreError> {
+    let bytes = match fs::read(path) {
+        Ok(bytes) => Zeroizing::new(bytes),
+        Err(why) if why.kind() == io::ErrorKind::NotFound => return Ok(None),
+        Err(why) => return Err(StoreError::Io(path.to_owned(), why)),
+    };
+    // The parser's error could quote a key.
+    let damaged = |_| StoreError::Damaged(path.to_owned());
+    match serde_json::from_slice::<Versioned<serde::de::IgnoredAny>>(&bytes).map_err(damaged)?.format {
+        ..=FORMAT => Ok(Some(serde_json::from_slice::<Versioned<T>>(&bytes).map_err(damaged)?.content)),
+        newer => Err(StoreError::Newer(path.to_owned(), newer)),
+    }
+}
+
+fn save(path: &Path, content: &impl Serialize, readers: Readers) -> Result<(), StoreError> {
+    let write = || {
+        // Large enough never to grow, which would leave a copy of the keys behind.
+        let mut bytes = Zeroizing::new(Vec::with_capacity(8192));
+        serde_json::to_writer(&mut *bytes, &Versioned { format: FORMAT, content })?;
+        make_folder_of(path, readers)?;
+        let draft = path.with_extension("new");
+        // A crash may have left one.
+        fs::remove_file(&draft).ok();
+        let mut file = options(readers).write(true).create_new(true).open(&draft)?;
+        allow(&draft, readers.mode() & 0o666)?;
+        file.write_all(&bytes)?;
+        file.sync_all()?;
+        drop(file);
+        fs::rename(&draft, path)?;
+        sync_name(path)
+    };
+    write().map_err(|why| StoreError::Io(path.to_owned(), why))
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Readers {
+    Owner,
+    All,
+}
+
+impl Readers {
+    fn mode(self) -> u32 {
+        match self {
+            Self::Owner => 0o700,
+            Self::All => 0o755,
+        }
+    }
+}
+
+/// The lock ends when the file is closed, also by a crash.
+pub(crate) fn lock(path: &Path) -> io::Result<File> {
+    let file = options(Readers::Owner).write(true).create(true).truncate(false).open(path)?;
+    file.lock()?;
+    Ok(file)
+}
+
+pub(crate) fn make_folder_of(file: &Path, readers: Readers) -> io::Result<()> {
+    let Some(folder) = file.parent().filter(|folder| !folder.is_dir()) else { return Ok(()) };
+    fs::create_dir_all(folder)?;
+    allow(folder, readers.mode())
+}
+
+#[cfg(unix)]
+pub(crate) fn options(readers: Readers) -> OpenOptions {
+    let mut options = OpenOptions::new();
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, readers.mode() & 0o666);
+    options
+}
+
+/// Sets the mode whatever the umask is.
+#[cfg(unix)]
+fn allow(path: &Path, mode: u32) -> io::Result<()> {
+    fs::set_permissions(path, std::os::unix::fs::PermissionsExt::from_mode(mode))
+}
+
+#[cfg(unix)]
+fn sync_name(path: &Path) -> io::Result<()> {
+    path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
+}
+
+/// On Windows a file inherits the rights of its folder.
+#[cfg(not(unix))]
+pub(crate) fn options(_: Readers) -> OpenOptions {
+    OpenOptions::new()
+}
+
+#[cfg(not(unix))]
+fn allow(_: &Path, _: u32) -> io::Result<()> {
+    Ok(())
+}
+
+/// Flushing a file on NTFS also writes the journal that holds its new name.
+#[cfg(not(unix))]
+fn sync_name(path: &Path) -> io::Result<()> {
+    OpenOptions::new().write(true).open(path)?.sync_all()
+}

@@ -1,0 +1,320 @@
+//! The periodic work while a controller can be reached: remember the site, enrol, and renew keys.
+//!
+//! A new key is stored, published beside the old one, taken into use, and then published alone. So the key in use is in
+//! the directory at every step, and the next sync goes on where a crash ended this one.
+
+use crate::Client;
+use crate::choice::{self, MAX_AGE, Rule};
+use crate::directory::{ANY, Directory, DirectoryError, Scope, Search, escaped};
+use crate::point::{self, Point};
+use crate::store::{Locked, Remembered, StoreError};
+use crate::target::Target;
+use passquorum_offline::keys::{PublicKey, SecretKey};
+use passquorum_offline::pairing::{Pairing, WeakKey};
+use passquorum_offline::record::{self, Enrolment, Keys, Offer};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use uuid::Uuid;
+use zeroize::Zeroize as _;
+
+const FILE: &str = "keys.json";
+const DAY: u64 = 24 * 60 * 60;
+const KEY_LIFE: u64 = 90 * DAY;
+
+#[derive(Debug, thiserror::Error)]
+pub enum SyncError {
+    #[error("cannot read the directory: {0}")]
+    Directory(#[from] DirectoryError),
+    #[error(
+        "cannot write {0}: {1}; the computer needs a writable controller, and the right to create objects below its account"
+    )]
+    Publish(String, #[source] DirectoryError),
+    #[error("the domain has no computer account {0}; join the computer to the domain again")]
+    NoAccount(String),
+    #[error("the key in {0} is not usable; rotate the realm's key")]
+    WeakKey(String),
+    #[error(transparent)]
+    Store(#[from] StoreError),
+    #[error("the system returns no time or no random bytes: {0}")]
+    Machine(#[from] std::io::Error),
+}
+
+/// What a sync did about offline reset.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    TurnedOff,
+    /// No usable point has a key. Keys that the computer has stay in use.
+    NotOffered,
+    Enrolled,
+    Renewed,
+    /// The directory did not show the computer's keys.
+    Repaired,
+    Unchanged,
+}
+
+impl std::fmt::Display for Outcome {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::TurnedOff => "offline reset is turned off; OfflineResetButton turns it on",
+            Self::NotOffered => "no usable service connection point offers offline reset",
+            Self::Enrolled => "enrolled for offline reset",
+            Self::Renewed => "renewed the key for offline reset",
+            Self::Repaired => "repaired the enrolment in the directory",
+            Self::Unchanged => "the enrolment for offline reset is up to date",
+        })
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Synced {
+    pub remembered: Remembered,
+    pub outcome: Outcome,
+}
+
+/// The enrolment in use. None of it is secret.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Status {
+    pub computer: String,
+    pub guid: Uuid,
+    pub realm: String,
+    pub keys: Keys,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct OwnKey {
+    secret: [u8; 32],
+    realm: String,
+    realm_key: PublicKey,
+    /// Where phones reach that realm's site.
+    pub(crate) origin: Option<String>,
+    made: u64,
+}
+
+impl Drop for OwnKey {
+    fn drop(&mut self) {
+        self.secret.zeroize();
+    }
+}
+
+impl OwnKey {
+    fn public(&self) -> Keys {
+        Keys { computer: SecretKey::from_bytes(self.secret).public(), realm: self.realm_key, made: self.made }
+    }
+
+    pub(crate) fn pairing(&self, computer: Uuid) -> Result<Pairing, WeakKey> {
+        Pairing::at_computer(computer, &SecretKey::from_bytes(self.secret), &self.realm_key)
+    }
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct OwnKeys {
+    pub(crate) guid: Uuid,
+    /// The account's name without `$`.
+    pub(crate) computer: String,
+    pub(crate) current: Option<OwnKey>,
+    /// Stored, but perhaps not published.
+    next: Option<OwnKey>,
+}
+
+impl OwnKeys {
+    pub(crate) fn load(files: &Locked<'_>) -> Result<Self, StoreError> {
+        Ok(files.load(FILE)?.unwrap_or_default())
+    }
+}
+
+/// One sync's view of the computer's account.
+struct Account<'a> {
+    directory: &'a mut dyn Directory,
+    /// The DN of its point.
+    point: String,
+    program: &'a str,
+    now: u64,
+}
+
+impl Account<'_> {
+    fn keywords(&self, own: &OwnKeys, seen: u64) -> Vec<String> {
+        let keys = own.next.iter().chain(&own.current).map(OwnKey::public).collect();
+        Enrolment { keys, client: self.program.to_owned(), seen }.keywords()
+    }
+
+    fn publish(&mut self, own: &OwnKeys) -> Result<(), SyncError> {
+        let keywords = self.keywords(own, self.now);
+        let written = self.directory.write_keywords(&self.point, record::CLASS, &keywords);
+        written.map_err(|why| SyncError::Publish(self.point.clone(), why))
+    }
+
+    fn published(&mut self) -> Result<Vec<String>, DirectoryError> {
+        let entry = self.directory.read(&self.point, ANY, &["keywords"])?;
+        Ok(entry.iter().flat_map(|entry| entry.texts("keywords")).map(str::to_owned).collect())
+    }
+
+    /// Writes only what differs, and the time once a day. Returns whether the keys differed.
+    fn refresh(&mut self, own: &OwnKeys) -> Result<bool, SyncError> {
+        let published = self.published()?;
+        let (keys, seen) = Enrolment::read(&published).map(|read| (read.keys, read.seen)).unwrap_or_default();
+        let is_same = BTreeSet::from_iter(published) == BTreeSet::from_iter(self.keywords(own, seen));
+        if !is_same || self.now.abs_diff(seen) >= DAY {
+            self.publish(own)?;
+        }
+        Ok(!keys.into_iter().eq(own.current.iter().map(OwnKey::public)))
+    }
+}
+
+impl Client<'_> {
+    /// `account` is the name of the computer's account, with or without `$`. `program` is such as `linux 0.1.0`.
+    ///
+    /// # Errors
+    /// When the directory or the disk fails. What worked before still works. The error is logged.
+    pub fn sync(
+        &self,
+        directory: &mut dyn Directory,
+        account: &str,
+        program: &str,
+    ) -> Result<Synced, SyncError> {
+        let synced = self.sync_unlogged(directory, account.trim_end_matches('$'), program);
+        match synced.as_ref().map(|synced| synced.outcome) {
+            Ok(outcome @ (Outcome::Enrolled | Outcome::Renewed | Outcome::Repaired)) => {
+                self.log.info(outcome)
+            }
+            Ok(outcome @ Outcome::NotOffered) => self.log.warning(outcome),
+            Ok(outcome) => self.log.detail(outcome),
+            Err(error) => self.log.error(error),
+        }
+        synced
+    }
+
+    /// `None` if the computer is not enrolled.
+    ///
+    /// # Errors
+    /// When the keys cannot be read.
+    pub fn status(&self) -> Result<Option<Status>, StoreError> {
+        let OwnKeys { guid, computer, current, .. } = OwnKeys::load(&self.store.lock()?)?;
+        Ok(current.map(|key| Status { computer, guid, realm: key.realm.clone(), keys: key.public() }))
+    }
+
+    fn sync_unlogged(
+        &self,
+        directory: &mut dyn Directory,
+        name: &str,
+        program: &str,
+    ) -> Result<Synced, SyncError> {
+        let _only_one = self.store.lock_for_sync()?;
+        let now = self.machine.now()?.calendar;
+        let domain = directory.domain()?;
+        let points = point::all(directory, &domain)?;
+        let affinity = self.settings.affinity.as_deref();
+        let rule = Rule { affinity, now: Duration::from_secs(now), max_age: MAX_AGE };
+        for point in &points {
+            self.log.detail(format_args!("point {}: {:?}", point.dn, rule.judge(point)));
+        }
+        let taken = rule.choose(&points);
+        let mut point_urls = choice::urls_of(&taken);
+        point_urls.retain(|url| Target::parse(url).is_some());
+        let realm = taken.iter().find_map(|point| point.realm.clone());
+        let remembered = Remembered { point_urls, realm, synced: now };
+        self.store.remember(&remembered)?;
+
+        let loaded = OwnKeys::load(&self.store.lock()?);
+        let mut own = match loaded {
+            Err(error @ StoreError::Damaged(_)) => {
+                self.log.warning(error);
+                OwnKeys::default()
+            }
+            other => other?,
+        };
+        if !self.settings.offline_reset && own.guid.is_nil() {
+            return Ok(Synced { remembered, outcome: Outcome::TurnedOff });
+        }
+        let (dn, guid, computer) = find_account(directory, &domain, name)?;
+        let mut account = Account { directory, point: format!("CN={},{dn}", record::NAME), program, now };
+        if !self.settings.offline_reset {
+            account.publish(&OwnKeys::default())?;
+            self.save(&OwnKeys::default())?;
+            self.log.info("withdrew the enrolment, since offline reset is turned off");
+            return Ok(Synced { remembered, outcome: Outcome::TurnedOff });
+        }
+        if (own.guid, &own.computer) != (guid, &computer) {
+            // Keys are bound to the account: one that was created again needs new ones.
+            own = OwnKeys { guid, computer, ..if own.guid == guid { own } else { OwnKeys::default() } };
+            self.save(&own)?;
+        }
+        Ok(Synced { remembered, outcome: self.enrol(&mut account, &mut own, &taken)? })
+    }
+
+    fn enrol(
+        &self,
+        account: &mut Account<'_>,
+        own: &mut OwnKeys,
+        taken: &[&Point],
+    ) -> Result<Outcome, SyncError> {
+        let bound = own.current.as_ref().or(own.next.as_ref()).map(|key| key.realm.as_str());
+        let Some((point, realm, offer)) = offered(taken, bound) else {
+            if own.current.is_some() {
+                account.refresh(own)?;
+            }
+            return Ok(Outcome::NotOffered);
+        };
+        let now = account.now;
+        let fits = |key: &OwnKey| {
+            key.realm == realm && key.realm_key == offer.key && now.abs_diff(key.made) < KEY_LIFE
+        };
+        let origins = offer.origin.iter().chain(&point.urls);
+        let origin = origins.filter_map(|url| Target::parse(url)).map(|target| target.origin()).next();
+        if let Some(current) = own.current.as_mut().filter(|key| fits(key)) {
+            if current.origin != origin || own.next.is_some() {
+                (current.origin, own.next) = (origin, None);
+                self.save(own)?;
+            }
+            return Ok(if account.refresh(own)? { Outcome::Repaired } else { Outcome::Unchanged });
+        }
+        if !own.next.as_ref().is_some_and(fits) {
+            let mut key =
+                OwnKey { secret: [0; 32], realm: realm.to_owned(), realm_key: offer.key, origin, made: now };
+            self.machine.random(&mut key.secret)?;
+            key.pairing(own.guid).map_err(|_| SyncError::WeakKey(point.dn.clone()))?;
+            own.next = Some(key);
+            self.save(own)?;
+        }
+        account.publish(own)?;
+        let former = std::mem::replace(&mut own.current, own.next.take());
+        self.save(own)?;
+        if former.is_none() {
+            return Ok(Outcome::Enrolled);
+        }
+        account.publish(own)?;
+        Ok(Outcome::Renewed)
+    }
+
+    fn save(&self, own: &OwnKeys) -> Result<(), StoreError> {
+        self.store.lock()?.save(FILE, own)
+    }
+}
+
+/// The newest offer. A computer stays with its realm as long as that has a usable point, even one without an offer.
+fn offered<'p>(taken: &[&'p Point], bound: Option<&str>) -> Option<(&'p Point, &'p str, &'p Offer)> {
+    let bound = bound.filter(|realm| taken.iter().any(|point| choice::belongs_to(point, realm)));
+    let mut points = taken.iter().filter(|point| bound.is_none_or(|realm| choice::belongs_to(point, realm)));
+    points.find_map(|point| Some((*point, point.realm.as_deref()?, point.offer.as_ref()?)))
+}
+
+/// DN, GUID and name of the computer's account.
+fn find_account(
+    directory: &mut dyn Directory,
+    domain: &str,
+    name: &str,
+) -> Result<(String, Uuid, String), SyncError> {
+    let account = format!("{name}$");
+    let filter = format!("(&(objectClass=computer)(sAMAccountName={}))", escaped(&account));
+    let attributes = &["objectGUID", "sAMAccountName"];
+    let found =
+        directory.search(Search { base: domain, scope: Scope::Subtree, filter: &filter, attributes })?;
+    let read = found.first().and_then(|entry| {
+        Some((
+            entry.dn.clone(),
+            entry.guid()?,
+            entry.text("sAMAccountName")?.trim_end_matches('$').to_owned(),
+        ))
+    });
+    read.ok_or(SyncError::NoAccount(account))
+}
