@@ -5,23 +5,19 @@
 //! [`Controller::open`], [`Opened::points`]. The points may be those of another product. The caller decides which point
 //! a client would take.
 
-pub mod registration;
-
 use crate::connection::names::{Names, NamesError};
 use crate::connection::{ConnectFault, Connection, Entry, tls};
 use crate::error::{self, Fault};
 use ldap3::Scope;
+use passquorum_client::directory::{self, Directory, DirectoryError, Search};
+use passquorum_client::point::{self, Point};
+use passquorum_client::reminder::{self, Registration};
 use passquorum_domain::directory::{AddressError, Server};
 use passquorum_domain::ports::DirectoryReason;
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
-
-/// The container of the points, below the domain.
-pub const CONTAINER: &str = "CN=One Identity,CN=System";
-/// The most points to read. Any account that may write there can add more, and would otherwise make the answer endless.
-const MOST: i32 = 500;
-const POINT: &str = "(objectClass=serviceConnectionPoint)";
+use tokio::runtime::Handle;
 
 /// The account that reads the domain, and the authorities that may sign a controller's certificate.
 pub struct Looker {
@@ -148,125 +144,90 @@ pub enum ReadError {
     Refused(String),
 }
 
-impl Opened {
-    pub(crate) fn connection(&self) -> &Connection {
-        &self.0
+impl ReadError {
+    fn of(fault: Fault) -> Self {
+        match fault {
+            Fault::Refused(result) => Self::Refused(error::refused("", "read", &result).to_string()),
+            Fault::NotDone | Fault::NoAnswer => Self::NoAnswer,
+            Fault::Because(reason) => Self::Refused(reason.to_string()),
+        }
     }
+}
 
+impl Opened {
     #[must_use]
     pub fn domain(&self) -> &str {
         self.0.domain()
     }
 
-    /// All service connection points below [`CONTAINER`], sorted by name.
+    /// All service connection points below [`point::CONTAINER`], sorted by name.
     ///
     /// # Errors
     /// When the container does not exist or cannot be read.
     pub async fn points(&self) -> Result<Vec<Point>, ReadError> {
-        let base = format!("{CONTAINER},{}", self.domain());
-        let found = self.0.search(&base, Scope::Subtree, POINT, &["cn", "keywords"], MOST).await;
+        let base = format!("{},{}", point::CONTAINER, self.domain());
+        let scope = directory::Scope::Subtree;
+        let found = search(
+            &self.0,
+            Search { base: &base, scope, filter: point::FILTER, attributes: point::ATTRIBUTES },
+        )
+        .await;
         let mut points: Vec<_> = match found {
             Ok(entries) => entries.iter().map(Point::of).collect(),
             Err(Fault::Refused(result)) if result.rc == 32 => return Err(ReadError::NoContainer(base)),
-            Err(Fault::Refused(result)) => {
-                return Err(ReadError::Refused(error::refused("", "read", &result).to_string()));
-            }
-            Err(Fault::NotDone | Fault::NoAnswer) => return Err(ReadError::NoAnswer),
-            Err(Fault::Because(reason)) => return Err(ReadError::Refused(reason.to_string())),
+            Err(fault) => return Err(ReadError::of(fault)),
         };
         points.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(points)
     }
-}
 
-/// A service connection point with the values of its `keywords`; a missing keyword is `None`.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Point {
-    pub dn: String,
-    pub name: String,
-    /// `CONFIGURATION.SERVER_URLS`, in the order of the attribute.
-    pub urls: Vec<String>,
-    /// `CONFIGURATION.TIME_STAMP`, unparsed.
-    pub stamp: Option<String>,
-    /// `VERSION.ProductVersion`.
-    pub version: Option<String>,
-    /// `passquorum.realm`, which only this product writes.
-    pub realm: Option<String>,
-    /// `passquorum.node`, which only this product writes.
-    pub node: Option<String>,
-}
-
-impl Point {
-    fn of(entry: &Entry) -> Self {
-        let mut point = Self::read(entry.texts("keywords").iter().map(String::as_str));
-        entry.dn().clone_into(&mut point.dn);
-        entry.text("cn").unwrap_or_default().clone_into(&mut point.name);
-        point
+    /// What a client would report to the user of this account.
+    ///
+    /// # Errors
+    /// When the domain controller does not answer or refuses.
+    pub async fn registration(
+        &self,
+        account: &str,
+        realm: Option<&str>,
+    ) -> Result<Registration, DirectoryError> {
+        let mut directory = Blocking { connection: self.0.clone(), runtime: Handle::current() };
+        let (account, realm) = (account.to_owned(), realm.map(str::to_owned));
+        let look = move || reminder::registration(&mut directory, &account, realm.as_deref());
+        tokio::task::spawn_blocking(look).await.map_err(|error| DirectoryError(error.to_string()))?
     }
+}
 
-    /// Reads keywords as `NAME=value` or `NAME: value`, with names in any case: the exact form that the replaced
-    /// product writes is not documented. Ignores other keywords.
-    #[must_use]
-    pub fn read<'k>(keywords: impl Iterator<Item = &'k str>) -> Self {
-        let mut point = Self::default();
-        for keyword in keywords {
-            let Some((name, value)) = keyword.split_once(['=', ':']) else { continue };
-            let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
-            let text = || Some(value.to_owned()).filter(|value| !value.is_empty());
-            match name.as_str() {
-                "configuration.server_urls" => {
-                    let urls = value.split([';', ',']).map(str::trim).filter(|url| !url.is_empty());
-                    point.urls.extend(urls.map(str::to_owned));
-                }
-                "configuration.time_stamp" => point.stamp = text(),
-                "version.productversion" => point.version = text(),
-                "passquorum.realm" => point.realm = text(),
-                "passquorum.node" => point.node = text(),
-                _ => {}
-            }
+async fn search(connection: &Connection, search: Search<'_>) -> Result<Vec<directory::Entry>, Fault> {
+    let Search { base, scope, filter, attributes } = search;
+    let scope = match scope {
+        directory::Scope::Object => Scope::Base,
+        directory::Scope::Children => Scope::OneLevel,
+        directory::Scope::Subtree => Scope::Subtree,
+    };
+    let most = i32::try_from(directory::MOST).unwrap_or(i32::MAX);
+    let converted = |entry: &Entry| {
+        let values =
+            |name: &&str| ((*name).to_owned(), entry.values(name).into_iter().map(<[u8]>::to_vec).collect());
+        directory::Entry::new(entry.dn().to_owned(), attributes.iter().map(values))
+    };
+    Ok(connection.search(base, scope, filter, attributes, most).await?.iter().map(converted).collect())
+}
+
+/// A connection for the client's own code, which is synchronous. It only reads.
+struct Blocking {
+    connection: Connection,
+    runtime: Handle,
+}
+
+impl Directory for Blocking {
+    fn search(&mut self, wanted: Search<'_>) -> Result<Vec<directory::Entry>, DirectoryError> {
+        match self.runtime.block_on(search(&self.connection, wanted)) {
+            Err(Fault::Refused(result)) if directory::NOT_HERE.contains(&result.rc) => Ok(Vec::new()),
+            found => found.map_err(|fault| DirectoryError(ReadError::of(fault).to_string())),
         }
-        point
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-
-    #[test]
-    fn keywords_are_read_in_either_form_and_any_case() {
-        let ours = Point::read(
-            [
-                "CONFIGURATION.SERVER_URLS=https://a.example/PMUser/;https://b.example:8443/PMUser/?x=1",
-                "CONFIGURATION.TIME_STAMP=2026-11-25T23:00:00Z",
-                "VERSION.ProductVersion=0.1.0",
-                "passquorum.realm=7",
-                "passquorum.node=2",
-            ]
-            .into_iter(),
-        );
-        assert_eq!(ours.urls, ["https://a.example/PMUser/", "https://b.example:8443/PMUser/?x=1"]);
-        assert_eq!(ours.stamp.as_deref(), Some("2026-11-25T23:00:00Z"));
-        assert_eq!((ours.version.as_deref(), ours.node.as_deref()), (Some("0.1.0"), Some("2")));
-        let theirs = Point::read(
-            [
-                "Configuration.Server_Urls: https://old.example/PMUser",
-                "VERSION.PRODUCTVERSION : 5.9",
-                "x",
-                "",
-            ]
-            .into_iter(),
-        );
-        assert_eq!(theirs.urls, ["https://old.example/PMUser"]);
-        assert_eq!((theirs.version.as_deref(), theirs.stamp, theirs.realm), (Some("5.9"), None, None));
     }
 
-    proptest! {
-        #[test]
-        fn any_keywords_are_read_without_a_panic(keywords in proptest::collection::vec(any::<String>(), 0..5)) {
-            let point = Point::read(keywords.iter().map(String::as_str));
-            prop_assert!(point.urls.iter().all(|url| !url.trim().is_empty()));
-        }
+    fn write_keywords(&mut self, dn: &str, _: &str, _: &[String]) -> Result<(), DirectoryError> {
+        Err(DirectoryError(format!("a diagnosis does not write {dn}")))
     }
 }

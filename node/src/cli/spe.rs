@@ -1,18 +1,16 @@
 //! Emulates a legacy client at the logon screen. It follows each step from the client's settings to the page, and
 //! reports what it found, what is wrong and how to fix it.
 //!
-//! Reading order: [`settings`] (the group policy settings), `choice` (which service connection point a client uses),
-//! [`walk`] (all steps), `proxy`, `connect` and `site` (one URL), [`report`] (the result).
+//! Settings and choices are those of our own clients ([`passquorum_client`]). Reading order: [`walk`] (all steps),
+//! `choice` (the report on the points), `proxy`, `connect` and `site` (one URL), [`report`] (the result).
 //!
 //! It changes nothing. It sends the account's password only to domain controllers whose certificate it trusts. It
 //! does not know the realm or its state, because a client does not either.
 
 pub mod report;
-pub mod settings;
 pub mod walk;
 
 mod choice;
 mod connect;
 mod proxy;
 mod site;
-mod target;

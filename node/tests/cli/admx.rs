@@ -1,6 +1,6 @@
 //! The administrative template is well-formed, complete, and has the same settings as the program.
 
-use passquorum_node::cli::spe::settings::NAMES;
+use passquorum_client::settings::NAMES;
 use roxmltree::{Document, Node};
 use std::collections::BTreeSet;
 
@@ -81,6 +81,7 @@ fn each_element_has_its_field_in_the_presentation_and_no_field_is_without() {
             "decimal" => "decimalTextBox",
             "boolean" => "checkBox",
             "list" => "listBox",
+            "enum" => "dropdownList",
             other => panic!("{other}: an element that this test does not know"),
         };
         let wanted: Vec<_> = elements.iter().map(|e| (field_of(e.tag_name().name()), of(e, "id"))).collect();

@@ -7,6 +7,7 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-text", &[]),
     ("passquorum-rules", &[]),
     ("passquorum-offline", &[]),
+    ("passquorum-client", &["passquorum-offline", "passquorum-text"]),
     ("passquorum-rules-browser", &["passquorum-rules"]),
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),
@@ -18,6 +19,7 @@ const OURS: &[(&str, &[&str])] = &[
         "passquorum-ad-sync",
         &[
             "passquorum-domain",
+            "passquorum-client",
             "passquorum-containment",
             "passquorum-rules",
             "passquorum-samr",
@@ -50,6 +52,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-rules",
             "passquorum-sites-engine",
             "passquorum-sites",
+            "passquorum-client",
             "passquorum-containment",
             "passquorum-text",
             "passquorum-allocator",

@@ -3,8 +3,8 @@
 use super::{Exit, Failure, answer, brought, plain, secret_input};
 use crate::cli::args::{DiagnoseArgs, SpeCommand};
 use crate::cli::spe::report::Report;
-use crate::cli::spe::settings::{ProxyPlace, ProxySettings, Settings, SettingsError};
 use crate::cli::spe::walk::{self, Domain, Start};
+use passquorum_client::settings::{ProxyPlace, ProxySettings, Settings, SettingsError};
 use passquorum_domain::types::time::Timestamp;
 use std::time::{SystemTime, UNIX_EPOCH};
 

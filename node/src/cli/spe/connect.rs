@@ -2,11 +2,12 @@
 //! first step that fails returns its fault.
 
 use super::report::{Fault, Stage};
-use super::target::Target;
 use crate::http::connection::ask;
 use bytes::Bytes;
 use http::{Request, Response};
 use http_body_util::Full;
+use passquorum_client::proxy::Way;
+use passquorum_client::target::Target;
 use passquorum_text::Certificates;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
@@ -40,13 +41,6 @@ pub(super) struct Problem {
 
 fn problem(stage: Stage, fault: Fault, saw: impl Into<String>) -> Problem {
     Problem { stage, fault, saw: saw.into() }
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Way {
-    Direct,
-    /// Through the proxy at this host and port.
-    Through(String, u16),
 }
 
 trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}

@@ -1,13 +1,10 @@
-//! Finds out whether a client uses a proxy, and which.
-//!
-//! A proxy script is JavaScript, which is not run here. Only its string literals such as `PROXY host:port` and
-//! `DIRECT` are read. If there is only one, every path of the script returns it. Otherwise the result is an
-//! assumption, and the report says so.
+//! Reports whether a client uses a proxy, and which. A proxy script is read but not run.
 
-use super::connect::{Net, Notes, Way};
+use super::connect::{Net, Notes};
 use super::report::{Fault, Report, Stage};
-use super::settings::{ProxyPlace, ProxySettings};
-use super::target::Target;
+use passquorum_client::proxy::{Route, Script, Way};
+use passquorum_client::settings::ProxySettings;
+use passquorum_client::target::Target;
 use std::path::Path;
 
 /// The connections that a client tries for a host, in order. If the settings allow none, the result is empty and the
@@ -19,29 +16,21 @@ pub(super) async fn ways(
     report: &mut Report,
 ) -> Vec<Way> {
     let Some(settings) = settings else { return vec![Way::Direct] };
-    if settings.bypass.iter().any(|pattern| matches(pattern, &target.host)) {
-        report.good(Stage::Proxy, None, format!("{} is reached without the proxy", target.host));
-        return vec![Way::Direct];
-    }
-    let mut ways = match &settings.place {
-        ProxyPlace::Server(server) => match place(server) {
-            Some((host, port)) => vec![Way::Through(host, port)],
-            None => {
-                let saw = format!("{server:?} does not contain a host and a port");
-                report.wrong(Stage::Proxy, None, Fault::ProxySettingsWrong, saw);
-                Vec::new()
-            }
-        },
-        ProxyPlace::Script(script) => match read(script, net).await {
+    let mut ways = match settings.route(target) {
+        Ok(Route::Bypassed) => {
+            report.good(Stage::Proxy, None, format!("{} is reached without the proxy", target.host));
+            return vec![Way::Direct];
+        }
+        Ok(Route::Server(host, port)) => vec![Way::Through(host, port)],
+        Ok(Route::Script(script)) => match read(script, net).await {
             Ok(text) => of_script(script, &text, report),
             Err(why) => {
                 report.wrong(Stage::Proxy, Some(script), Fault::ProxyScriptUnreadable, why);
                 Vec::new()
             }
         },
-        ProxyPlace::Unnamed => {
-            let saw = "a proxy is enabled, but group policy names neither a server nor a script";
-            report.wrong(Stage::Proxy, None, Fault::ProxySettingsWrong, saw);
+        Err(why) => {
+            report.wrong(Stage::Proxy, None, Fault::ProxySettingsWrong, why.to_string());
             Vec::new()
         }
     };
@@ -49,22 +38,6 @@ pub(super) async fn ways(
         ways.push(Way::Direct);
     }
     ways
-}
-
-/// In a pattern, `*` matches any text.
-fn matches(pattern: &str, host: &str) -> bool {
-    match pattern.split_once('*') {
-        None => pattern == host,
-        Some((before, after)) => host.strip_prefix(before).is_some_and(|rest| {
-            (0..=rest.len()).filter_map(|at| rest.get(at..)).any(|rest| matches(after, rest))
-        }),
-    }
-}
-
-/// Reads `http://HOST:PORT` or `HOST:PORT`.
-fn place(server: &str) -> Option<(String, u16)> {
-    let url = if server.contains("://") { server.to_owned() } else { format!("http://{server}") };
-    Target::parse(&url).filter(|target| !target.is_tls).map(|target| (target.host, target.port))
 }
 
 async fn read(script: &str, net: &Net) -> Result<String, String> {
@@ -80,14 +53,12 @@ async fn read(script: &str, net: &Net) -> Result<String, String> {
 }
 
 fn of_script(script: &str, text: &str, report: &mut Report) -> Vec<Way> {
-    let mut results = results(text);
-    results.dedup();
-    let through = |result: &String| result.to_ascii_uppercase().starts_with("PROXY");
-    let Some(taken) = results.iter().find(|result| through(result)).or_else(|| results.first()) else {
+    let Some(read) = Script::read(text) else {
         let saw = "the script contains neither PROXY host:port nor DIRECT";
         report.wrong(Stage::Proxy, Some(script), Fault::ProxyScriptUnreadable, saw);
         return Vec::new();
     };
+    let Script { results, taken } = &read;
     if results.iter().all(|result| result == taken) {
         report.good(Stage::Proxy, Some(script), format!("the script can only return {taken:?}"));
     } else {
@@ -97,44 +68,12 @@ fn of_script(script: &str, text: &str, report: &mut Report) -> Vec<Way> {
         );
         report.doubtful(Stage::Proxy, Some(script), Fault::ProxyScriptAssumed, saw);
     }
-    taken.split(';').filter_map(way).collect()
-}
-
-fn way(entry: &str) -> Option<Way> {
-    let mut words = entry.split_whitespace();
-    match (words.next()?.to_ascii_uppercase().as_str(), words.next()) {
-        ("DIRECT", None) => Some(Way::Direct),
-        ("PROXY" | "HTTP", Some(server)) => place(server).map(|(host, port)| Way::Through(host, port)),
-        _ => None,
-    }
-}
-
-/// The string literals of a script that name a proxy or `DIRECT`. Comments are skipped.
-fn results(script: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    let mut rest = script;
-    while let Some(next) = rest.chars().next() {
-        if let Some(comment) = rest.strip_prefix("//") {
-            rest = comment.split_once('\n').map_or("", |(_, rest)| rest);
-        } else if let Some(comment) = rest.strip_prefix("/*") {
-            rest = comment.split_once("*/").map_or("", |(_, rest)| rest);
-        } else if matches!(next, '"' | '\'') {
-            let Some((text, behind)) = rest.get(1..).and_then(|text| text.split_once(next)) else { break };
-            if text.split(';').any(|entry| way(entry).is_some()) {
-                found.push(text.trim().to_owned());
-            }
-            rest = behind;
-        } else {
-            rest = rest.get(next.len_utf8()..).unwrap_or_default();
-        }
-    }
-    found
+    read.ways()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use proptest::prelude::*;
 
     fn through(host: &str, port: u16) -> Way {
         Way::Through(host.to_owned(), port)
@@ -151,30 +90,5 @@ mod tests {
         assert_eq!(report.steps[1].fault, Some(Fault::ProxyScriptAssumed));
         assert!(of_script("s", "return x;", &mut report).is_empty());
         assert_eq!(report.steps[2].fault, Some(Fault::ProxyScriptUnreadable));
-    }
-
-    #[test]
-    fn a_proxy_is_named_with_or_without_a_scheme_and_hosts_go_around_it() {
-        for server in ["http://p.example:8080", "p.example:8080", "http://p.example:8080/"] {
-            assert_eq!(place(server), Some(("p.example".to_owned(), 8080)), "{server}");
-        }
-        assert_eq!(place("https://p:1"), None);
-        for (pattern, host, expected) in [
-            ("*.corp", "a.corp", true),
-            ("*.corp", "corp", false),
-            ("a", "a", true),
-            ("a*c*", "abc", true),
-            ("a", "ab", false),
-        ] {
-            assert_eq!(matches(pattern, host), expected, "{pattern} {host}");
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn any_script_is_read_without_a_panic(script in any::<String>(), quoted in "['\"/*;é PROXY:1\n]{0,40}") {
-            results(&script);
-            results(&quoted);
-        }
     }
 }

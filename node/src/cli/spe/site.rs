@@ -1,12 +1,13 @@
 //! Checks one URL: the connection, the redirects, the page at the end, and which nodes answer repeated requests.
 
-use super::connect::{Net, Notes, Problem, Way};
+use super::connect::{Net, Notes, Problem};
 use super::proxy;
 use super::report::{Fault, Report, Stage};
-use super::settings::ProxySettings;
-use super::target::Target;
 use bytes::Bytes;
 use http::{Response, StatusCode, header};
+use passquorum_client::proxy::Way;
+use passquorum_client::settings::ProxySettings;
+use passquorum_client::target::Target;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many redirects a client follows.

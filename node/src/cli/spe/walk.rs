@@ -4,17 +4,19 @@
 use super::choice;
 use super::connect::Net;
 use super::report::{Fault, Report, Stage};
-use super::settings::Settings;
 use super::site;
-use super::target::Target;
 use passquorum_ad_sync::Names;
-use passquorum_ad_sync::client_view::{self, Looker, OpenError, Opened, Point};
-use passquorum_domain::projections::points::FRESH_FOR;
+use passquorum_ad_sync::client_view::{self, Looker, OpenError, Opened};
+use passquorum_client::choice::{MAX_AGE, Rule, Source};
+use passquorum_client::point::{self, Point};
+use passquorum_client::settings::Settings;
+use passquorum_client::target::Target;
 use passquorum_domain::types::time::{Span, Timestamp};
 use secrecy::SecretString;
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
 pub struct Start {
     /// The client's group policy settings.
@@ -34,8 +36,7 @@ pub struct Domain {
     pub servers: Vec<String>,
     /// DNS servers to use instead of the host's own.
     pub name_servers: Vec<SocketAddr>,
-    /// The account, as DN, UPN or DOMAIN
-    /// ame.
+    /// The account, as DN, UPN or `DOMAIN\name`.
     pub account: String,
     pub password: SecretString,
 }
@@ -53,8 +54,9 @@ pub async fn walk(start: Start) -> Result<Report, AuthoritiesError> {
     let net = Net::new(&authorities).map_err(AuthoritiesError)?;
     let mut report = Report::default();
     report.good(Stage::Settings, None, summary(&settings));
+    let affinity = settings.affinity.as_deref();
     let points = match &domain {
-        Some(domain) => look(domain, &authorities, &mut report).await?,
+        Some(domain) => look(domain, &authorities, affinity, &mut report).await?,
         None => {
             report.skipped(Stage::Points, "skipped because no domain controller was given");
             None
@@ -62,8 +64,8 @@ pub async fn walk(start: Start) -> Result<Report, AuthoritiesError> {
     };
     let taken = match &points {
         Some(points) => {
-            let max_age = max_age.unwrap_or(FRESH_FOR);
-            choice::choose(points, settings.affinity.as_deref(), now, max_age, &mut report)
+            let max_age = max_age.map_or(MAX_AGE, |span| Duration::from_millis(span.0));
+            choice::choose(points, Rule { affinity, now: Duration::from_millis(now.0), max_age }, &mut report)
         }
         None => Vec::new(),
     };
@@ -96,6 +98,7 @@ fn summary(settings: &Settings) -> String {
 async fn look(
     domain: &Domain,
     authorities: &str,
+    affinity: Option<&str>,
     report: &mut Report,
 ) -> Result<Option<Vec<Point>>, AuthoritiesError> {
     let names = match domain.name_servers.as_slice() {
@@ -106,13 +109,13 @@ async fn look(
     let looker = Looker::new(Arc::clone(&names), authorities, &domain.account, domain.password.clone())
         .map_err(|error| AuthoritiesError(error.to_string()))?;
     let Some(opened) = sign_in(domain, &names, &looker, report).await else { return Ok(None) };
-    match opened.registration(&domain.account).await {
+    match opened.registration(&domain.account, affinity).await {
         Ok(registration) => report.good(Stage::Registration, Some(&domain.account), registration.to_string()),
         Err(error) => report.skipped(Stage::Registration, error.to_string()),
     }
     match opened.points().await {
         Ok(points) => {
-            let saw = format!("{} below {},{}", points.len(), client_view::CONTAINER, opened.domain());
+            let saw = format!("{} below {},{}", points.len(), point::CONTAINER, opened.domain());
             report.good(Stage::Points, None, saw);
             Ok(Some(points))
         }
@@ -167,34 +170,25 @@ async fn sign_in(domain: &Domain, names: &Names, looker: &Looker, report: &mut R
     None
 }
 
-/// The URLs that a client tries, in order: only the override URL if there is one; otherwise the URLs of the points;
-/// otherwise the URL of group policy.
+/// The URLs that a client tries, in order.
 fn urls(settings: &Settings, taken: &[&Point], report: &mut Report) -> Vec<String> {
-    if let Some(url) = &settings.override_url {
-        report.good(
-            Stage::Choice,
-            Some(url),
-            "clients prefer the override URL of group policy to every service connection point",
-        );
-        return vec![url.clone()];
-    }
-    let mut urls: Vec<String> = Vec::new();
-    for url in taken.iter().flat_map(|point| &point.urls) {
-        if !urls.contains(url) {
-            urls.push(url.clone());
+    let of_points = passquorum_client::choice::urls_of(taken);
+    let Some((source, urls)) = passquorum_client::choice::urls(settings, &of_points) else {
+        let saw = "neither a service connection point nor group policy contains a URL";
+        report.wrong(Stage::Choice, None, Fault::NoUrl, saw);
+        return Vec::new();
+    };
+    let saw = match source {
+        Source::Points => return urls,
+        Source::Override => {
+            "clients prefer the override URL of group policy to every service connection point"
         }
-    }
-    if !urls.is_empty() {
-        return urls;
-    }
-    if let Some(url) = &settings.url {
-        let saw = "clients use the URL of group policy because no service connection point can be used";
-        report.good(Stage::Choice, Some(url), saw);
-        return vec![url.clone()];
-    }
-    let saw = "neither a service connection point nor group policy contains a URL";
-    report.wrong(Stage::Choice, None, Fault::NoUrl, saw);
-    Vec::new()
+        Source::Policy => {
+            "clients use the URL of group policy because no service connection point can be used"
+        }
+    };
+    report.good(Stage::Choice, urls.first().map(String::as_str), saw);
+    urls
 }
 
 /// The nodes of this product that should serve a URL, according to the points.

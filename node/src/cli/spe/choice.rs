@@ -1,0 +1,145 @@
+//! Reports which service connection points a client uses, and what is wrong with the others.
+
+use super::report::{Fault, Report, Stage};
+use passquorum_client::choice::{Rule, Verdict, instant};
+use passquorum_client::point::Point;
+use std::time::Duration;
+
+fn age(span: Duration) -> String {
+    match span.as_secs() / 60 {
+        minutes @ 0..120 => format!("{minutes} minutes"),
+        minutes @ 120..2_880 => format!("{} hours", minutes / 60),
+        minutes => format!("{} days", minutes / 1_440),
+    }
+}
+
+fn described(point: &Point, now: Duration) -> String {
+    let whose = match (&point.realm, &point.node) {
+        (Some(realm), Some(node)) => format!("realm {realm}, node {node}"),
+        (Some(realm), None) => format!("realm {realm}"),
+        (None, _) => "of another product".to_owned(),
+    };
+    let written = match point.stamp.as_deref().map(|stamp| (stamp, instant(stamp))) {
+        Some((stamp, Some(at))) => format!("written {stamp}, {} ago", age(now.saturating_sub(at))),
+        Some((stamp, None)) => format!("written {stamp:?}, which is not a known time format"),
+        None => "without a time stamp".to_owned(),
+    };
+    let version = point.version.as_deref().unwrap_or("not given");
+    format!("{whose}; product version {version}; {written}; {}", point.urls.join(" "))
+}
+
+/// The points that a client uses, in its order. The report names what is wrong with the others.
+pub(super) fn choose<'p>(points: &'p [Point], rule: Rule<'_>, report: &mut Report) -> Vec<&'p Point> {
+    if points.is_empty() {
+        report.wrong(Stage::Points, None, Fault::NoPoint, "there is no service connection point");
+        return Vec::new();
+    }
+    for point in points {
+        let (dn, saw) = (Some(point.dn.as_str()), described(point, rule.now));
+        let (fault, saw) = match rule.judge(point) {
+            Verdict::Usable => (None, saw),
+            Verdict::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),
+            Verdict::NoUrl => {
+                (Some(Fault::PointUnreadable), format!("ignored because it names no URL: {saw}"))
+            }
+            Verdict::NoAge => {
+                (Some(Fault::PointUnreadable), format!("ignored because its age is not known: {saw}"))
+            }
+            Verdict::InFuture => (
+                Some(Fault::PointInFuture),
+                format!("{saw}; this time is in the future by the clock of this host"),
+            ),
+            Verdict::Stale => (
+                Some(Fault::PointStale),
+                format!("ignored because it is older than {}: {saw}", age(rule.max_age)),
+            ),
+        };
+        match fault {
+            None => report.good(Stage::Points, dn, saw),
+            Some(fault) => report.doubtful(Stage::Points, dn, fault, saw),
+        }
+    }
+    let taken = rule.choose(points);
+    match taken.first() {
+        None if points.iter().all(|point| rule.judge(point) == Verdict::OtherRealm) => {
+            let realm = rule.affinity.unwrap_or_default();
+            report.wrong(
+                Stage::Choice,
+                None,
+                Fault::RealmUnknown,
+                format!("no point belongs to realm {realm}"),
+            );
+        }
+        None => report.wrong(Stage::Choice, None, Fault::AllPointsUnfit, "no point can be used"),
+        Some(first) if first.realm.is_none() && points.iter().any(|point| point.realm.is_some()) => {
+            let saw =
+                "this point is the newest but belongs to another product, although this realm has points here".to_owned();
+            report.wrong(Stage::Choice, Some(&first.dn), Fault::ForeignPointNewer, saw);
+        }
+        Some(first) => {
+            let why = if taken.len() > 1 {
+                "a client tries the newest point first"
+            } else {
+                "it is the only point that can be used"
+            };
+            report.good(Stage::Choice, Some(&first.dn), why);
+        }
+    }
+    taken
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use passquorum_client::choice::MAX_AGE;
+    use passquorum_domain::projections::points::FRESH_FOR;
+
+    fn now() -> Duration {
+        instant("2026-11-25T23:00:00Z").unwrap()
+    }
+
+    fn point(name: &str, stamp: &str, realm: Option<&str>) -> Point {
+        Point {
+            dn: format!("CN={name}"),
+            name: name.to_owned(),
+            urls: vec![format!("https://{name}/PMUser/")],
+            stamp: Some(stamp.to_owned()),
+            realm: realm.map(str::to_owned),
+            ..Point::default()
+        }
+    }
+
+    fn taken(points: &[Point], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
+        let mut report = Report::default();
+        let taken = choose(points, Rule { affinity, now: now(), max_age: MAX_AGE }, &mut report);
+        let names = taken.iter().map(|point| point.name.clone()).collect();
+        (names, report.steps.iter().filter_map(|step| step.fault).collect())
+    }
+
+    #[test]
+    fn clients_and_the_realm_agree_when_a_point_is_stale() {
+        assert_eq!(MAX_AGE, Duration::from_millis(FRESH_FOR.0));
+    }
+
+    #[test]
+    fn the_newest_fit_point_of_the_realm_comes_first() {
+        let points = [
+            point("a", "2026-11-25T20:00:00Z", Some("r")),
+            point("b", "2026-11-25T22:00:00Z", Some("r")),
+            point("old", "2026-11-20T22:00:00Z", Some("r")),
+        ];
+        assert_eq!(taken(&points, None), (vec!["b".to_owned(), "a".to_owned()], vec![Fault::PointStale]));
+        let foreign = [points[0].clone(), point("f", "2026-11-25T22:30:00Z", None)];
+        assert_eq!(taken(&foreign, None).1, [Fault::ForeignPointNewer]);
+        assert_eq!(taken(&foreign, Some("R")), (vec!["a".to_owned()], vec![]));
+        assert_eq!(taken(&foreign, Some("x")).1, [Fault::RealmUnknown]);
+        assert_eq!(taken(&[], None).1, [Fault::NoPoint]);
+        assert_eq!(taken(&points[2..], None).1, [Fault::PointStale, Fault::AllPointsUnfit]);
+        let wild =
+            [point("w", "2027-11-25T20:00:00Z", Some("r")), Point { stamp: None, ..points[0].clone() }];
+        assert_eq!(
+            taken(&wild, None),
+            (vec!["w".to_owned()], vec![Fault::PointInFuture, Fault::PointUnreadable])
+        );
+    }
+}
