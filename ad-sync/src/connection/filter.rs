@@ -89,11 +89,6 @@ pub(crate) fn begins_with_but(attribute: &str, text: &str, longer: &str) -> Stri
     format!("(&{}(!{}))", begins(text), begins(longer))
 }
 
-/// Service connection points with this name.
-pub(crate) fn point_named(name: &str) -> String {
-    format!("(&(objectClass=serviceConnectionPoint)(cn={}))", value(name))
-}
-
 /// The schema's object for the attribute with this name.
 pub(crate) fn attribute_named(name: &str) -> String {
     format!("(lDAPDisplayName={})", value(name))

@@ -22,6 +22,9 @@ pub mod sync;
 pub mod target;
 pub mod texts;
 
+#[cfg(test)]
+mod tests;
+
 pub use passquorum_offline::code::{Challenge, Response};
 pub use passquorum_offline::keeper::Moment;
 pub use uuid::Uuid;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use time::OffsetDateTime;
 use time::macros::format_description;
 
-/// The most bytes of one file.
+/// The most bytes of one file. Processes that write at the same moment can each add one line more.
 pub const FILE_SIZE: u64 = 1024 * 1024;
 /// The most characters of one message.
 const LONGEST: usize = 1000;
@@ -74,9 +74,14 @@ impl Log {
 
 fn append(path: &Path, line: &str) -> io::Result<()> {
     store::make_folder_of(path, store::Readers::Owner)?;
-    let _lock = store::lock(&path.with_extension("lock"))?;
-    if fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > FILE_SIZE) {
-        fs::rename(path, path.with_extension("old.log"))?;
+    let is_full = || fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > FILE_SIZE);
+    if is_full() {
+        // A line is dropped rather than a logon kept waiting.
+        let lock = store::lock_file(&path.with_extension("lock"))?;
+        lock.try_lock()?;
+        if is_full() {
+            fs::rename(path, path.with_extension("old.log"))?;
+        }
     }
     store::options(store::Readers::Owner).append(true).create(true).open(path)?.write_all(line.as_bytes())
 }

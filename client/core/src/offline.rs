@@ -256,20 +256,22 @@ impl Client<'_> {
     }
 
     fn logged<T>(&self, user: &str, done: &str, result: Result<T, Refused>) -> Result<T, Refused> {
+        let english = Language::default();
         match &result {
             Ok(_) => self.log.info(format_args!("offline reset for {user:?}: {done}")),
-            Err(Refused::Broken(why) | Refused::NotReplaced(LogonError(why))) => {
-                self.log.error(format_args!("offline reset for {user:?}: {why}"));
+            Err(Refused::NotReplaced(why)) => {
+                self.log.error(format_args!("offline reset for {user:?}: {why}"))
             }
-            // A name without a cached logon may be a password that was typed into the wrong field.
+            Err(refused @ (Refused::Response(_) | Refused::Paused { .. })) => {
+                self.log.warning(format_args!("offline reset for {user:?}: {}", refused.text(&english)));
+            }
+            Err(Refused::Mistyped(_) | Refused::ChallengeTyped | Refused::NoPassword) => {
+                self.log.detail(format_args!("offline reset for {user:?}: a typing error"));
+            }
+            // The name may be a password that was typed into the wrong field.
+            Err(Refused::Broken(why)) => self.log.error(format_args!("offline reset: {why}")),
             Err(refused @ (Refused::TurnedOff | Refused::NotEnrolled | Refused::NeverLoggedOn)) => {
-                self.log.warning(format_args!("offline reset: {}", refused.text(&Language::default())));
-            }
-            Err(refused) => {
-                self.log.warning(format_args!(
-                    "offline reset for {user:?}: {}",
-                    refused.text(&Language::default())
-                ));
+                self.log.warning(format_args!("offline reset: {}", refused.text(&english)));
             }
         }
         result

@@ -160,9 +160,8 @@ fn is_below_an_account(
 ) -> Result<bool, DirectoryError> {
     for above in ancestors(dn).take_while(|above| !above.eq_ignore_ascii_case(domain)) {
         let entry = directory.read(above, ANY, &["objectClass"])?;
-        if entry
-            .is_none_or(|entry| entry.texts("objectClass").any(|class| class.eq_ignore_ascii_case("user")))
-        {
+        let classes: Vec<_> = entry.iter().flat_map(|entry| entry.texts("objectClass")).collect();
+        if classes.is_empty() || classes.iter().any(|class| class.eq_ignore_ascii_case("user")) {
             return Ok(true);
         }
     }

@@ -82,19 +82,18 @@ impl Store {
 
     /// Never hold this while waiting for a person or the network.
     pub(crate) fn lock(&self) -> Result<Locked<'_>, StoreError> {
-        Ok(Locked { folder: &self.folder, _lock: self.lock_file("state.lock")? })
+        Ok(Locked { folder: &self.folder, _lock: self.wait_for("state.lock")? })
     }
 
     /// Keeps a second sync waiting, but no logon.
     pub(crate) fn lock_for_sync(&self) -> Result<File, StoreError> {
-        self.lock_file("sync.lock")
+        self.wait_for("sync.lock")
     }
 
-    fn lock_file(&self, name: &str) -> Result<File, StoreError> {
+    fn wait_for(&self, name: &str) -> Result<File, StoreError> {
         let path = self.folder.join(name);
-        make_folder_of(&path, Readers::Owner)
-            .and_then(|()| lock(&path))
-            .map_err(|why| StoreError::Io(path, why))
+        let file = make_folder_of(&path, Readers::Owner).and_then(|()| lock_file(&path));
+        file.and_then(|file| file.lock().map(|()| file)).map_err(|why| StoreError::Io(path, why))
     }
 }
 
@@ -157,15 +156,15 @@ impl Readers {
     }
 }
 
-/// The lock ends when the file is closed, also by a crash.
-pub(crate) fn lock(path: &Path) -> io::Result<File> {
-    let file = options(Readers::Owner).write(true).create(true).truncate(false).open(path)?;
-    file.lock()?;
-    Ok(file)
+/// A lock on it ends when it is closed, also by a crash.
+pub(crate) fn lock_file(path: &Path) -> io::Result<File> {
+    options(Readers::Owner).write(true).create(true).truncate(false).open(path)
 }
 
 pub(crate) fn make_folder_of(file: &Path, readers: Readers) -> io::Result<()> {
-    let Some(folder) = file.parent().filter(|folder| !folder.is_dir()) else { return Ok(()) };
+    let is_missing = |folder: &&Path| !folder.as_os_str().is_empty() && !folder.is_dir();
+    let Some(folder) = file.parent().filter(is_missing) else { return Ok(()) };
+    make_folder_of(folder, Readers::All)?;
     fs::create_dir_all(folder)?;
     allow(folder, readers.mode())
 }

@@ -219,6 +219,7 @@ impl Client<'_> {
         let mut own = match loaded {
             Err(error @ StoreError::Damaged(_)) => {
                 self.log.warning(error);
+                self.save(&OwnKeys::default())?;
                 OwnKeys::default()
             }
             other => other?,
@@ -229,7 +230,9 @@ impl Client<'_> {
         let (dn, guid, computer) = find_account(directory, &domain, name)?;
         let mut account = Account { directory, point: format!("CN={},{dn}", record::NAME), program, now };
         if !self.settings.offline_reset {
-            account.publish(&OwnKeys::default())?;
+            if Enrolment::read(&account.published()?).is_some() {
+                account.publish(&OwnKeys::default())?;
+            }
             self.save(&OwnKeys::default())?;
             self.log.info("withdrew the enrolment, since offline reset is turned off");
             return Ok(Synced { remembered, outcome: Outcome::TurnedOff });

@@ -118,8 +118,8 @@ mod tests {
     proptest! {
         #[test]
         fn any_text_is_read_without_a_panic(url in any::<String>(), location in any::<String>()) {
-            Target::parse(&url);
-            Target::parse("https://a/b").unwrap().follow(&location);
+            let followed = Target::parse("https://a/b").unwrap().follow(&location);
+            prop_assert!([Target::parse(&url), followed].iter().flatten().all(|target| !target.host.is_empty()));
         }
     }
 }

@@ -1,0 +1,189 @@
+//! Tests of the whole client, with a directory in memory and a real folder.
+
+mod directory;
+mod files;
+mod offline;
+mod reminder;
+mod settings;
+mod sync;
+
+use crate::log::{Level, Log};
+use crate::offline::{CachedLogons, LogonError, Prompt};
+use crate::settings::Settings;
+use crate::store::Store;
+use crate::sync::{Outcome, SyncError};
+use crate::{Challenge, Client, Machine, Moment};
+use directory::Memory;
+use passquorum_offline::keys::SecretKey;
+use passquorum_offline::pairing::Pairing;
+use passquorum_offline::record::{Enrolment, Offer};
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+use time::format_description::well_known::Rfc3339;
+use uuid::{Uuid, uuid};
+
+const DOMAIN: &str = "DC=corp,DC=example";
+const ACCOUNT: &str = "CN=LAPTOP7,CN=Computers,DC=corp,DC=example";
+const ENROLMENT: &str = "CN=passquorum-offline,CN=LAPTOP7,CN=Computers,DC=corp,DC=example";
+const POINTS: &str = "CN=One Identity,CN=System,DC=corp,DC=example";
+const LAPTOP: Uuid = uuid!("00112233-4455-6677-8899-aabbccddeeff");
+const ALICE: Uuid = Uuid::from_u128(1);
+const BOB: Uuid = Uuid::from_u128(2);
+const DAY: u64 = 24 * 60 * 60;
+
+struct Hardware {
+    now: Moment,
+    draws: Cell<u64>,
+}
+
+impl Machine for Hardware {
+    fn now(&self) -> std::io::Result<Moment> {
+        Ok(self.now)
+    }
+
+    fn random(&self, bytes: &mut [u8]) -> std::io::Result<()> {
+        for byte in bytes {
+            self.draws.set(self.draws.get().wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1));
+            *byte = self.draws.get().to_be_bytes()[0];
+        }
+        Ok(())
+    }
+}
+
+#[derive(Default)]
+struct Cache {
+    logons: BTreeMap<&'static str, (Uuid, String)>,
+    is_read_only: bool,
+}
+
+impl CachedLogons for Cache {
+    fn find(&mut self, user: &str) -> Result<Option<Uuid>, LogonError> {
+        Ok(self.logons.get(user).map(|(guid, _)| *guid))
+    }
+
+    fn replace(&mut self, user: &str, password: &str) -> Result<(), LogonError> {
+        if self.is_read_only {
+            return Err(LogonError("the cache is read-only".to_owned()));
+        }
+        self.logons.get_mut(user).unwrap().1 = password.to_owned();
+        Ok(())
+    }
+}
+
+/// A laptop, on which Alice and Bob have logged on.
+struct Laptop {
+    folder: tempfile::TempDir,
+    settings: Settings,
+    store: Store,
+    hardware: Hardware,
+    log: Log,
+}
+
+impl Laptop {
+    fn client(&self) -> Client<'_> {
+        Client { settings: &self.settings, store: &self.store, machine: &self.hardware, log: &self.log }
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.folder.path().join(name)
+    }
+}
+
+struct World {
+    laptop: Laptop,
+    cache: Cache,
+    directory: Memory,
+}
+
+fn realm_key(number: u8) -> SecretKey {
+    SecretKey::from_bytes([number; 32])
+}
+
+impl World {
+    /// The realm `r` offers its key 1.
+    fn new() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let settings = Settings { offline_reset: true, log_level: Level::All, ..Settings::default() };
+        let now = Moment { boot: Uuid::from_u128(1), uptime: 100, calendar: 1_800_000_000 };
+        let laptop = Laptop {
+            store: Store::new(folder.path().join("state"), folder.path().join("public/site.json")),
+            log: Log::new(&settings, &folder.path().join("log"), "client"),
+            hardware: Hardware { now, draws: Cell::new(7) },
+            settings,
+            folder,
+        };
+        let logons = [("alice", (ALICE, "old".to_owned())), ("bob", (BOB, "old".to_owned()))].into();
+        let mut world =
+            Self { laptop, cache: Cache { logons, is_read_only: false }, directory: Memory::new() };
+        world.join(LAPTOP);
+        world.offer("r", 1);
+        world
+    }
+
+    fn enrolled() -> Self {
+        let mut world = Self::new();
+        assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+        world
+    }
+
+    fn join(&mut self, guid: Uuid) {
+        self.directory.remove(ENROLMENT);
+        self.directory.set(ACCOUNT, "objectClass", &["user", "computer"]);
+        self.directory.set(ACCOUNT, "sAMAccountName", &["LAPTOP7$"]);
+        self.directory.set(ACCOUNT, "objectGUID", &[guid.to_bytes_le()]);
+    }
+
+    /// Writes a point with the present time.
+    fn point(&mut self, dn: &str, realm: &str, offer: Option<Offer>) {
+        let now = time::OffsetDateTime::from_unix_timestamp(self.laptop.hardware.now.calendar.cast_signed());
+        let mut keywords = vec![
+            format!("CONFIGURATION.SERVER_URLS=https://{realm}.corp.example:8443/PMUser/"),
+            format!("CONFIGURATION.TIME_STAMP={}", now.unwrap().format(&Rfc3339).unwrap()),
+            format!("passquorum.realm={realm}"),
+        ];
+        keywords.extend(offer.iter().flat_map(Offer::keywords));
+        self.directory.set(dn, "objectClass", &["serviceConnectionPoint"]);
+        self.directory.set(dn, "keywords", &keywords);
+    }
+
+    fn offer(&mut self, realm: &str, key: u8) {
+        let offer = Offer { key: realm_key(key).public(), origin: Some("https://pw.example".to_owned()) };
+        self.point(&format!("CN={realm},{POINTS}"), realm, Some(offer));
+    }
+
+    fn pass(&mut self, seconds: u64) {
+        self.laptop.hardware.now.uptime += seconds;
+        self.laptop.hardware.now.calendar += seconds;
+    }
+
+    fn sync(&mut self) -> Result<Outcome, SyncError> {
+        self.laptop.client().sync(&mut self.directory, "laptop7", "test 1.0").map(|synced| synced.outcome)
+    }
+
+    fn published(&self) -> Option<Enrolment> {
+        Enrolment::read(&self.directory.texts(ENROLMENT, "keywords"))
+    }
+
+    fn begin(&mut self) -> Prompt {
+        self.laptop.client().begin(&mut self.cache, "alice").unwrap()
+    }
+
+    /// What the realm derives from the directory alone.
+    fn pairing_at_realm(&self, challenge: Challenge) -> Option<Pairing> {
+        let guid = self.directory.entry(ACCOUNT).guid()?;
+        self.published()?.keys.iter().find_map(|keys| {
+            let own = (1..10).map(realm_key).find(|key| key.public() == keys.realm)?;
+            Pairing::at_realm(guid, &own, &keys.computer).ok().filter(|pairing| pairing.has_made(challenge))
+        })
+    }
+
+    fn realm_can_answer(&mut self) -> bool {
+        let challenge = self.begin().challenge;
+        self.pairing_at_realm(challenge).is_some()
+    }
+
+    fn logged(&self) -> String {
+        std::fs::read_to_string(self.laptop.path("log/client.log")).unwrap()
+    }
+}

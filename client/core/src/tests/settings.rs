@@ -1,0 +1,118 @@
+//! Settings, languages and the choice of a site.
+
+use crate::choice::instant;
+use crate::language::Language;
+use crate::log::Level;
+use crate::proxy::{ProxyError, Route};
+use crate::settings::{NAMES, Settings, Value, Values};
+use crate::target::Target;
+use crate::texts::Text;
+use proptest::prelude::*;
+use std::time::Duration;
+
+#[test]
+fn each_value_is_read_from_a_file_that_powershell_wrote() {
+    let text = "CredentialProviderGuid = '{00112233-4455-6677-8899-AABBCCDDEEFF}'\r\nSeparateTile = true\r\n\
+                RefreshIntervalMinutes = 60\r\nDesktopShortcut = 1\r\nStartMenuShortcut = true\r\n\
+                OfflineResetButton = true\r\nSharedSecretReaders = ['CORP\\svc']\r\nLogLevel = 'all'\r\n\
+                LogFolder = 'C:\\Logs'\r\nOfflineResetTexts = { de = 'Zurücksetzen' }\r\n";
+    let bytes: Vec<u8> = format!("\u{FEFF}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let read = Settings::read_bytes(&bytes).unwrap();
+    assert_eq!(read.offline_text(&Language::of("de")), "Zurücksetzen");
+    let expected = Settings {
+        credential_provider: Some(super::LAPTOP),
+        separate_tile: true,
+        refresh: Duration::from_hours(1),
+        desktop_shortcut: true,
+        start_menu_shortcut: true,
+        offline_reset: true,
+        log_level: Level::All,
+        log_folder: Some(r"C:\Logs".into()),
+        offline_texts: read.offline_texts.clone(),
+        ..Settings::default()
+    };
+    assert_eq!(read, expected);
+}
+
+#[test]
+fn a_wrong_value_is_named_and_leaves_the_others_in_force() {
+    for name in NAMES.into_iter().filter(|name| *name != "SharedSecretReaders") {
+        let mut values = Values::from([("EnableProxy".to_owned(), Value::Number(1))]);
+        values.insert(name.to_owned(), Value::Other);
+        let (settings, errors) = Settings::of(&values);
+        assert!(matches!(&errors[..], [error] if error.to_string().starts_with(name)), "{name}: {errors:?}");
+        assert_eq!(settings.proxy.is_some(), name != "EnableProxy");
+    }
+    let error = Settings::read("LogLevel = 'loud'").unwrap_err();
+    assert_eq!(error.to_string(), "LogLevel: use None, Error, Warning, Info or All");
+}
+
+#[test]
+fn a_text_is_chosen_by_region_then_by_language_then_from_our_own() {
+    let settings = Settings::read("LinkTexts = { de = 'de', de-CH = 'ch', en-GB = 'gb', ar = ' ' }").unwrap();
+    for (language, text) in [
+        ("de_CH.UTF-8@euro", "ch"),
+        ("de-AT", "de"),
+        ("en-US", "gb"),
+        ("C.UTF-8", "gb"),
+        ("ar-EG", "نسيت كلمة المرور"),
+        ("fr", "Forgot My Password"),
+    ] {
+        assert_eq!(settings.link_text(&Language::of(language)), text, "{language}");
+    }
+}
+
+#[test]
+fn each_text_has_its_value_in_every_language() {
+    let places = |text: &Text, language| text.of(&Language::of(language)).matches("{}").count();
+    for text in Text::ALL {
+        assert_eq!([places(text, "de"), places(text, "ar")], [places(text, "en"); 2], "{text:?}");
+    }
+    let arabic = Text::Challenge.with(&Language::of("ar"), "12345-6789A");
+    assert!(arabic.ends_with("\u{200E}12345-6789A\u{200E}"));
+}
+
+#[test]
+fn time_stamps_are_read_in_their_forms() {
+    for same in
+        ["2026-11-25T23:00:00Z", "2026-11-25T23:00:00", "2026-11-25 23:00:00", "2026-11-26T01:00:00+02:00"]
+    {
+        assert_eq!(instant(same), Some(Duration::from_secs(1_795_647_600)), "{same}");
+    }
+    assert_eq!([instant("yesterday"), instant("1969-12-31T00:00:00Z")], [None, None]);
+}
+
+#[test]
+fn an_origin_is_scheme_host_and_port() {
+    let target = |url| Target::parse(url).unwrap();
+    let site = target("https://PW.example:443/PMUser/");
+    assert_eq!(site.origin(), "https://pw.example");
+    assert_eq!(target("http://[::1]:443/x").origin(), "http://[::1]:443");
+    assert!(site.is_same_origin(&target("https://pw.example/other")));
+    for other in ["http://pw.example:443/", "https://pw.example:8443/", "https://pw.example.org/"] {
+        assert!(!site.is_same_origin(&target(other)), "{other}");
+    }
+}
+
+#[test]
+fn a_host_goes_around_the_proxy_or_through_it() {
+    let proxy = |more| {
+        Settings::read(&format!("EnableProxy = true\nProxyBypass = '*.corp'\n{more}")).unwrap().proxy.unwrap()
+    };
+    let [inside, outside] = ["https://a.CORP/", "https://a.example/"].map(|url| Target::parse(url).unwrap());
+    assert_eq!(proxy("").route(&inside), Ok(Route::Bypassed));
+    assert_eq!(proxy("").route(&outside), Err(ProxyError::Unnamed));
+    assert_eq!(proxy("ProxyScriptUrl = 's'").route(&outside), Ok(Route::Script("s")));
+    assert_eq!(
+        proxy("ProxyServer = 'p:1'\nProxyScriptUrl = 's'").route(&outside),
+        Ok(Route::Server("p".to_owned(), 1))
+    );
+}
+
+proptest! {
+    #[test]
+    fn any_file_and_language_is_read_without_a_panic(bytes in any::<Vec<u8>>(), text in any::<String>()) {
+        Settings::read_bytes(&bytes).ok();
+        prop_assert!(!Settings::read(&text).unwrap_or_default().link_text(&Language::of(&text)).is_empty());
+    }
+}

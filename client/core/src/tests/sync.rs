@@ -1,0 +1,256 @@
+//! Remembering the site, enrolling, and changing keys.
+
+use super::directory::Failure;
+use super::*;
+use crate::offline::Refused;
+use crate::store::StoreError;
+use proptest::prelude::*;
+use std::fs;
+
+impl World {
+    fn realm(&self) -> String {
+        self.laptop.client().status().unwrap().unwrap().realm
+    }
+
+    fn assert_settled_on(&mut self, key: u8) {
+        let status = self.laptop.client().status().unwrap().unwrap();
+        assert_eq!(status.keys.realm, realm_key(key).public());
+        assert_eq!(self.published().unwrap().keys, [status.keys]);
+        assert!(self.realm_can_answer());
+    }
+}
+
+#[test]
+fn a_computer_enrols_once_and_then_writes_once_a_day() {
+    let mut world = World::enrolled();
+    world.assert_settled_on(1);
+    let status = world.laptop.client().status().unwrap().unwrap();
+    assert_eq!((status.computer.as_str(), status.guid), ("LAPTOP7", LAPTOP));
+    assert_eq!(world.directory.texts(ENROLMENT, "serviceClassName"), ["passquorum offline reset"]);
+    world.pass(DAY - 1);
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::Unchanged, 1));
+    world.pass(1);
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::Unchanged, 2));
+    assert_eq!(world.published().unwrap().seen, world.laptop.hardware.now.calendar);
+    world.laptop.client().sync(&mut world.directory, "LAPTOP7$", "test 1.1").unwrap();
+    assert_eq!(world.published().unwrap().client, "test 1.1");
+}
+
+#[test]
+fn the_urls_are_remembered_while_no_controller_answers() {
+    let mut world = World::new();
+    let urls = |world: &World| world.laptop.store.remembered().unwrap().urls(&world.laptop.settings);
+    world.laptop.settings.url = Some("https://policy/".to_owned());
+    assert_eq!(urls(&world), ["https://policy/"]);
+    world.pass(1);
+    world.offer("s", 2);
+    world.sync().unwrap();
+    world.directory.is_down = true;
+    world.pass(30 * DAY);
+    assert!(matches!(world.sync(), Err(SyncError::Directory(_))));
+    assert!(world.logged().contains("error cannot read the directory: no controller answers"));
+    assert_eq!(urls(&world), ["https://s.corp.example:8443/PMUser/", "https://r.corp.example:8443/PMUser/"]);
+    world.laptop.settings.attempts = 1;
+    assert_eq!(urls(&world).len(), 1);
+    world.laptop.settings.override_url = Some("https://override/".to_owned());
+    assert_eq!(urls(&world), ["https://override/"]);
+    world.laptop.settings.override_url = Some("file:///etc/passwd".to_owned());
+    assert!(urls(&world).is_empty());
+}
+
+#[test]
+fn keys_are_renewed_after_90_days_and_when_the_realm_offers_another() {
+    let mut world = World::enrolled();
+    let first = world.published().unwrap().keys[0].computer;
+    for (seconds, key, outcome) in
+        [(90 * DAY - 1, 1, Outcome::Unchanged), (1, 1, Outcome::Renewed), (1, 2, Outcome::Renewed)]
+    {
+        world.pass(seconds);
+        world.offer("r", key);
+        assert_eq!(world.sync().unwrap(), outcome);
+        assert_eq!(world.published().unwrap().keys[0].computer == first, outcome == Outcome::Unchanged);
+        world.assert_settled_on(key);
+    }
+}
+
+#[test]
+fn a_crash_at_each_step_of_a_key_change_leaves_a_key_that_the_realm_knows() {
+    for write in [0, 1] {
+        for failure in [Failure::NotDone, Failure::AnswerLost] {
+            let mut world = World::enrolled();
+            world.offer("r", 2);
+            world.directory.fails = Some((world.directory.writes + write, failure));
+            assert!(matches!(world.sync(), Err(SyncError::Publish(..))));
+            assert!(world.realm_can_answer(), "{write} {failure:?}");
+            let drawn = world.laptop.hardware.draws.get();
+            fs::write(world.laptop.path("state/keys.new"), "{\"form").unwrap();
+            world.sync().unwrap();
+            assert_eq!(world.laptop.hardware.draws.get(), drawn, "the stored key is taken");
+            world.assert_settled_on(2);
+        }
+    }
+}
+
+#[test]
+fn a_key_that_cannot_be_stored_is_neither_published_nor_used() {
+    let mut world = World::enrolled();
+    world.offer("r", 2);
+    let draft = world.laptop.path("state/keys.new");
+    fs::create_dir(&draft).unwrap();
+    assert!(matches!(world.sync(), Err(SyncError::Store(_))));
+    world.assert_settled_on(1);
+
+    fs::remove_dir(&draft).unwrap();
+    let blocked = draft.clone();
+    world.directory.on_write = Some(Box::new(move || fs::create_dir(&blocked).unwrap()));
+    assert!(matches!(world.sync(), Err(SyncError::Store(_))));
+    assert_eq!(world.published().unwrap().keys.len(), 2);
+    assert!(world.realm_can_answer());
+
+    world.directory.on_write = None;
+    fs::remove_dir(&draft).unwrap();
+    assert_eq!(world.sync().unwrap(), Outcome::Renewed);
+    world.assert_settled_on(2);
+}
+
+#[test]
+fn a_computer_shows_no_challenge_before_its_key_is_published() {
+    let mut world = World::new();
+    world.directory.fails = Some((0, Failure::NotDone));
+    assert!(world.sync().unwrap_err().to_string().contains("the right to create objects below its account"));
+    assert_eq!(world.laptop.client().begin(&mut world.cache, "alice"), Err(Refused::NotEnrolled));
+    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+}
+
+#[test]
+fn a_logon_does_not_wait_for_a_slow_controller() {
+    let mut world = World::new();
+    let lock = world.laptop.path("state/state.lock");
+    world.directory.on_write = Some(Box::new(move || fs::File::open(&lock).unwrap().try_lock().unwrap()));
+    world.sync().unwrap();
+}
+
+#[test]
+fn a_deleted_or_altered_enrolment_is_repaired_even_without_an_offer() {
+    let mut world = World::enrolled();
+    let right = world.published().unwrap();
+    world.directory.remove(ENROLMENT);
+    assert_eq!(world.sync().unwrap(), Outcome::Repaired);
+    let mut altered = right.clone();
+    altered.keys.push(passquorum_offline::record::Keys { computer: realm_key(9).public(), ..right.keys[0] });
+    world.directory.set(ENROLMENT, "keywords", &altered.keywords());
+    assert_eq!(world.sync().unwrap(), Outcome::Repaired);
+    assert_eq!(world.published().as_ref(), Some(&right));
+    world.directory.remove(ENROLMENT);
+    world.directory.remove(&format!("CN=r,{POINTS}"));
+    assert_eq!(world.sync().unwrap(), Outcome::NotOffered);
+    assert_eq!(world.published(), Some(right));
+}
+
+#[test]
+fn a_computer_stays_with_its_realm_while_that_has_a_usable_point() {
+    let mut world = World::enrolled();
+    world.pass(60);
+    world.offer("s", 2);
+    assert_eq!(world.sync().unwrap(), Outcome::Unchanged);
+    world.point(&format!("CN=r,{POINTS}"), "r", None);
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::NotOffered, "r"));
+    world.pass(DAY + 1);
+    world.offer("s", 2);
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::Renewed, "s"));
+    world.offer("r", 1);
+    world.laptop.settings.affinity = Some("R".to_owned());
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::Renewed, "r"));
+}
+
+#[test]
+fn a_key_is_taken_only_from_a_point_directly_in_the_container() {
+    let mut world = World::new();
+    world.directory.remove(&format!("CN=r,{POINTS}"));
+    for dn in [format!("CN=r,{ACCOUNT}"), format!("CN=r,CN=deeper,{POINTS}")] {
+        world.point(&dn, "r", Some(Offer { key: realm_key(9).public(), origin: None }));
+    }
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::NotOffered, 0));
+    assert!(world.laptop.store.remembered().unwrap().point_urls.is_empty());
+}
+
+#[test]
+fn a_key_that_everybody_could_agree_on_is_refused() {
+    let mut world = World::enrolled();
+    let offer = Offer { key: "A".repeat(43).parse().unwrap(), origin: None };
+    world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
+    assert!(matches!(world.sync(), Err(SyncError::WeakKey(_))));
+    world.assert_settled_on(1);
+}
+
+#[test]
+fn a_computer_that_joined_again_makes_new_keys_and_a_renamed_one_keeps_them() {
+    let mut world = World::enrolled();
+    let first = world.published().unwrap().keys;
+    world.directory.set(ACCOUNT, "sAMAccountName", &["NEW$"]);
+    assert!(matches!(world.sync(), Err(SyncError::NoAccount(_))));
+    world.laptop.client().sync(&mut world.directory, "new", "test 1.0").unwrap();
+    assert_eq!((world.begin().computer.as_str(), &world.published().unwrap().keys), ("NEW", &first));
+    world.join(Uuid::from_u128(77));
+    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    assert_ne!(world.published().unwrap().keys, first);
+    world.assert_settled_on(1);
+}
+
+#[test]
+fn a_computer_enrols_only_while_offline_reset_is_turned_on() {
+    let mut world = World::new();
+    for (is_on, outcome, writes) in [
+        (false, Outcome::TurnedOff, 0),
+        (true, Outcome::Enrolled, 1),
+        (false, Outcome::TurnedOff, 2),
+        (false, Outcome::TurnedOff, 2),
+    ] {
+        world.laptop.settings.offline_reset = is_on;
+        assert_eq!((world.sync().unwrap(), world.directory.writes), (outcome, writes));
+        assert_eq!(world.published().is_some(), is_on);
+        assert_eq!(world.laptop.client().status().unwrap().is_some(), is_on);
+    }
+}
+
+#[test]
+fn damaged_keys_are_replaced_but_those_of_a_newer_client_are_kept() {
+    let mut world = World::enrolled();
+    let keys = world.laptop.path("state/keys.json");
+    fs::write(&keys, "\0\0\0").unwrap();
+    assert!(matches!(world.laptop.client().begin(&mut world.cache, "alice"), Err(Refused::Broken(_))));
+    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    world.assert_settled_on(1);
+    fs::write(&keys, r#"{"format":2,"content":[]}"#).unwrap();
+    assert!(matches!(world.sync(), Err(SyncError::Store(StoreError::Newer(_, 2)))));
+}
+
+#[test]
+fn the_link_follows_the_realm_and_falls_back_to_the_point() {
+    let mut world = World::enrolled();
+    assert_eq!(world.begin().address.unwrap(), "https://pw.example/self-service/offline");
+    world.point(&format!("CN=r,{POINTS}"), "r", Some(Offer { key: realm_key(1).public(), origin: None }));
+    assert_eq!(world.sync().unwrap(), Outcome::Unchanged);
+    assert_eq!(world.begin().address.unwrap(), "https://r.corp.example:8443/self-service/offline");
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(16))]
+
+    #[test]
+    fn the_realm_can_answer_after_any_series_of_rotations_and_crashes(
+        rounds in proptest::collection::vec((1..4_u8, 0..100_u64, 0..3_usize, any::<bool>()), 1..8),
+    ) {
+        let mut world = World::enrolled();
+        for (key, days, write, is_done) in rounds {
+            world.pass(days * DAY);
+            world.offer("r", key);
+            let failure = if is_done { Failure::AnswerLost } else { Failure::NotDone };
+            world.directory.fails = Some((world.directory.writes + write, failure));
+            if world.sync().is_ok() {
+                world.assert_settled_on(key);
+            }
+            prop_assert!(world.realm_can_answer());
+        }
+    }
+}
