@@ -1,44 +1,26 @@
-//! Chooses the service connection point as a client does: the newest time stamp first, only points of the realm that
-//! the client is bound to, and none that is too old.
+//! Reports which service connection points a client uses, and what is wrong with the others.
 
 use super::report::{Fault, Report, Stage};
-use passquorum_ad_sync::client_view::Point;
-use passquorum_domain::types::time::{Span, Timestamp};
-use time::format_description::well_known::Rfc3339;
-use time::macros::format_description;
-use time::{OffsetDateTime, PrimitiveDateTime};
+use passquorum_client::choice::{Rule, Verdict, instant};
+use passquorum_client::point::Point;
+use std::time::Duration;
 
-/// How far the clocks of servers and clients may differ.
-const AHEAD: Span = Span::hours(1);
-
-/// Reads a time stamp. Without an offset it counts as UTC.
-fn instant(stamp: &str) -> Option<Timestamp> {
-    let plain = format_description!("[year]-[month]-[day] [hour]:[minute]:[second]");
-    let at = OffsetDateTime::parse(stamp, &Rfc3339)
-        .or_else(|_| {
-            let text = stamp.trim_end_matches('Z').replacen('T', " ", 1);
-            PrimitiveDateTime::parse(&text, &plain).map(PrimitiveDateTime::assume_utc)
-        })
-        .ok()?;
-    u64::try_from(at.unix_timestamp_nanos() / 1_000_000).ok().map(Timestamp)
-}
-
-fn age(span: Span) -> String {
-    match span.0 / 60_000 {
+fn age(span: Duration) -> String {
+    match span.as_secs() / 60 {
         minutes @ 0..120 => format!("{minutes} minutes"),
         minutes @ 120..2_880 => format!("{} hours", minutes / 60),
         minutes => format!("{} days", minutes / 1_440),
     }
 }
 
-fn described(point: &Point, now: Timestamp) -> String {
+fn described(point: &Point, now: Duration) -> String {
     let whose = match (&point.realm, &point.node) {
         (Some(realm), Some(node)) => format!("realm {realm}, node {node}"),
         (Some(realm), None) => format!("realm {realm}"),
         (None, _) => "of another product".to_owned(),
     };
     let written = match point.stamp.as_deref().map(|stamp| (stamp, instant(stamp))) {
-        Some((stamp, Some(at))) => format!("written {stamp}, {} ago", age(now.since(at))),
+        Some((stamp, Some(at))) => format!("written {stamp}, {} ago", age(now.saturating_sub(at))),
         Some((stamp, None)) => format!("written {stamp:?}, which is not a known time format"),
         None => "without a time stamp".to_owned(),
     };
@@ -47,67 +29,40 @@ fn described(point: &Point, now: Timestamp) -> String {
 }
 
 /// The points that a client uses, in its order. The report names what is wrong with the others.
-pub(super) fn choose<'p>(
-    points: &'p [Point],
-    affinity: Option<&str>,
-    now: Timestamp,
-    max_age: Span,
-    report: &mut Report,
-) -> Vec<&'p Point> {
+pub(super) fn choose<'p>(points: &'p [Point], rule: Rule<'_>, report: &mut Report) -> Vec<&'p Point> {
     if points.is_empty() {
         report.wrong(Stage::Points, None, Fault::NoPoint, "there is no service connection point");
         return Vec::new();
     }
-    let is_bound = |point: &Point| {
-        affinity.is_none_or(|realm| point.realm.as_deref().is_some_and(|own| own.eq_ignore_ascii_case(realm)))
-    };
-    let mut fit = Vec::new();
     for point in points {
-        let (dn, saw) = (Some(point.dn.as_str()), described(point, now));
-        let at = point.stamp.as_deref().and_then(instant);
-        if !is_bound(point) {
-            report.good(Stage::Points, dn, format!("ignored because of the realm affinity: {saw}"));
-            continue;
-        }
-        match at {
-            _ if point.urls.is_empty() => report.doubtful(
-                Stage::Points,
-                dn,
-                Fault::PointUnreadable,
-                format!("ignored because it names no URL: {saw}"),
-            ),
-            None => report.doubtful(
-                Stage::Points,
-                dn,
-                Fault::PointUnreadable,
-                format!("ignored because its age is not known: {saw}"),
-            ),
-            Some(at) if at.since(now) > AHEAD => {
-                report.doubtful(
-                    Stage::Points,
-                    dn,
-                    Fault::PointInFuture,
-                    format!("{saw}; this time is in the future by the clock of this host"),
-                );
-                fit.push((at, point));
+        let (dn, saw) = (Some(point.dn.as_str()), described(point, rule.now));
+        let (fault, saw) = match rule.judge(point) {
+            Verdict::Usable => (None, saw),
+            Verdict::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),
+            Verdict::NoUrl => {
+                (Some(Fault::PointUnreadable), format!("ignored because it names no URL: {saw}"))
             }
-            Some(at) if now.since(at) > max_age => report.doubtful(
-                Stage::Points,
-                dn,
-                Fault::PointStale,
-                format!("ignored because it is older than {}: {saw}", age(max_age)),
-            ),
-            Some(at) => {
-                report.good(Stage::Points, dn, saw);
-                fit.push((at, point));
+            Verdict::NoAge => {
+                (Some(Fault::PointUnreadable), format!("ignored because its age is not known: {saw}"))
             }
+            Verdict::InFuture => (
+                Some(Fault::PointInFuture),
+                format!("{saw}; this time is in the future by the clock of this host"),
+            ),
+            Verdict::Stale => (
+                Some(Fault::PointStale),
+                format!("ignored because it is older than {}: {saw}", age(rule.max_age)),
+            ),
+        };
+        match fault {
+            None => report.good(Stage::Points, dn, saw),
+            Some(fault) => report.doubtful(Stage::Points, dn, fault, saw),
         }
     }
-    fit.sort_by(|(one, first), (other, second)| other.cmp(one).then_with(|| first.dn.cmp(&second.dn)));
-    let taken: Vec<&Point> = fit.into_iter().map(|(_, point)| point).collect();
+    let taken = rule.choose(points);
     match taken.first() {
-        None if affinity.is_some() && !points.iter().any(is_bound) => {
-            let realm = affinity.unwrap_or_default();
+        None if points.iter().all(|point| rule.judge(point) == Verdict::OtherRealm) => {
+            let realm = rule.affinity.unwrap_or_default();
             report.wrong(
                 Stage::Choice,
                 None,
@@ -136,10 +91,10 @@ pub(super) fn choose<'p>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_ad_sync::client_view::Point;
+    use passquorum_client::choice::MAX_AGE;
     use passquorum_domain::projections::points::FRESH_FOR;
 
-    fn now() -> Timestamp {
+    fn now() -> Duration {
         instant("2026-11-25T23:00:00Z").unwrap()
     }
 
@@ -156,22 +111,14 @@ mod tests {
 
     fn taken(points: &[Point], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
         let mut report = Report::default();
-        let taken = choose(points, affinity, now(), FRESH_FOR, &mut report);
+        let taken = choose(points, Rule { affinity, now: now(), max_age: MAX_AGE }, &mut report);
         let names = taken.iter().map(|point| point.name.clone()).collect();
         (names, report.steps.iter().filter_map(|step| step.fault).collect())
     }
 
     #[test]
-    fn time_stamps_are_read_in_their_forms() {
-        for same in [
-            "2026-11-25T23:00:00Z",
-            "2026-11-25T23:00:00",
-            "2026-11-25 23:00:00",
-            "2026-11-26T01:00:00+02:00",
-        ] {
-            assert_eq!(instant(same), Some(now()), "{same}");
-        }
-        assert_eq!(instant("yesterday"), None);
+    fn clients_and_the_realm_agree_when_a_point_is_stale() {
+        assert_eq!(MAX_AGE, Duration::from_millis(FRESH_FOR.0));
     }
 
     #[test]
