@@ -109,6 +109,10 @@ fn value(bytes: impl AsRef<[u8]>) -> String {
     out
 }
 
+pub(crate) fn point_named(name: &str) -> String {
+    format!("(&(objectClass=serviceConnectionPoint)(cn={}))", value(name))
+}
+
 pub(crate) fn computer_named(name: &ComputerName) -> String {
     computers_that(&format!("(sAMAccountName={})", value(format!("{name}$"))))
 }

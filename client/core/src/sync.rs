@@ -252,7 +252,7 @@ impl Client<'_> {
         taken: &[&Point],
     ) -> Result<Outcome, SyncError> {
         let bound = own.current.as_ref().or(own.next.as_ref()).map(|key| key.realm.as_str());
-        let Some((point, realm, offer)) = offered(taken, bound) else {
+        let Some((point, realm, offer)) = offered(taken, self.settings.affinity.as_deref().or(bound)) else {
             if own.current.is_some() {
                 account.refresh(own)?;
             }
@@ -263,7 +263,10 @@ impl Client<'_> {
             key.realm == realm && key.realm_key == offer.key && now.abs_diff(key.made) < KEY_LIFE
         };
         let origins = offer.origin.iter().chain(&point.urls);
-        let origin = origins.filter_map(|url| Target::parse(url)).map(|target| target.origin()).next();
+        let origin = origins
+            .filter_map(|url| Target::parse(url))
+            .find(|target| target.is_tls)
+            .map(|target| target.origin());
         if let Some(current) = own.current.as_mut().filter(|key| fits(key)) {
             if current.origin != origin || own.next.is_some() {
                 (current.origin, own.next) = (origin, None);
@@ -294,9 +297,8 @@ impl Client<'_> {
     }
 }
 
-/// The newest offer. A computer stays with its realm as long as that has a usable point, even one without an offer.
+/// The newest offer of the computer's realm. An outage of that realm must not hand the computer to another, such as a test realm.
 fn offered<'p>(taken: &[&'p Point], bound: Option<&str>) -> Option<(&'p Point, &'p str, &'p Offer)> {
-    let bound = bound.filter(|realm| taken.iter().any(|point| choice::belongs_to(point, realm)));
     let mut points = taken.iter().filter(|point| bound.is_none_or(|realm| choice::belongs_to(point, realm)));
     points.find_map(|point| Some((*point, point.realm.as_deref()?, point.offer.as_ref()?)))
 }

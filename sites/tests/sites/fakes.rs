@@ -14,7 +14,7 @@ mod directory;
 mod extensions;
 #[path = "fakes/host.rs"]
 mod host;
-mod legacy;
+mod legacy_objects;
 #[path = "fakes/realm.rs"]
 mod realm;
 #[path = "fakes/services.rs"]

@@ -148,7 +148,7 @@ fn a_deleted_or_altered_enrolment_is_repaired_even_without_an_offer() {
 }
 
 #[test]
-fn a_computer_stays_with_its_realm_while_that_has_a_usable_point() {
+fn a_computer_leaves_its_realm_only_for_the_one_that_its_settings_name() {
     let mut world = World::enrolled();
     world.pass(60);
     world.offer("s", 2);
@@ -157,10 +157,9 @@ fn a_computer_stays_with_its_realm_while_that_has_a_usable_point() {
     assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::NotOffered, "r"));
     world.pass(DAY + 1);
     world.offer("s", 2);
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::NotOffered, "r"));
+    world.laptop.settings.affinity = Some("S".to_owned());
     assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::Renewed, "s"));
-    world.offer("r", 1);
-    world.laptop.settings.affinity = Some("R".to_owned());
-    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::Renewed, "r"));
 }
 
 #[test]

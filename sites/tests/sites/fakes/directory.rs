@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
-use super::legacy::Legacy;
+use super::legacy_objects::Legacy;
 use super::{CONNECTION, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
