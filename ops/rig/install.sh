@@ -9,6 +9,8 @@ packages=(
     ldap-utils ldb-tools tdb-tools                                        # to seed and to question it
     krb5-user                                                             # to get a ticket from it
     samba-common-bin python3-samba                                        # to change a password by SMB and SAMR
+    sssd-ad sssd-krb5 libnss-sss libpam-sss adcli pamtester               # the laptop, and its login screen
+    libsasl2-modules-gssapi-mit                                           # its LDAP with Kerberos
     haproxy keepalived tinyproxy-bin curl                                 # in front of the nodes
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out

@@ -7,6 +7,7 @@ pub mod command_line;
 pub mod controllers;
 pub mod etcd;
 pub mod haproxy;
+pub mod laptop;
 pub mod mail;
 pub mod openid;
 pub mod password_change;

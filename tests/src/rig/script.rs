@@ -35,7 +35,7 @@ impl Script {
         check(self.command(verb).output(), self.what(verb))
     }
 
-    fn command(&self, verb: &str) -> Command {
+    pub(super) fn command(&self, verb: &str) -> Command {
         let mut command = Command::new(&self.path);
         command.arg(verb).arg(&self.dir).stdin(Stdio::null());
         command.envs(self.settings.iter().map(|(name, value)| (*name, value)));

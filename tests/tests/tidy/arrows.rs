@@ -8,6 +8,8 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-rules", &[]),
     ("passquorum-offline", &[]),
     ("passquorum-client", &["passquorum-offline", "passquorum-text"]),
+    ("passquorum-pam", &[]),
+    ("passquorum-linux", &["passquorum-client", "passquorum-offline", "passquorum-pam"]),
     ("passquorum-rules-browser", &["passquorum-rules"]),
     ("passquorum-samr", &[]),
     ("passquorum-allocator", &[]),

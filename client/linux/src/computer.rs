@@ -1,0 +1,107 @@
+//! This computer: where the client's files are, its clocks, its language, and who keeps its cached logons.
+
+use crate::Failure;
+use passquorum_client::log::Log;
+use passquorum_client::settings::Settings;
+use passquorum_client::store::Store;
+use passquorum_client::{Client, Machine, Moment};
+use std::fs::{self, File};
+use std::io::{self, Read as _};
+use std::path::Path;
+use std::time::SystemTime;
+
+const SETTINGS: &str = "/etc/passquorum/client.toml";
+const STATE: &str = "/var/lib/passquorum-client";
+const PUBLIC: &str = "/var/cache/passquorum-client/site.json";
+const LOGS: &str = "/var/log/passquorum-client";
+
+pub(crate) struct Computer {
+    pub(crate) settings: Settings,
+    pub(crate) store: Store,
+    pub(crate) log: Log,
+    pub(crate) logons: Logons,
+}
+
+/// The service through which domain users log on.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Logons {
+    Sssd,
+    /// Its cache knows no `objectGUID`, to which a response is bound, and has a private format.
+    Winbind,
+    Neither,
+}
+
+impl Logons {
+    fn of(nsswitch: &str) -> Self {
+        let line = nsswitch.lines().find_map(|line| line.trim_start().strip_prefix("passwd:"));
+        let sources = line.and_then(|line| line.split('#').next()).unwrap_or_default();
+        let has = |name| sources.split_whitespace().any(|source| source == name);
+        match (has("sss"), has("winbind")) {
+            (true, _) => Self::Sssd,
+            (false, true) => Self::Winbind,
+            (false, false) => Self::Neither,
+        }
+    }
+}
+
+impl Computer {
+    /// Without a settings file it has the defaults.
+    pub(crate) fn read() -> Result<Self, Failure> {
+        let settings = match fs::read(SETTINGS) {
+            Ok(bytes) => Settings::read_bytes(&bytes).map_err(|why| format!("{why}; correct the file")),
+            Err(why) if why.kind() == io::ErrorKind::NotFound => Ok(Settings::default()),
+            Err(why) => Err(format!("{why}; every user must be able to read it")),
+        };
+        let mut settings = settings.map_err(|why| Failure::Other(format!("{SETTINGS}: {why}")))?;
+        let logons = Logons::of(&fs::read_to_string("/etc/nsswitch.conf").unwrap_or_default());
+        // The site must not answer for a computer that cannot use the response.
+        settings.offline_reset &= logons == Logons::Sssd;
+        let log = Log::new(&settings, Path::new(LOGS), "client");
+        Ok(Self { settings, store: Store::new(STATE, PUBLIC), log, logons })
+    }
+
+    pub(crate) fn client(&self) -> Client<'_> {
+        Client { settings: &self.settings, store: &self.store, machine: &Kernel, log: &self.log }
+    }
+}
+
+pub(crate) struct Kernel;
+
+impl Machine for Kernel {
+    fn now(&self) -> io::Result<Moment> {
+        let boot = fs::read_to_string("/proc/sys/kernel/random/boot_id")?;
+        // This is CLOCK_BOOTTIME, which counts sleep.
+        let uptime = fs::read_to_string("/proc/uptime")?;
+        Ok(Moment {
+            boot: boot.trim().parse().map_err(io::Error::other)?,
+            uptime: uptime.split('.').next().unwrap_or_default().parse().map_err(io::Error::other)?,
+            calendar: SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs(),
+        })
+    }
+
+    fn random(&self, bytes: &mut [u8]) -> io::Result<()> {
+        // Unlike /dev/urandom, it waits until the kernel has enough entropy after a start.
+        File::open("/dev/random")?.read_exact(bytes)
+    }
+}
+
+/// The caller's locale, or else the system's: `login` has none before the logon.
+pub(crate) fn locale() -> String {
+    let names = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
+    let own = names.iter().filter_map(|name| std::env::var(name).ok());
+    let system = fs::read_to_string("/etc/default/locale").unwrap_or_default();
+    let value = |name: &&str| system.lines().find_map(|line| line.strip_prefix(*name)?.strip_prefix('='));
+    let system = names.iter().filter_map(value).map(|value| value.trim_matches('"').to_owned());
+    own.chain(system).find(|value| !value.is_empty()).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_line_for_users_in_nsswitch_names_the_service() {
+        let lines = ["passwd: files winbind sss", "#passwd: sss\npasswd:\tfiles winbind # sss", "group: sss"];
+        assert_eq!(lines.map(Logons::of), [Logons::Sssd, Logons::Winbind, Logons::Neither]);
+    }
+}

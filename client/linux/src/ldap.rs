@@ -1,0 +1,191 @@
+//! The directory, through OpenLDAP's tools, signed and sealed with Kerberos.
+
+use crate::{Failure, ldif, tool};
+use passquorum_client::directory::{Directory, DirectoryError, Entry, MOST, NOT_HERE, Scope, Search};
+use std::ffi::OsString;
+use std::process::Command;
+use std::{fs, io};
+use tempfile::TempDir;
+
+const SIZE_LIMIT_EXCEEDED: i32 = 4;
+const NO_SUCH_OBJECT: i32 = 32;
+/// Otherwise DNS, which proves nothing, would choose the service that Kerberos authenticates.
+const KERBEROS: &str = "[libdefaults]\ndns_canonicalize_hostname = false\nrdns = false\n";
+/// Among a domain's servers: those that DNS names. This is SSSD's word for it.
+pub(crate) const BY_DNS: &str = "_srv_";
+
+/// Kerberos tickets, and who they are for.
+pub(crate) struct Tickets {
+    folder: TempDir,
+    /// `None` for the default of the system.
+    cache: Option<OsString>,
+    pub(crate) account: String,
+    realm: String,
+    /// The computer's, from which it gets its tickets.
+    keytab: Option<String>,
+}
+
+impl Tickets {
+    /// Those of the computer's account in `domain`, or else of the last one that the keytab lists.
+    pub(crate) fn of_computer(keytab: &str, domain: Option<&str>) -> io::Result<Self> {
+        let remedy =
+            |why| io::Error::other(format!("{why}; run this as root on a computer that has joined a domain"));
+        let listed = tool::run(tool::command("klist").args(["-k", keytab]), "")?;
+        let principals =
+            listed.text().map_err(remedy)?.split_whitespace().filter_map(|word| word.split_once('@'));
+        let accounts = principals.filter(|(name, _)| name.ends_with('$') && !name.contains('/'));
+        let own =
+            accounts.max_by_key(|(_, realm)| domain.is_some_and(|domain| domain.eq_ignore_ascii_case(realm)));
+        let own = own
+            .ok_or_else(|| remedy(io::Error::other(format!("{keytab} has no key of a computer account"))))?;
+        let tickets = Self::new(own, None)?;
+        let cache = Some(tickets.folder.path().join("tickets").into());
+        Ok(Self { cache, keytab: Some(keytab.to_owned()), ..tickets })
+    }
+
+    /// Those that the calling user got at logon.
+    pub(crate) fn of_user() -> Result<Self, Failure> {
+        let cache = std::env::var_os("KRB5CCNAME");
+        let listed =
+            tool::run(tool::command("klist").envs(cache.iter().map(|cache| ("KRB5CCNAME", cache))), "")?;
+        let principal =
+            listed.partial_text()?.lines().find_map(|line| line.strip_prefix("Default principal: "));
+        let none = || {
+            Failure::Offline("the user has no Kerberos ticket; log on while the domain is in reach".into())
+        };
+        Ok(Self::new(principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?, cache)?)
+    }
+
+    fn new((account, realm): (&str, &str), cache: Option<OsString>) -> io::Result<Self> {
+        let mut folder = tempfile::Builder::new();
+        let folder = folder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700)).tempdir()?;
+        fs::write(folder.path().join("krb5.conf"), KERBEROS)?;
+        Ok(Self { folder, cache, account: account.to_owned(), realm: realm.to_owned(), keytab: None })
+    }
+
+    fn command(&self, name: &str) -> Command {
+        let mut command = tool::command(name);
+        command
+            .env("KRB5_CONFIG", self.folder.path().join("krb5.conf:/etc/krb5.conf"))
+            .env("LDAPNOINIT", "1");
+        command.envs(self.cache.iter().map(|cache| ("KRB5CCNAME", cache)));
+        command
+    }
+
+    /// Connects to the first of these servers that answers and is a controller of the account's domain.
+    pub(crate) fn connect(&self, servers: &[String]) -> Result<Ldap<'_>, Failure> {
+        let domain = self.realm.to_ascii_lowercase();
+        let mut failure =
+            Failure::Offline(format!("no server is named for {domain}; check ad_server in sssd.conf"));
+        for server in servers {
+            match self.host_name(server, &domain).map(|host| self.verify(host, &domain)) {
+                Ok(Ok(ldap)) => return Ok(ldap),
+                Ok(Err(why)) => failure = why.into(),
+                Err(why) if matches!(failure, Failure::Offline(_)) => {
+                    failure = Failure::Offline(format!(
+                        "no controller of {domain} is in reach ({why}); connect to its network"
+                    ));
+                }
+                Err(_) => {}
+            }
+        }
+        Err(failure)
+    }
+
+    /// What the server calls itself. Nothing proves it yet.
+    fn host_name(&self, server: &str, domain: &str) -> io::Result<String> {
+        let url = match server {
+            // For such a URL the tools look up the domain's SRV records.
+            BY_DNS => format!("ldap:///dc%3D{}", domain.replace('.', "%2Cdc%3D")),
+            host => format!("ldap://{host}"),
+        };
+        let mut search = self.command("ldapsearch");
+        search.args(["-x", "-LLL", "-o", "nettimeout=5", "-H", &url, "-s", "base", "-b", "", "dnsHostName"]);
+        let root = ldif::entries(tool::run(&mut search, "")?.text()?);
+        let is_plain =
+            |name: &&str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-_".contains(&byte));
+        let name = root.first().and_then(|root| root.text("dnsHostName")).filter(is_plain);
+        name.map(str::to_ascii_lowercase).ok_or_else(|| io::Error::other(format!("{url} names no host")))
+    }
+
+    /// Any computer of the domain may register `ldap/HOST` for itself, but only a controller has `ldap/HOST/DOMAIN`.
+    fn verify(&self, host: String, domain: &str) -> io::Result<Ldap<'_>> {
+        if let Some(keytab) = &self.keytab {
+            let principal = format!("{}@{}", self.account, self.realm);
+            let got = tool::run(self.command("kinit").args(["-k", "-t", keytab, "--", &principal]), "")?;
+            got.text().map_err(|why| {
+                io::Error::other(format!("{why}; check the clock, or join the domain again"))
+            })?;
+        }
+        let known = tool::run(self.command("kvno").arg(format!("ldap/{host}/{domain}@{}", self.realm)), "")?;
+        known.text().map_err(|why| {
+            io::Error::other(format!(
+                "Kerberos does not confirm {host} as a controller of {domain}: {why}; check DNS"
+            ))
+        })?;
+        Ok(Ldap { tickets: self, host })
+    }
+}
+
+pub(crate) struct Ldap<'t> {
+    tickets: &'t Tickets,
+    host: String,
+}
+
+impl Ldap<'_> {
+    fn command(&self, name: &str) -> Command {
+        let mut command = self.tickets.command(name);
+        // A strength above 1 means sealed.
+        command.args(["-Q", "-N", "-Y", "GSSAPI", "-O", "minssf=56", "-o", "nettimeout=5"]);
+        command.args(["-H", &format!("ldap://{}", self.host)]);
+        command
+    }
+
+    fn error(&self, why: &io::Error) -> DirectoryError {
+        DirectoryError(format!("{}: {why}", self.host))
+    }
+
+    fn find(&self, Search { base, scope, filter, attributes }: Search<'_>) -> io::Result<Vec<Entry>> {
+        let scope = match scope {
+            Scope::Object => "base",
+            Scope::Children => "one",
+            Scope::Subtree => "sub",
+        };
+        let mut search = self.command("ldapsearch");
+        search
+            .args(["-LLL", "-z", &MOST.to_string(), "-s", scope, "-b", base, "--", filter])
+            .args(attributes);
+        let found = tool::run(&mut search, "")?;
+        Ok(ldif::entries(match found.code {
+            SIZE_LIMIT_EXCEEDED => found.partial_text()?,
+            code if NOT_HERE.contains(&code.cast_unsigned()) => "",
+            _ => found.text()?,
+        }))
+    }
+
+    fn write(&self, dn: &str, class: &str, keywords: &[String]) -> io::Result<()> {
+        let keywords: String = keywords.iter().map(|keyword| ldif::line("keywords", keyword)).collect();
+        let change = |how: &str| {
+            tool::run(
+                &mut self.command("ldapmodify"),
+                &format!("{}changetype: {how}{keywords}", ldif::line("dn", dn)),
+            )
+        };
+        let mut changed = change("modify\nreplace: keywords\n")?;
+        if changed.code == NO_SUCH_OBJECT {
+            let class = ldif::line("serviceClassName", class);
+            changed = change(&format!("add\nobjectClass: serviceConnectionPoint\n{class}"))?;
+        }
+        changed.text().map(drop)
+    }
+}
+
+impl Directory for Ldap<'_> {
+    fn search(&mut self, search: Search<'_>) -> Result<Vec<Entry>, DirectoryError> {
+        self.find(search).map_err(|why| self.error(&why))
+    }
+
+    fn write_keywords(&mut self, dn: &str, class: &str, keywords: &[String]) -> Result<(), DirectoryError> {
+        self.write(dn, class, keywords).map_err(|why| self.error(&why))
+    }
+}

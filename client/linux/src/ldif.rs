@@ -1,0 +1,49 @@
+//! LDIF (RFC 2849), as the tools of OpenLDAP and ldb read and print it.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_client::directory::Entry;
+use std::collections::BTreeMap;
+use zeroize::Zeroizing;
+
+/// A line with any value, which therefore cannot begin another line.
+pub(crate) fn line(name: &str, value: impl AsRef<[u8]>) -> String {
+    format!("{name}:: {}\n", STANDARD.encode(value))
+}
+
+pub(crate) fn entries(text: &str) -> Vec<Entry> {
+    Zeroizing::new(text.replace("\n ", "")).split("\n\n").filter_map(entry).collect()
+}
+
+fn entry(text: &str) -> Option<Entry> {
+    let mut attributes = BTreeMap::<_, Vec<_>>::new();
+    for (name, value) in text.lines().filter(|line| !line.starts_with('#')).filter_map(attribute) {
+        attributes.entry(name.to_owned()).or_default().push(value);
+    }
+    Some(Entry::new(String::from_utf8(attributes.remove("dn")?.pop()?).ok()?, attributes))
+}
+
+fn attribute(line: &str) -> Option<(&str, Vec<u8>)> {
+    let (name, value) = line.split_once(':')?;
+    match value.strip_prefix(':') {
+        Some(encoded) => Some((name, STANDARD.decode(encoded.trim()).ok()?)),
+        None => Some((name, value.trim_start().into())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn folded_and_encoded_values_are_read_and_comments_and_referrals_are_not() {
+        let value = "two\ndn: CN=other";
+        let text = format!(
+            "# record\n 1\ndn: CN=a,\n DC=b\nk: one: 1\n{}\nref: ldap://x\n\ndn:\n",
+            line("k", value)
+        );
+        let read = entries(&text);
+        assert_eq!(read.iter().map(|entry| entry.dn.as_str()).collect::<Vec<_>>(), ["CN=a,DC=b", ""]);
+        assert_eq!(read[0].texts("k").collect::<Vec<_>>(), ["one: 1", value]);
+    }
+}

@@ -1,0 +1,81 @@
+//! `passquorum-client`: the client for Linux. What all clients share is in the crate `passquorum-client`.
+//!
+//! The commands are in `sync`, `status`, `site`, `remind` and `reset`. They use `computer` (files and clocks), `sssd`,
+//! `ldap` and `conversation` (the PAM module). `tool` runs the system's programs, and `ldif` reads what they print.
+
+mod computer;
+mod conversation;
+mod ldap;
+mod ldif;
+mod remind;
+mod reset;
+mod site;
+mod sssd;
+mod status;
+mod sync;
+mod tool;
+
+use std::io::{self, Write as _};
+use std::process::ExitCode;
+
+const USAGE: &str = "usage: passquorum-client COMMAND
+  sync                read the realm's points and enrol for offline reset (root)
+  status [--json]     show the site, the enrolment and the last sync (root)
+  url                 print the site's URL
+  link                print the login screen's link as JSON
+  remind [--desktop]  remind the calling user to register or update, if needed
+  pam SCREEN          the dialogue of offline reset, for pam_passquorum.so
+  --version";
+
+/// Why a command failed, and what to do.
+#[derive(Debug)]
+enum Failure {
+    Usage,
+    /// No controller is in reach, which is normal for a laptop.
+    Offline(String),
+    Other(String),
+}
+
+impl<E: std::error::Error> From<E> for Failure {
+    fn from(error: E) -> Self {
+        Self::Other(error.to_string())
+    }
+}
+
+impl Failure {
+    fn text(&self) -> &str {
+        match self {
+            Self::Usage => USAGE,
+            Self::Offline(why) | Self::Other(why) => why,
+        }
+    }
+}
+
+fn main() -> ExitCode {
+    let words: Vec<_> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into_owned()).collect();
+    let done = match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["sync"] => sync::run(),
+        ["status"] => status::as_text(),
+        ["status", "--json"] => status::as_json(),
+        ["url"] => site::url(),
+        ["link"] => site::link(),
+        ["remind"] => remind::in_terminal(),
+        ["remind", "--desktop"] => remind::on_desktop(),
+        ["pam", screen] => reset::run(screen),
+        ["--version"] => print(concat!("passquorum-client ", env!("CARGO_PKG_VERSION"))),
+        ["--help"] => print(USAGE),
+        _ => Err(Failure::Usage),
+    };
+    let Err(failure) = done else { return ExitCode::SUCCESS };
+    writeln!(io::stderr(), "{}", failure.text()).ok();
+    // The numbers of sysexits.h.
+    ExitCode::from(match failure {
+        Failure::Usage => 64,
+        Failure::Offline(_) => 75,
+        Failure::Other(_) => 1,
+    })
+}
+
+fn print(line: impl std::fmt::Display) -> Result<(), Failure> {
+    Ok(writeln!(io::stdout(), "{line}")?)
+}

@@ -1,0 +1,75 @@
+//! `url` and `link`: the site, from what the last sync left for every user to read.
+
+use crate::computer::{Computer, locale};
+use crate::{Failure, print};
+use passquorum_client::language::Language;
+use passquorum_client::proxy::Route;
+use passquorum_client::settings::Settings;
+use passquorum_client::target::Target;
+use passquorum_client::texts::Text;
+use std::net::{TcpStream, ToSocketAddrs as _};
+use std::sync::mpsc;
+use std::time::{Duration, Instant};
+
+const PATIENCE: Duration = Duration::from_secs(2);
+
+pub(crate) fn url() -> Result<(), Failure> {
+    print(choose(&Computer::read()?)?)
+}
+
+pub(crate) fn link() -> Result<(), Failure> {
+    let computer = Computer::read()?;
+    let (url, settings) = (choose(&computer)?, &computer.settings);
+    let bypass = settings.proxy.as_ref().map(|proxy| proxy.bypass.as_slice()).unwrap_or_default();
+    let text = settings.link_text(&Language::of(&locale()));
+    print(
+        serde_json::json!({ "url": url, "text": text, "proxy": proxy(settings, &url)?, "proxy_bypass": bypass }),
+    )
+}
+
+/// The first URL whose port is open, or else the first. Through a proxy nothing is tried.
+pub(crate) fn choose(computer: &Computer) -> Result<String, Failure> {
+    // A damaged file must not hide the URL of the settings.
+    let urls = computer.store.remembered().unwrap_or_default().urls(&computer.settings);
+    let is_choice = urls.len() > 1 && computer.settings.proxy.is_none();
+    let open = is_choice.then(|| first_open(&urls)).flatten();
+    open.or(urls.first())
+        .cloned()
+        .ok_or_else(|| Failure::Other(Text::NoSite.of(&Language::of(&locale())).into()))
+}
+
+/// In threads, since the lookup of a name has no time limit.
+fn first_open(urls: &[String]) -> Option<&String> {
+    let end = Instant::now() + PATIENCE;
+    let try_one = |url: &String| {
+        let ((sender, answer), target) = (mpsc::channel(), Target::parse(url));
+        std::thread::spawn(move || {
+            sender.send(target.is_some_and(|target| connects(&target.host, target.port)))
+        });
+        answer
+    };
+    let answers: Vec<_> = urls.iter().map(try_one).collect();
+    let mut tried = urls.iter().zip(answers);
+    tried
+        .find(|(_, answer)| answer.recv_timeout(end.saturating_duration_since(Instant::now())) == Ok(true))
+        .map(|(url, _)| url)
+}
+
+fn connects(host: &str, port: u16) -> bool {
+    let mut addresses = (host, port).to_socket_addrs().into_iter().flatten();
+    addresses.any(|address| TcpStream::connect_timeout(&address, PATIENCE).is_ok())
+}
+
+fn proxy(settings: &Settings, url: &str) -> Result<Option<String>, Failure> {
+    let (Some(proxy), Some(target)) = (&settings.proxy, Target::parse(url)) else { return Ok(None) };
+    match proxy.route(&target)? {
+        Route::Bypassed => Ok(None),
+        Route::Server(host, port) if proxy.direct_fallback && !connects(&host, port) => Ok(None),
+        Route::Server(host, port) if host.contains(':') => Ok(Some(format!("http://[{host}]:{port}"))),
+        Route::Server(host, port) => Ok(Some(format!("http://{host}:{port}"))),
+        Route::Script(_) if proxy.direct_fallback => Ok(None),
+        Route::Script(_) => {
+            Err(Failure::Other("ProxyScriptUrl does not work on Linux; set ProxyServer".to_owned()))
+        }
+    }
+}

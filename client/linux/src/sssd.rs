@@ -1,0 +1,209 @@
+//! SSSD: its settings, and the cached logons in its database.
+
+use crate::computer::Kernel;
+use crate::ldap::BY_DNS;
+use crate::{ldif, tool};
+use passquorum_client::directory::Entry;
+use passquorum_client::offline::{CachedLogons, LogonError};
+use passquorum_client::{Machine as _, Uuid};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+use zeroize::Zeroizing;
+
+const HASH: &str = "cachedPassword";
+const SALT_LETTERS: &[u8; 64] = b"./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+
+/// The values of `sssd.conf` and `conf.d`, by section and name.
+#[derive(Default)]
+pub(crate) struct Config(BTreeMap<String, BTreeMap<String, String>>);
+
+impl Config {
+    /// Empty without SSSD.
+    pub(crate) fn read() -> Self {
+        let snippets = fs::read_dir("/etc/sssd/conf.d").into_iter().flatten().flatten();
+        let snippets =
+            snippets.filter(|file| file.file_name().to_str().is_some_and(|name| !name.starts_with('.')));
+        let mut files: Vec<_> = snippets.map(|file| file.path()).collect();
+        files.retain(|file| file.extension().is_some_and(|end| end == "conf"));
+        files.sort();
+        files.insert(0, "/etc/sssd/sssd.conf".into());
+        let texts = files.iter().filter_map(|file| fs::read(file).ok());
+        texts.fold(Self::default(), |config, text| config.with(&String::from_utf8_lossy(&text)))
+    }
+
+    fn with(mut self, text: &str) -> Self {
+        let mut section = "";
+        for line in text.lines().map(str::trim).filter(|line| !line.starts_with(['#', ';'])) {
+            if let Some(name) = line.strip_prefix('[').and_then(|line| line.strip_suffix(']')) {
+                section = name.trim();
+            } else if let Some((name, value)) = line.split_once('=') {
+                self.0.entry(section.to_owned()).or_default().insert(name.trim().into(), value.trim().into());
+            }
+        }
+        self
+    }
+
+    fn value(&self, section: &str, name: &str) -> Option<&str> {
+        self.0.get(section)?.get(name).map(String::as_str).filter(|value| !value.is_empty())
+    }
+
+    /// The names of the domains in use.
+    fn domains(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().filter_map(|section| {
+            let name = section.strip_prefix("domain/")?;
+            let is_listed = list(self.value("sssd", "domains")).any(|listed| listed == name);
+            let enabled = self.value(section, "enabled").map(|value| value.eq_ignore_ascii_case("true"));
+            enabled.unwrap_or(is_listed).then_some(name)
+        })
+    }
+
+    fn joined_section(&self) -> Option<&str> {
+        self.domains().find(|name| self.value(&format!("domain/{name}"), "id_provider") == Some("ad"))
+    }
+
+    fn joined_value(&self, name: &str) -> Option<&str> {
+        self.value(&format!("domain/{}", self.joined_section()?), name)
+    }
+
+    pub(crate) fn joined_domain(&self) -> Option<&str> {
+        self.joined_value("ad_domain").or(self.joined_section())
+    }
+
+    pub(crate) fn keytab(&self) -> &str {
+        self.joined_value("krb5_keytab").unwrap_or("/etc/krb5.keytab")
+    }
+
+    pub(crate) fn servers(&self) -> Vec<String> {
+        let first = list(self.joined_value("ad_server").or(Some(BY_DNS)));
+        first.chain(list(self.joined_value("ad_backup_server"))).map(str::to_owned).collect()
+    }
+}
+
+fn list(value: Option<&str>) -> impl Iterator<Item = &str> {
+    value.unwrap_or_default().split(',').map(str::trim).filter(|item| !item.is_empty())
+}
+
+/// SSSD's databases. The one for time stamps holds none of the attributes that change here.
+#[derive(Default)]
+pub(crate) struct Cache {
+    /// What the last search found: the name, the database and the entry.
+    found: Option<(String, PathBuf, Entry)>,
+}
+
+impl Cache {
+    /// SSSD itself resolves the name, in whatever form it accepts. So no name reaches a filter.
+    fn search(user: &str) -> io::Result<Option<(PathBuf, Entry)>> {
+        const UNKNOWN: i32 = 2;
+        let account = tool::run(tool::command("getent").args(["--service=sss", "--", "passwd", user]), "")?;
+        if account.code == UNKNOWN {
+            return Ok(None);
+        }
+        let uid = account.text()?.split(':').nth(2).and_then(|uid| uid.parse::<u32>().ok());
+        let uid = uid.ok_or_else(|| io::Error::other("getent printed no user id"))?;
+        let filter = format!("(&(objectCategory=user)(uidNumber={uid})({HASH}=*))");
+        let mut found = Vec::new();
+        for domain in Config::read().domains() {
+            let database = Path::new("/var/lib/sss/db").join(format!("cache_{domain}.ldb"));
+            if database.try_exists()? {
+                let mut search = tool::command("ldbsearch");
+                search.arg("-H").arg(&database).args(["-b", "cn=sysdb", &filter, "uniqueID", HASH]);
+                let entries = ldif::entries(tool::run(&mut search, "")?.text()?);
+                found.extend(entries.into_iter().map(|entry| (database.clone(), entry)));
+            }
+        }
+        if found.len() > 1 {
+            return Err(io::Error::other(format!(
+                "several cached users have the id {uid}; give each an own"
+            )));
+        }
+        Ok(found.pop())
+    }
+
+    /// `lastOnlineAuth` stays, so that SSSD's limit on the age of a cached logon still holds.
+    fn write(database: &Path, entry: &Entry, password: &str) -> io::Result<()> {
+        let (dn, now) = (ldif::line("dn", &entry.dn), Kernel.now()?.calendar);
+        // Deleting the old value fails if SSSD has removed or changed it since the search.
+        let old = Zeroizing::new(ldif::line(HASH, entry.text(HASH).unwrap_or_default()));
+        let new = Zeroizing::new(ldif::line(HASH, &*new_hash(password)?));
+        let change = Zeroizing::new(format!(
+            "{dn}changetype: modify\ndelete: {HASH}\n{}-\nadd: {HASH}\n{}-\n\
+             replace: lastCachedPasswordChange\nlastCachedPasswordChange: {now}\n-\n\
+             replace: failedLoginAttempts\nfailedLoginAttempts: 0\n",
+            *old, *new
+        ));
+        let written = tool::run(tool::command("ldbmodify").arg("-H").arg(database), &change)?;
+        // Its errors may quote the hashes.
+        match written.code {
+            0 => Ok(()),
+            code => Err(io::Error::other(format!(
+                "ldbmodify ended with {code} on {}; check the free space",
+                database.display()
+            ))),
+        }
+    }
+}
+
+fn new_hash(password: &str) -> io::Result<Zeroizing<String>> {
+    let mut random = [0; 16];
+    Kernel.random(&mut random)?;
+    let letters = random.iter().filter_map(|byte| SALT_LETTERS.get(usize::from(byte % 64)));
+    hash(password, &letters.copied().map(char::from).collect::<String>())
+}
+
+/// SHA-512 crypt with its default rounds, as SSSD writes it.
+fn hash(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
+    let hash = sha_crypt::sha512_crypt_b64(
+        password.as_bytes(),
+        salt.as_bytes(),
+        &sha_crypt::Sha512Params::default(),
+    );
+    let hash = Zeroizing::new(hash.map_err(|_| io::Error::other("the password could not be hashed"))?);
+    Ok(Zeroizing::new(format!("$6${salt}${}", *hash)))
+}
+
+impl CachedLogons for Cache {
+    fn find(&mut self, user: &str) -> Result<Option<Uuid>, LogonError> {
+        let found =
+            Self::search(user).map_err(|why| LogonError(format!("cannot read SSSD's cache: {why}")))?;
+        self.found = found.map(|(database, entry)| (user.to_owned(), database, entry));
+        let Some((_, _, entry)) = &self.found else { return Ok(None) };
+        let guid = entry.text("uniqueID").and_then(|guid| guid.parse().ok());
+        guid.map(Some)
+            .ok_or_else(|| LogonError("SSSD has cached no objectGUID; use id_provider = ad".to_owned()))
+    }
+
+    /// Changes the very entry whose GUID the response was checked against.
+    fn replace(&mut self, user: &str, password: &str) -> Result<(), LogonError> {
+        let found = self.found.take().filter(|(name, ..)| name == user);
+        let (_, database, entry) =
+            found.ok_or_else(|| LogonError("the user has no cached logon".to_owned()))?;
+        Self::write(&database, &entry, password)
+            .map_err(|why| LogonError(format!("cannot write SSSD's cache: {why}")))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_hash_is_that_of_the_specification() {
+        assert_eq!(
+            *hash("Hello world!", "saltstring").unwrap(),
+            "$6$saltstring$svn8UoSVapNtMuq1ukKS4tPQd8iKwSMHWjl/O817G3uBnIFNjnQJuesI68u4OTLiBFdcbYEdFCoEOfaS35inz1"
+        );
+    }
+
+    #[test]
+    fn the_joined_domain_is_one_in_use_and_a_snippet_overrides_the_main_file() {
+        let main = "[sssd]\ndomains = local, corp\n[domain/before]\nid_provider = ad\n[domain/local]\nid_provider = ldap\n\
+                    [domain/corp]\nid_provider=ad\nad_server = dc0\n# krb5_keytab = no\n";
+        let config = Config::default()
+            .with(main)
+            .with("[domain/corp]\nad_server = dc1, _srv_\nad_backup_server = dc2");
+        assert_eq!((config.joined_domain(), config.keytab()), (Some("corp"), "/etc/krb5.keytab"));
+        assert_eq!(config.servers(), ["dc1", BY_DNS, "dc2"]);
+        assert_eq!(Config::default().servers(), [BY_DNS]);
+    }
+}

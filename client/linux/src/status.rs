@@ -1,0 +1,61 @@
+//! `status`: what the computer knows, for its administrator. It asks no controller.
+
+use crate::computer::{Computer, Kernel, Logons};
+use crate::{Failure, print};
+use passquorum_client::Machine as _;
+use serde_json::json;
+
+/// Why this computer cannot have offline reset, whatever the settings are.
+pub(crate) fn obstacle(logons: Logons) -> Option<&'static str> {
+    match logons {
+        Logons::Sssd => None,
+        Logons::Winbind => Some("offline reset needs SSSD, and this computer uses Winbind"),
+        Logons::Neither => Some("offline reset needs SSSD, which /etc/nsswitch.conf does not name"),
+    }
+}
+
+fn offline_reset(computer: &Computer, is_enrolled: bool) -> &'static str {
+    obstacle(computer.logons).unwrap_or(match (computer.settings.offline_reset, is_enrolled) {
+        (false, _) => "turned off; OfflineResetButton turns it on",
+        (true, false) => "not enrolled; run passquorum-client sync to see why",
+        (true, true) => "ready",
+    })
+}
+
+pub(crate) fn as_text() -> Result<(), Failure> {
+    let computer = Computer::read()?;
+    let (remembered, status) = (computer.store.remembered()?, computer.client().status()?);
+    let now = Kernel.now()?.calendar;
+    let urls = remembered.urls(&computer.settings);
+    print(format_args!(
+        "site:           {}",
+        if urls.is_empty() { "not known".into() } else { urls.join(" ") }
+    ))?;
+    match remembered.synced {
+        0 => print("last sync:      never")?,
+        synced => print(format_args!("last sync:      {} min ago", now.saturating_sub(synced) / 60))?,
+    }
+    print(format_args!("offline reset:  {}", offline_reset(&computer, status.is_some())))?;
+    let Some(status) = status else { return Ok(()) };
+    let (key, days) = (status.keys.computer.fingerprint(), now.saturating_sub(status.keys.made) / 86_400);
+    print(format_args!("computer:       {}, key {key}, {days} days old", status.computer))?;
+    print(format_args!("realm:          {}, key {}", status.realm, status.keys.realm.fingerprint()))
+}
+
+pub(crate) fn as_json() -> Result<(), Failure> {
+    let computer = Computer::read()?;
+    let (remembered, status) = (computer.store.remembered()?, computer.client().status()?);
+    print(json!({
+        "urls": remembered.urls(&computer.settings),
+        "synced": Some(remembered.synced).filter(|synced| *synced > 0),
+        "offline_reset": offline_reset(&computer, status.is_some()),
+        "enrolment": status.map(|status| json!({
+            "computer": status.computer,
+            "guid": status.guid,
+            "key": status.keys.computer.fingerprint(),
+            "key_made": status.keys.made,
+            "realm": status.realm,
+            "realm_key": status.keys.realm.fingerprint(),
+        })),
+    }))
+}

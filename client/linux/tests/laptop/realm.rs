@@ -1,0 +1,69 @@
+//! The realm's part of the protocol: its point, and the responses.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_client::Uuid;
+use passquorum_offline::keys::SecretKey;
+use passquorum_offline::pairing::Pairing;
+use passquorum_offline::record::{self, Enrolment, Offer};
+use passquorum_tests::rig::laptop::Laptop;
+use passquorum_tests::rig::samba::{BASE, Samba};
+use time::OffsetDateTime;
+use time::format_description::well_known::Rfc3339;
+
+pub(crate) const ORIGIN: &str = "https://pw.corp.example.test";
+pub(crate) const NAME: &str = "the-realm";
+
+/// What the realm knows while it has one key.
+pub(crate) struct Realm {
+    key: SecretKey,
+    pub(crate) enrolment: Enrolment,
+    computer: Uuid,
+    pub(crate) alice: Uuid,
+    pub(crate) bob: Uuid,
+}
+
+async fn guid(samba: &Samba, account: &str) -> Uuid {
+    let values = samba.attribute(account, "objectGUID").await.unwrap();
+    Uuid::from_slice_le(&STANDARD.decode(&values[0]).unwrap()).unwrap()
+}
+
+impl Realm {
+    /// Writes the point. `change` is the LDIF before its keywords.
+    pub(crate) async fn offer(samba: &Samba, key: &SecretKey, change: &str) {
+        let mut keywords = Offer { key: key.public(), origin: Some(ORIGIN.to_owned()) }.keywords();
+        keywords.extend([
+            format!("CONFIGURATION.SERVER_URLS={ORIGIN}/logon/"),
+            format!("CONFIGURATION.TIME_STAMP={}", OffsetDateTime::now_utc().format(&Rfc3339).unwrap()),
+            format!("passquorum.realm={NAME}"),
+        ]);
+        let keywords = keywords.join("\nkeywords: ");
+        let dn = format!("CN=node1,CN=One Identity,CN=System,{BASE}");
+        samba.modify(&format!("dn: {dn}\nchangetype: {change}\nkeywords: {keywords}\n")).await.unwrap();
+    }
+
+    pub(crate) async fn read(samba: &Samba, key: SecretKey) -> Self {
+        let point = format!("CN={},{}", record::NAME, Laptop::DN);
+        assert_eq!(samba.object_attribute(&point, "serviceClassName").await.unwrap(), [record::CLASS]);
+        let enrolment = Enrolment::read(&samba.object_attribute(&point, "keywords").await.unwrap()).unwrap();
+        assert_eq!(enrolment.keys.iter().map(|keys| keys.realm).collect::<Vec<_>>(), [key.public()]);
+        let computer = guid(samba, &format!("{}$", Laptop::NAME)).await;
+        Self { key, enrolment, computer, alice: guid(samba, "alice").await, bob: guid(samba, "bob").await }
+    }
+
+    pub(crate) async fn set_password(samba: &Samba, user: &str, password: &str) {
+        let quoted: Vec<_> = format!("\"{password}\"").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let change =
+            format!("changetype: modify\nreplace: unicodePwd\nunicodePwd:: {}", STANDARD.encode(quoted));
+        samba.modify(&format!("dn: CN={user},OU=People,{BASE}\n{change}\n")).await.unwrap();
+    }
+
+    pub(crate) fn response(&self, challenge: &str, user: Uuid, password: &str) -> String {
+        self.response_for(self.computer, challenge, user, password)
+    }
+
+    pub(crate) fn response_for(&self, computer: Uuid, challenge: &str, user: Uuid, password: &str) -> String {
+        let pairing = Pairing::at_realm(computer, &self.key, &self.enrolment.keys[0].computer).unwrap();
+        pairing.response(challenge.parse().unwrap(), user, password).unwrap().to_string()
+    }
+}

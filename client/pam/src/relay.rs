@@ -1,0 +1,157 @@
+//! Which logons concern the program, and the conversation with it.
+//!
+//! Each message ends with a zero byte. The module sends the user's name and the typed password, and then an answer for each
+//! prompt. A message of the program begins with a letter for its kind: see `client/linux/src/conversation.rs`.
+
+use std::ffi::CStr;
+use std::io::{self, Read as _, Write as _};
+use std::os::fd::OwnedFd;
+use std::os::unix::net::UnixStream;
+use std::process::{Command, Stdio};
+use std::time::Duration;
+use zeroize::Zeroizing;
+
+const PROGRAM: &str = "/usr/bin/passquorum-client";
+/// The kinds of screen. Each is an option that lists PAM services.
+const SCREENS: [&str; 3] = ["console", "dialog", "field"];
+const LANGUAGE: [&str; 4] = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
+/// How long the program may be silent. The user's time does not count.
+const PATIENCE: Duration = Duration::from_secs(90);
+const LONGEST_MESSAGE: usize = 16 * 1024;
+
+/// With the numbers of `security/_pam_types.h`.
+#[derive(Clone, Copy)]
+pub(crate) enum Item {
+    Service = 1,
+    User = 2,
+    RemoteHost = 4,
+    Password = 6,
+}
+
+/// With the numbers of `security/_pam_types.h`.
+#[derive(Clone, Copy)]
+pub(crate) enum Style {
+    HiddenPrompt = 1,
+    VisiblePrompt = 2,
+    Error = 3,
+    Information = 4,
+}
+
+/// The program that has loaded the module, such as a display manager.
+pub(crate) trait Host {
+    fn is_root(&self) -> bool;
+    fn item(&self, item: Item) -> Option<&CStr>;
+    /// Asks only if no earlier module has.
+    fn ask_password(&mut self);
+    fn set_password(&mut self, password: &CStr) -> bool;
+    /// The answer, if it is a prompt and the user did not cancel.
+    fn converse(&mut self, style: Style, text: &CStr) -> Option<Zeroizing<Vec<u8>>>;
+    fn delay_failure(&mut self, delay: Duration);
+}
+
+pub(crate) enum Outcome {
+    /// The next module checks the password.
+    Continue,
+    /// What the user typed was no password, so no other module needs to see or count it.
+    Stop,
+}
+
+pub(crate) fn authenticate(host: &mut impl Host, options: &[&str]) -> Outcome {
+    if options.contains(&"ask") {
+        host.ask_password();
+    }
+    let is_local = host.item(Item::RemoteHost).is_none_or(CStr::is_empty);
+    let is_call = host.item(Item::Password).is_some_and(|typed| typed.to_bytes().starts_with(b"?"));
+    let service = host.item(Item::Service).and_then(|service| service.to_str().ok());
+    let screen = service.and_then(|service| screen(options, service));
+    let Some(screen) = screen.filter(|_| is_call && is_local && host.is_root()) else {
+        return Outcome::Continue;
+    };
+    // If the program is missing or fails, a password that begins with `?` must still work.
+    run(host, screen, hold(options)).unwrap_or(Outcome::Continue)
+}
+
+/// How long a failing logon waits, on a screen that shows a message only until then.
+fn hold(options: &[&str]) -> Duration {
+    let seconds = options.iter().find_map(|option| option.strip_prefix("hold=")?.parse().ok());
+    Duration::from_secs(seconds.unwrap_or_default())
+}
+
+fn screen<'o>(options: &[&'o str], service: &str) -> Option<&'o str> {
+    let lists = options.iter().filter_map(|option| option.split_once('='));
+    let mut screens = lists.filter(|(screen, _)| SCREENS.contains(screen));
+    screens.find(|(_, services)| services.split(',').any(|one| one == service)).map(|(screen, _)| screen)
+}
+
+fn run(host: &mut impl Host, screen: &str, hold: Duration) -> io::Result<Outcome> {
+    // Unlike a pipe, a socket does not end the host by SIGPIPE.
+    let (socket, theirs) = UnixStream::pair()?;
+    socket.set_read_timeout(Some(PATIENCE))?;
+    let mut program = Command::new(PROGRAM)
+        .args(["pam", screen])
+        .env_clear()
+        .envs(LANGUAGE.iter().filter_map(|name| Some((name, std::env::var_os(name)?))))
+        .stdin(OwnedFd::from(theirs))
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()?;
+    let outcome = relay(host, &socket, hold);
+    drop(socket);
+    if outcome.as_ref().is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock) {
+        program.kill()?;
+    }
+    // It fails if the host reaps its children itself.
+    drop(program.wait());
+    outcome
+}
+
+fn relay(host: &mut impl Host, mut socket: &UnixStream, hold: Duration) -> io::Result<Outcome> {
+    for item in [Item::User, Item::Password] {
+        socket.write_all(host.item(item).unwrap_or_default().to_bytes_with_nul())?;
+    }
+    loop {
+        let message = receive(socket)?;
+        let (kind, text) = message.split_first().ok_or(io::ErrorKind::InvalidData)?;
+        let text = CStr::from_bytes_with_nul(text).map_err(io::Error::other)?;
+        match kind {
+            b'i' => drop(host.converse(Style::Information, text)),
+            b'e' => drop(host.converse(Style::Error, text)),
+            b'v' | b'h' => {
+                let style = if *kind == b'v' { Style::VisiblePrompt } else { Style::HiddenPrompt };
+                let Some(answer) = host.converse(style, text) else { return Ok(Outcome::Stop) };
+                socket.write_all(&answer)?;
+                socket.write_all(&[0])?;
+            }
+            b'w' => host.delay_failure(hold),
+            b'c' => return Ok(Outcome::Continue),
+            b'p' if host.set_password(text) => return Ok(Outcome::Continue),
+            _ => return Ok(Outcome::Stop),
+        }
+    }
+}
+
+/// Byte by byte into memory that never moves, so that no copy of a password stays behind.
+fn receive(mut socket: &UnixStream) -> io::Result<Zeroizing<Vec<u8>>> {
+    let mut message = Zeroizing::new(Vec::with_capacity(LONGEST_MESSAGE));
+    while message.last() != Some(&0) {
+        if message.len() == LONGEST_MESSAGE {
+            return Err(io::ErrorKind::InvalidData.into());
+        }
+        let mut byte = [0];
+        socket.read_exact(&mut byte)?;
+        message.extend(byte);
+    }
+    Ok(message)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_service_that_is_listed_by_its_whole_name_has_a_screen() {
+        let options = ["ask", "console=login", "dialog=gdm-password,lightdm", "other=sshd"];
+        let screens = ["login", "lightdm", "gdm", "sshd", "ask", ""].map(|service| screen(&options, service));
+        assert_eq!(screens, [Some("console"), Some("dialog"), None, None, None, None]);
+    }
+}
