@@ -68,6 +68,7 @@ const OURS: &[(&str, &[&str])] = &[
         ],
     ),
     ("passquorum-tests", &[]),
+    ("passquorum-window", &[]),
     ("passquorum-windows", &[]),
     ("passquorum-local", &["passquorum-rules", "passquorum-windows"]),
     ("passquorum-check", &["passquorum-local", "passquorum-rules"]),

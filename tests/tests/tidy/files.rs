@@ -24,9 +24,10 @@ const MACHINE_PATHS: [(&str, &str); 4] = [("/wo", "rk/"), ("/ro", "ot/"), ("/tm"
 /// Cryptography and TLS other than ring and rustls.
 const UNWANTED_CRATES: [&str; 5] = ["aws-lc-rs", "aws-lc-sys", "openssl-sys", "native-tls", "openssl"];
 
-/// The packages that call Windows or are called by it. They copy the workspace's lints, so that a module can allow
+/// The packages that call Windows or C, or are called by them. They copy the workspace's lints, so that a module can allow
 /// unsafe code.
-const WITH_FFI: [&str; 3] = ["passquorum-rules-browser", "passquorum-filter", "passquorum-windows"];
+const WITH_FFI: [&str; 4] =
+    ["passquorum-window", "passquorum-rules-browser", "passquorum-filter", "passquorum-windows"];
 
 fn offenders(what: &str, wrong: impl Fn(&Source) -> bool) {
     let wrong: Vec<_> =

@@ -1,0 +1,191 @@
+//! Objects of GLib: references, properties and signals.
+
+use std::ffi::{CStr, c_char, c_int, c_uint, c_ulong};
+use std::ptr::NonNull;
+
+use super::{Pointer, c_text, copy_text};
+
+/// `GValue`.
+#[repr(C)]
+#[derive(Default)]
+struct Value {
+    kind: usize,
+    data: [u64; 2],
+}
+
+/// `GError`.
+#[repr(C)]
+pub(super) struct Error {
+    domain: u32,
+    code: c_int,
+    pub(super) message: *const c_char,
+}
+
+/// `GClosure`.
+#[repr(C)]
+struct Closure {
+    flags: c_uint,
+    marshal: Pointer,
+    data: Pointer,
+    notifiers: Pointer,
+}
+
+type Marshal = unsafe extern "C" fn(*mut Closure, *mut Value, c_uint, *const Value, Pointer, Pointer);
+
+// Fundamental types of GLib.
+const BOOLEAN: usize = 5 << 2;
+const ENUM: usize = 12 << 2;
+const STRING: usize = 16 << 2;
+const OBJECT: usize = 20 << 2;
+
+const CONTROL_MASK: c_uint = 1 << 2;
+
+#[link(name = "libgobject-2.0.so.0", modifiers = "+verbatim")]
+unsafe extern "C" {
+    fn g_object_ref(object: Pointer) -> Pointer;
+    fn g_object_unref(object: Pointer);
+    fn g_object_set_property(object: Pointer, name: *const c_char, value: *const Value);
+    fn g_value_init(value: *mut Value, kind: usize) -> *mut Value;
+    fn g_value_unset(value: *mut Value);
+    fn g_value_set_string(value: *mut Value, text: *const c_char);
+    fn g_value_set_boolean(value: *mut Value, truth: c_int);
+    fn g_value_get_enum(value: *const Value) -> c_int;
+    fn g_value_peek_pointer(value: *const Value) -> Pointer;
+    fn g_type_check_value_holds(value: *const Value, kind: usize) -> c_int;
+    fn g_closure_new_simple(size: c_uint, data: Pointer) -> *mut Closure;
+    fn g_closure_set_marshal(closure: *mut Closure, marshal: Marshal);
+    fn g_signal_connect_closure(
+        object: Pointer,
+        name: *const c_char,
+        closure: *mut Closure,
+        after: c_int,
+    ) -> c_ulong;
+    safe fn g_error_get_type() -> usize;
+}
+
+#[link(name = "libgdk-3.so.0", modifiers = "+verbatim")]
+unsafe extern "C" {
+    safe fn gdk_event_get_type() -> usize;
+    fn gdk_event_get_keyval(event: Pointer, key: *mut c_uint) -> c_int;
+    fn gdk_event_get_state(event: Pointer, state: *mut c_uint) -> c_int;
+}
+
+/// A counted reference to a `GObject`. GTK and WebKit check the class of the objects that they are given.
+pub(crate) struct Object(NonNull<std::ffi::c_void>);
+
+impl Object {
+    /// # Safety
+    /// `pointer` is null or a live `GObject`.
+    pub(super) unsafe fn share(pointer: Pointer) -> Option<Self> {
+        let object = NonNull::new(pointer)?;
+        // SAFETY: by the caller's promise.
+        unsafe { g_object_ref(pointer) };
+        Some(Self(object))
+    }
+
+    pub(super) fn pointer(&self) -> Pointer {
+        self.0.as_ptr()
+    }
+
+    pub(crate) fn set_text(&self, property: &CStr, text: &str) {
+        let mut value = Value::default();
+        // SAFETY: the value starts zeroed and copies the text. GLib checks it against the property's type.
+        unsafe {
+            g_value_set_string(g_value_init(&mut value, STRING), c_text(text).as_ptr());
+            g_object_set_property(self.pointer(), property.as_ptr(), &value);
+            g_value_unset(&mut value);
+        }
+    }
+
+    /// Handles a signal until the process ends. Where a signal asks, `true` stops its default handler.
+    pub(crate) fn on<F: Fn(&Signal<'_>) -> bool + 'static>(&self, signal: &CStr, handler: F) {
+        // SAFETY: the handler is never freed, and `marshal::<F>` reads it with its own type.
+        let id = unsafe {
+            let closure =
+                g_closure_new_simple(size_of::<Closure>() as c_uint, Box::into_raw(Box::new(handler)).cast());
+            g_closure_set_marshal(closure, marshal::<F>);
+            g_signal_connect_closure(self.pointer(), signal.as_ptr(), closure, 0)
+        };
+        if id == 0 {
+            // The window must not open with a guard missing.
+            crate::log(&format!("this GTK or WebKit lacks the signal {signal:?}; install WebKitGTK 4.1"));
+            super::exit();
+        }
+    }
+}
+
+impl Clone for Object {
+    fn clone(&self) -> Self {
+        // SAFETY: our reference keeps the object alive.
+        unsafe { g_object_ref(self.pointer()) };
+        Self(self.0)
+    }
+}
+
+impl Drop for Object {
+    fn drop(&mut self) {
+        // SAFETY: gives up the one reference that this value holds.
+        unsafe { g_object_unref(self.pointer()) }
+    }
+}
+
+unsafe extern "C" fn marshal<F: Fn(&Signal<'_>) -> bool>(
+    closure: *mut Closure,
+    result: *mut Value,
+    count: c_uint,
+    values: *const Value,
+    _hint: Pointer,
+    _data: Pointer,
+) {
+    // SAFETY: GLib passes the closure that `on` made, at least one value, and null or an initialised result.
+    unsafe {
+        let handler = &*(*closure).data.cast::<F>();
+        let answer = handler(&Signal(std::slice::from_raw_parts(values, count as usize)));
+        if !result.is_null() && g_type_check_value_holds(result, BOOLEAN) != 0 {
+            g_value_set_boolean(result, answer.into());
+        }
+    }
+}
+
+/// The arguments of a signal, beginning with its sender. One that has another type than asked for is `None`.
+pub(crate) struct Signal<'a>(&'a [Value]);
+
+impl Signal<'_> {
+    fn value(&self, at: usize, kind: usize) -> Option<&Value> {
+        // SAFETY: the values are initialised for as long as the handler runs.
+        self.0.get(at).filter(|value| unsafe { g_type_check_value_holds(*value, kind) } != 0)
+    }
+
+    fn pointer(&self, at: usize, kind: usize) -> Option<Pointer> {
+        // SAFETY: the callers name only types that are held as a pointer.
+        Some(unsafe { g_value_peek_pointer(self.value(at, kind)?) }).filter(|pointer| !pointer.is_null())
+    }
+
+    pub(crate) fn object(&self, at: usize) -> Option<Object> {
+        // SAFETY: the value holds an object.
+        unsafe { Object::share(self.pointer(at, OBJECT)?) }
+    }
+
+    pub(crate) fn choice(&self, at: usize) -> Option<c_int> {
+        // SAFETY: the value holds an enum.
+        Some(unsafe { g_value_get_enum(self.value(at, ENUM)?) })
+    }
+
+    /// The code and the message of an error.
+    pub(crate) fn error(&self, at: usize) -> Option<(c_int, String)> {
+        let error = self.pointer(at, g_error_get_type())?.cast::<Error>();
+        // SAFETY: the value holds an error, whose message is a C string.
+        unsafe { Some(((*error).code, copy_text((*error).message))) }
+    }
+
+    /// The key symbol of an event, and whether Control is held.
+    pub(crate) fn key(&self, at: usize) -> Option<(u32, bool)> {
+        let event = self.pointer(at, gdk_event_get_type())?;
+        let (mut key, mut state) = (0, 0);
+        // SAFETY: the value holds an event.
+        let is_key = unsafe {
+            gdk_event_get_keyval(event, &mut key) != 0 && gdk_event_get_state(event, &mut state) != 0
+        };
+        is_key.then_some((key, state & CONTROL_MASK != 0))
+    }
+}

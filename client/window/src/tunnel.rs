@@ -1,0 +1,96 @@
+//! The browser's only way to the network: a proxy on loopback that connects to the site and to nothing else.
+//!
+//! A rule on navigation does not see images, scripts, sockets or the connections that WebKit opens in advance. This
+//! does. TLS passes through it unopened.
+
+use std::io::{self, Read, Write};
+use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
+use std::time::Duration;
+
+use crate::site::{Address, Site};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+const LONGEST_HEAD: usize = 16 * 1024;
+
+/// Serves until the process ends.
+pub(crate) fn start(site: Site) -> io::Result<SocketAddr> {
+    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+    let address = listener.local_addr()?;
+    std::thread::Builder::new().spawn(move || {
+        for browser in listener.incoming().flatten() {
+            let site = site.clone();
+            // Without a thread the connection closes, and the browser reports that.
+            let _ = std::thread::Builder::new().spawn(move || serve(&browser, &site));
+        }
+    })?;
+    Ok(address)
+}
+
+/// Refuses by closing the connection. WebKit would show an error status as if the site had sent it.
+fn serve(mut browser: &TcpStream, site: &Site) -> io::Result<()> {
+    let request = first_line(browser)?;
+    let target =
+        request.strip_prefix("CONNECT ").and_then(|rest| Address::parse(rest.split(' ').next()?, 443));
+    if target.as_ref() != Some(&site.address) {
+        return Ok(());
+    }
+    let server = match reach(site) {
+        Ok(server) => server,
+        Err(error) => {
+            let way = site.proxy.as_ref().map(|proxy| format!(" through {proxy}")).unwrap_or_default();
+            crate::log(&format!(
+                "cannot reach {}{way}: {error}; check the network and the proxy",
+                site.address
+            ));
+            return Ok(());
+        }
+    };
+    browser.write_all(b"HTTP/1.1 200 OK\r\n\r\n")?;
+    std::thread::scope(|scope| {
+        std::thread::Builder::new().spawn_scoped(scope, || pass(browser, &server))?;
+        pass(&server, browser);
+        Ok(())
+    })
+}
+
+fn reach(site: &Site) -> io::Result<TcpStream> {
+    let Some(proxy) = &site.proxy else { return connect(&site.address) };
+    let mut stream = connect(proxy)?;
+    stream.write_all(format!("CONNECT {0} HTTP/1.1\r\nHost: {0}\r\n\r\n", site.address).as_bytes())?;
+    let status = first_line(&stream)?;
+    match status.split(' ').nth(1) {
+        Some("200") => Ok(stream),
+        _ => Err(io::Error::other(format!("the proxy answered {status:?}"))),
+    }
+}
+
+fn connect(address: &Address) -> io::Result<TcpStream> {
+    let mut result = Err(io::Error::other("the name has no address"));
+    for candidate in address.to_string().to_socket_addrs()? {
+        result = result.or_else(|_| TcpStream::connect_timeout(&candidate, TIMEOUT));
+    }
+    result
+}
+
+/// Reads the head of a request or response, and no byte of what follows it.
+fn first_line(mut stream: &TcpStream) -> io::Result<String> {
+    stream.set_read_timeout(Some(TIMEOUT))?;
+    let mut head = Vec::new();
+    while !head.ends_with(b"\r\n\r\n") {
+        if head.len() == LONGEST_HEAD {
+            return Err(io::Error::other("the HTTP head is too long"));
+        }
+        let mut byte = [0];
+        stream.read_exact(&mut byte)?;
+        head.extend(byte);
+    }
+    stream.set_read_timeout(None)?;
+    Ok(String::from_utf8_lossy(&head).lines().next().unwrap_or_default().to_owned())
+}
+
+/// Copies until either side ends. The browser reports a broken connection itself.
+fn pass(mut from: &TcpStream, mut to: &TcpStream) {
+    let _ = to.set_nodelay(true);
+    let _ = io::copy(&mut from, &mut to);
+    let _ = to.shutdown(Shutdown::Both);
+}

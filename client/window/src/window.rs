@@ -1,0 +1,172 @@
+//! The locked window: a title bar, and below it the site or a page that says why the site is missing.
+
+mod guards;
+
+use std::cell::Cell;
+use std::process::{Command, Stdio};
+use std::rc::Rc;
+use std::time::{Duration, Instant};
+
+use crate::site::Site;
+use crate::toolkit::{self, Layout, Object, Place, webkit};
+use crate::words::{self, Trouble, Words};
+use crate::{log, tunnel};
+
+/// What is below the title bar.
+#[derive(Clone)]
+struct Pages {
+    stack: Object,
+    heading: Object,
+    advice: Object,
+    retry: Object,
+    is_connecting: Rc<Cell<bool>>,
+}
+
+impl Pages {
+    fn show(&self, name: &str) {
+        self.is_connecting.set(name == "connecting");
+        self.stack.set_text(c"visible-child-name", name);
+    }
+
+    fn report(&self, trouble: &Trouble) {
+        self.heading.set_text(c"label", trouble.heading);
+        self.advice.set_text(c"label", trouble.advice);
+        self.show("trouble");
+        self.retry.focus();
+    }
+}
+
+pub(crate) fn show(idle: Duration) -> Result<(), String> {
+    let site = Site::ask()?;
+    let language = words::language();
+    let words = words::of(&language);
+    let tunnel =
+        tunnel::start(site.clone()).map_err(|error| format!("cannot listen on loopback: {error}"))?;
+
+    toolkit::start(include_str!("style.css"))?;
+    toolkit::set_right_to_left(words.is_right_to_left);
+    let context = webkit::context(tunnel, &language, can_sandbox()).ok_or("WebKit did not start")?;
+    let layout = Layout::build(include_str!("window.ui"), &[(c"context", &context)])?;
+    for (name, text) in [
+        ("title", site.text.as_str()),
+        ("host", site.host()),
+        ("close", words.close),
+        ("retry", words.retry),
+        ("connecting", words.connecting),
+        ("offline", words.offline),
+    ] {
+        layout.get(name)?.set_text(c"label", text);
+    }
+    let (frame, view) = (layout.get("frame")?, layout.get("view")?);
+    let pages = Pages {
+        stack: layout.get("pages")?,
+        heading: layout.get("heading")?,
+        advice: layout.get("advice")?,
+        retry: layout.get("retry")?,
+        is_connecting: Rc::default(),
+    };
+
+    layout.get("close")?.on(c"clicked", |_| toolkit::exit());
+    watch_input(&frame, &view, idle);
+    guards::lock(&frame, &view, &context, site.clone());
+    follow_loading(&view, &pages, words);
+    let retry = pages.retry.clone();
+    let load = move || {
+        pages.show("connecting");
+        webkit::load(&view, &site.url);
+    };
+    load();
+    retry.on(c"clicked", move |_| {
+        load();
+        false
+    });
+
+    frame.on(c"map-event", |event| {
+        event.object(0).inspect(Object::take_keyboard);
+        false
+    });
+    frame.place(Place::Centre);
+    frame.set_visible(true);
+    toolkit::run();
+    Ok(())
+}
+
+/// WebKit aborts if it is told to use its sandbox where the system forbids user namespaces.
+fn can_sandbox() -> bool {
+    let trial = Command::new("bwrap")
+        .args(["--unshare-all", "--ro-bind", "/", "/", "--proc", "/proc", "--dev", "/dev", "true"])
+        .stderr(Stdio::null())
+        .status();
+    let works = trial.is_ok_and(|status| status.success());
+    if !works {
+        log("WebKit runs without its sandbox: install bubblewrap and allow user namespaces");
+    }
+    works
+}
+
+/// Closes the window after `idle` without input, so that the next person does not find a task half done.
+fn watch_input(frame: &Object, view: &Object, idle: Duration) {
+    let last = Rc::new(Cell::new(Instant::now()));
+    for (widget, signal) in
+        [(frame, c"key-press-event"), (view, c"button-press-event"), (view, c"scroll-event")]
+    {
+        let last = Rc::clone(&last);
+        widget.on(signal, move |_| {
+            last.set(Instant::now());
+            false
+        });
+    }
+    // A click on the greeter may have taken the keyboard, and no window manager brings it back.
+    for widget in [frame, view] {
+        let frame = frame.clone();
+        widget.on(c"button-press-event", move |_| {
+            frame.take_keyboard();
+            false
+        });
+    }
+    toolkit::every(Duration::from_secs(1), move || {
+        if last.get().elapsed() > idle {
+            log(&format!("the window closes after {} s without input", idle.as_secs()));
+            toolkit::exit();
+        }
+    });
+}
+
+fn follow_loading(view: &Object, pages: &Pages, words: &'static Words) {
+    let (shown, page) = (pages.clone(), view.clone());
+    view.on(c"load-changed", move |event| {
+        match event.choice(1) {
+            Some(webkit::LOAD_COMMITTED) => {
+                shown.show("site");
+                page.focus();
+            }
+            Some(webkit::LOAD_FINISHED) if shown.is_connecting.get() => {
+                log("the site's URL leads to another origin or to no page; correct it in the settings");
+                shown.report(&words.unreachable);
+            }
+            _ => {}
+        }
+        false
+    });
+    let shown = pages.clone();
+    view.on(c"load-failed", move |event| {
+        // A load that a guard or the next click has stopped leaves the page as it is.
+        if let Some((_, message)) = event.error(3).filter(|(code, _)| !webkit::STOPPED.contains(code)) {
+            log(&format!("cannot load the site: {message}"));
+            shown.report(&words.unreachable);
+        }
+        true
+    });
+    let shown = pages.clone();
+    view.on(c"load-failed-with-tls-errors", move |_| {
+        log("the site's certificate is not trusted; check its name and dates, and this system's authorities");
+        shown.report(&words.untrusted);
+        true
+    });
+    let shown = pages.clone();
+    view.on(c"web-process-terminated", move |_| {
+        log("WebKit's web process ended unexpectedly");
+        shown.report(&words.unreachable);
+        false
+    });
+}
