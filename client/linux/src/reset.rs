@@ -115,9 +115,14 @@ impl Dialogue<'_> {
         }
     }
 
+    /// A greeter does not wrap lines.
+    fn fitted(&self, text: &str) -> String {
+        if self.screen == Screen::Dialog { text.replace(". ", ".\n") } else { text.to_owned() }
+    }
+
     fn stop(&mut self, why: &str) -> Reset {
         if self.screen != Screen::Field {
-            return self.pam.send(Kind::Error, why).map(|()| None);
+            return self.pam.send(Kind::Error, &self.fitted(why)).map(|()| None);
         }
         self.pam.send(Kind::Information, why)?;
         if !tool::run(&mut tool::command(SDDM_MESSAGE), why).is_ok_and(|shown| shown.code == 0) {
@@ -171,11 +176,10 @@ impl Dialogue<'_> {
                 return self.stop(&lines.join("\n"));
             }
             Screen::Dialog => {
-                self.pam.send(
-                    Kind::Information,
-                    &refusal.into_iter().chain(lines).collect::<Vec<_>>().join("\n"),
-                )?;
-                // A greeter may remove the message, so the prompt repeats what matters.
+                // A greeter may show only the message or only the prompt, so each says what matters.
+                lines.push(format!("{label}:"));
+                let all: Vec<_> = refusal.map(|text| self.fitted(&text)).into_iter().chain(lines).collect();
+                self.pam.send(Kind::Information, &all.join("\n"))?;
                 self.pam
                     .ask(Kind::HiddenPrompt, &format!("{label} ({} {})", prompt.computer, prompt.challenge))?
             }
@@ -211,7 +215,7 @@ impl Dialogue<'_> {
             match client.finish(&mut self.cache, self.user, response, &password) {
                 Ok(()) => return Ok(Ok(Some(password))),
                 Err(refused) if refused.next() == Next::AskPassword => {
-                    self.pam.send(Kind::Information, &refused.text(&self.language))?;
+                    self.pam.send(Kind::Information, &self.fitted(&refused.text(&self.language)))?;
                 }
                 Err(refused) => return Ok(Err(refused)),
             }

@@ -55,6 +55,16 @@ pub(crate) async fn only_local_login_screens_offer_a_reset(laptop: &Laptop) {
     }
 }
 
+pub(crate) async fn a_call_counts_as_no_wrong_password(laptop: &Laptop) {
+    let stack = "auth [auth_err=die default=ignore] pam_passquorum.so console=counted ask
+        auth [default=die] pam_faillock.so authfail";
+    laptop.run(&format!("echo '{stack}' >/etc/pam.d/counted")).await.unwrap();
+    for (typed, failures) in [("?", "0\n"), ("?wrong", "1\n")] {
+        assert!(!call(laptop, "", "counted", "bob", typed).await.end().await.unwrap().accepted);
+        assert_eq!(laptop.run("faillock --user bob | grep -c counted || true").await.unwrap(), failures);
+    }
+}
+
 pub(crate) async fn a_user_without_a_cached_logon_is_refused(laptop: &Laptop) {
     for user in ["carol", "root", "unknown", "*", "alice)(name=*", "alice\nbob"] {
         is_refused(&laptop.log_on(user, "?").await.unwrap(), "never logged on to this computer");

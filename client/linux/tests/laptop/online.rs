@@ -70,8 +70,8 @@ pub(crate) async fn the_laptop_enrols(laptop: &Laptop, samba: &Samba) -> Realm {
 pub(crate) async fn it_follows_the_realms_key(laptop: &Laptop, samba: &Samba, earlier: &Realm) -> Realm {
     let key = SecretKey::from_bytes([2; 32]);
     Realm::offer(samba, &key, "modify\nreplace: keywords").await;
-    let line = "printf '[domain/corp.example.test]\\nad_server = gone, _srv_\\n' >/etc/sssd/conf.d/dns.conf
-        echo 127.0.0.122 gone >>/etc/hosts; passquorum-client sync; rm /etc/sssd/conf.d/dns.conf";
+    let line = "printf '[domain/corp.example.test]\\nad_server = dc1:1, _srv_\\n' >/etc/sssd/conf.d/dns.conf
+        passquorum-client sync; rm /etc/sssd/conf.d/dns.conf";
     shows(&laptop.run(line).await.unwrap(), "renewed");
     let realm = Realm::read(samba, key).await;
     assert_ne!(realm.enrolment.keys[0].computer, earlier.enrolment.keys[0].computer);
