@@ -215,7 +215,8 @@ fn serves(
     served: &Served,
     user: &Entry,
 ) -> Result<bool, DirectoryError> {
-    let own = |name: &&String| is_within(name, domain);
+    // The names are as an administrator typed them.
+    let own = |name: &&String| is_within(&name.replace(' ', "").replace(';', ","), domain);
     let mut belongs = |groups: &[String], ous: &[String]| {
         let mut all = Vec::new();
         for group in groups.iter().filter(own) {

@@ -99,6 +99,7 @@ fn groups_and_ous_allow_and_deny_as_at_the_realm() {
         (json!({"allowed_ous": [STAFF], "denied_groups": [TEAM]}), false),
         (json!({"allowed_groups": [TEAM], "denied_ous": [STAFF]}), false),
         (json!({"allowed_ous": [STAFF], "denied_groups": [format!("CN=Gone,{DOMAIN}")]}), false),
+        (json!({"allowed_ous": [STAFF], "denied_ous": ["OU=Gone, dc=corp; DC = example"]}), false),
         (json!({"allowed_ous": [STAFF], "denied_groups": ["CN=Far,DC=other"]}), true),
     ] {
         assert_eq!(is_served(&mut directory, scope.clone()), expected, "{scope}");
