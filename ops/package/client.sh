@@ -42,7 +42,7 @@ install --directory --mode 700 "$tree/var/lib/passquorum-client"
 install --directory --mode 755 "$tree/var/cache/passquorum-client"
 "$top/ops/greeter/install.sh" "$tree" >&2
 doc=$tree/usr/share/doc/passquorum-client
-install -D --mode 644 --target-directory "$doc" "$top"/docs/{linux-client,login-screen}.md
+install -D --mode 644 --target-directory "$doc" "$top/docs/linux-client.md"
 install -D --mode 644 "$top/LICENSE" "$doc/copyright"
 
 install -D --mode 755 --target-directory "$tree/DEBIAN" "$here"/client/{postinst,prerm,postrm}

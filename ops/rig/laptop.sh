@@ -118,18 +118,21 @@ install_client() {
     rm "$package"
 }
 
-# Only an answer of the controller renews an entry that was marked as expired.
-finds_controller() {
-    inside sh -ec 'kill -USR2 "$(cat /run/sssd.pid)"
-        sss_cache --user Administrator
-        getent passwd Administrator
-        ldbsearch -H "/var/lib/sss/db/timestamps_$0.ldb" -s base -b "name=administrator@$0,cn=users,cn=$0,cn=sysdb" |
-            grep "^dataExpireTimestamp: .."' "$domain" || return 1
+time_stamps=/var/lib/sss/db/timestamps_$domain.ldb
+probe="name=Administrator@$domain,cn=users,cn=$domain,cn=sysdb"
+
+is_renewed() {
+    inside sh -c 'kill -USR2 "$(cat /run/sssd.pid)"'
+    inside env SSS_NSS_USE_MEMCACHE=NO getent passwd Administrator
+    inside ldbsearch -H "$time_stamps" -s base -b "$probe" | grep '^dataExpireTimestamp: ..' || return 1
 }
 
+# Only an answer of the controller renews an entry that has expired.
 online() {
     find_laptop
-    wait_until 90 "SSSD is online (see $dir/log)" finds_controller
+    printf '%s\n' "dn: $probe" 'changetype: modify' 'replace: dataExpireTimestamp' 'dataExpireTimestamp: 1' |
+        inside ldbmodify -H "$time_stamps" >/dev/null
+    wait_until 90 "SSSD is online (see $dir/log)" is_renewed
 }
 
 up() {
