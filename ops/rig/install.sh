@@ -9,6 +9,8 @@ packages=(
     ldap-utils ldb-tools tdb-tools                                        # to seed and to question it
     krb5-user                                                             # to get a ticket from it
     samba-common-bin python3-samba                                        # to change a password by SMB and SAMR
+    sssd-ad sssd-krb5 libnss-sss libpam-sss adcli pamtester               # the laptop, and its login screen
+    libsasl2-modules-gssapi-mit                                           # its LDAP with Kerberos
     haproxy keepalived tinyproxy-bin curl                                 # in front of the nodes
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out
@@ -20,6 +22,9 @@ packages=(
     python3-yaml python3-jsonschema                                       # what drives the API from its document
     chromium chromium-driver                                              # the browser and its WebDriver
     oathtool                                                              # an authenticator app
+    lightdm lightdm-gtk-greeter dbus xvfb fonts-dejavu-core               # a login screen
+    libwebkit2gtk-4.1-0 bubblewrap ca-certificates                        # the locked window on it
+    xdotool x11-apps netpbm                                               # to click there, and for pictures
     gcc-mingw-w64-x86-64-win32 wine wine64                                # to build for Windows, and to run that
     etcd-server etcd-client                                               # the peer of the benchmark
     iproute2 iptables                                                     # the networks that the faults cut
