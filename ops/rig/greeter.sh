@@ -3,12 +3,13 @@
 # own and changes nothing on the machine. As root.
 #
 #   greeter.sh picture URL CA_FILE PICTURE   clicks the link and saves the window as PICTURE (PNG)
-#   greeter.sh serve DIR                     runs until it is killed or its parent ends
+#   greeter.sh serve DIR                     runs until SIGKILL or until its parent ends; DIR serves once
 #   greeter.sh certificate DIR               makes DIR/ca.crt, and DIR/site.pem for localhost
 #   greeter.sh save PICTURE                  saves the screen of $DISPLAY
 #
 # `serve` trusts DIR/ca.crt, and its `passquorum-client link` prints DIR/link.json. It writes DIR/display, DIR/xauthority,
 # DIR/window.log, the greeter's DIR/home, and DIR/session once `alice` has logged on with the password `wonderland`.
+# A logon writes DIR/held and waits while DIR/hold exists.
 #
 # RIG_WINDOW is the program (target/debug/passquorum-window; empty: only the setting is left of the package).
 # RIG_LANG is the screen's locale, and RIG_IDLE the window's idle time in seconds.
@@ -70,6 +71,8 @@ furnish() {
 
     printf '%s: files\n' passwd group shadow hosts >/etc/nsswitch.conf
     for kind in auth account password session; do echo "$kind required pam_unix.so" >"/etc/pam.d/common-$kind"; done
+    script /usr/local/bin/hold ': >/run/rig/held; while [[ -e /run/rig/hold ]]; do /bin/sleep 0.05; done'
+    echo 'auth required pam_exec.so /usr/local/bin/hold' >>/etc/pam.d/common-auth
     useradd --no-log-init --create-home --home-dir /run/alice --password "$(openssl passwd -6 wonderland)" alice
     mkdir -m 777 /run/rig/alice
     ln -s alice/session /run/rig/session
@@ -85,7 +88,9 @@ furnish() {
             case \$1 in -auth) auth=\$2 ;; -displayfd) ready=(-displayfd \$2) ;; esac
             shift
         done
-        cp \$auth /run/rig/xauthority
+        read -r _ _ cookie < <(xauth -i -f \$auth list)
+        touch /run/rig/xauthority
+        xauth -f /run/rig/xauthority add :$number . \$cookie
         exec Xvfb :$number -auth \$auth \${ready[@]} -screen 0 1024x768x24 -nolisten tcp -noreset"
 }
 
@@ -114,6 +119,8 @@ run_sddm() {
 save() { xwd -root -silent | xwdtopnm -quiet | pnmtopng -quiet >"$1"; }
 shown() { xdotool search --onlyvisible --name "^passquorum $1\$"; }
 
+is_hidden() { ! shown "$1"; }
+
 # Whether the middle of the window has more than the colours of a line of text, and has stopped changing.
 is_drawn() {
     local before=${drawn-}
@@ -135,6 +142,7 @@ picture() {
     wait_until 60 "the link appears" shown link
     xdotool mousemove --window "$(shown link)" 20 15 click 1
     wait_until 60 "the window opens" shown window
+    wait_until 60 "the link makes way" is_hidden link
     wait_until 60 "the page is drawn" is_drawn
     save "$3"
 }

@@ -22,7 +22,7 @@ packages=(
     oathtool                                                              # an authenticator app
     lightdm lightdm-gtk-greeter dbus xvfb fonts-dejavu-core               # a login screen
     libwebkit2gtk-4.1-0 bubblewrap ca-certificates                        # the locked window on it
-    xdotool x11-apps netpbm                                               # to click there, and for pictures
+    xauth xdotool x11-apps netpbm                                         # to click there, and for pictures
     gcc-mingw-w64-x86-64-win32 wine wine64                                # to build for Windows, and to run that
     etcd-server etcd-client                                               # the peer of the benchmark
     iproute2 iptables                                                     # the networks that the faults cut

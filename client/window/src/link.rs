@@ -78,6 +78,9 @@ impl Link {
                     focus.restore();
                     self.button.set_enabled(true);
                     self.state = State::Shown;
+                } else if Focus::current() != *focus {
+                    // The window is up. Until then the dimmed link shows that the click was taken.
+                    self.frame.set_visible(false);
                 }
             }
         }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use crate::site::Site;
-use crate::toolkit::{self, Layout, Object, Place, webkit};
+use crate::toolkit::{self, Focus, Layout, Object, Place, webkit};
 use crate::words::{self, Trouble, Words};
 use crate::{log, tunnel};
 
@@ -81,10 +81,7 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
         false
     });
 
-    frame.on(c"map-event", |event| {
-        event.object(0).inspect(Object::take_keyboard);
-        false
-    });
+    hold_keyboard(&frame);
     frame.place(Place::Centre);
     frame.set_visible(true);
     toolkit::run();
@@ -104,6 +101,16 @@ fn can_sandbox() -> bool {
     works
 }
 
+/// Takes the keyboard and keeps it. A greeter takes it back when a list closes, and the next password would go there.
+fn hold_keyboard(frame: &Object) {
+    frame.on(c"map-event", |event| {
+        event.object(0).inspect(Object::take_keyboard);
+        let own = Focus::current();
+        toolkit::every(Duration::from_millis(25), move || own.restore());
+        false
+    });
+}
+
 /// Closes the window after `idle` without input, so that the next person does not find a task half done.
 fn watch_input(frame: &Object, view: &Object, idle: Duration) {
     let last = Rc::new(Cell::new(Instant::now()));
@@ -113,14 +120,6 @@ fn watch_input(frame: &Object, view: &Object, idle: Duration) {
         let last = Rc::clone(&last);
         widget.on(signal, move |_| {
             last.set(Instant::now());
-            false
-        });
-    }
-    // A click on the greeter may have taken the keyboard, and no window manager brings it back.
-    for widget in [frame, view] {
-        let frame = frame.clone();
-        widget.on(c"button-press-event", move |_| {
-            frame.take_keyboard();
             false
         });
     }

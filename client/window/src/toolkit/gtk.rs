@@ -193,6 +193,7 @@ impl Object {
 }
 
 /// The X window that has the keyboard.
+#[derive(PartialEq)]
 pub(crate) struct Focus(c_ulong);
 
 impl Focus {

@@ -1,6 +1,6 @@
 //! A page and a person try to get out of the window.
 
-use crate::screen::{GREETER, LINK, Screen, WINDOW, authority};
+use crate::screen::{GREETER, Screen, WINDOW, authority};
 use crate::servers::{MARK, Server};
 use crate::{FRESH, PAGE};
 
@@ -65,7 +65,7 @@ fn neither_a_page_nor_a_person_gets_a_dialog_a_file_another_origin_or_a_second_w
         round += 1;
         screen.act("key q");
         screen.until(&format!("the page has the keyboard after {attempt}"), || site.count("/saw/q") == round);
-        assert!(screen.shows(&[GREETER, LINK, WINDOW]), "{attempt}: {:?}", screen.windows());
+        assert!(screen.shows(&[GREETER, WINDOW]), "{attempt}: {:?}", screen.windows());
         assert_eq!(other.log(), [""; 0], "{attempt}");
     };
 
@@ -77,6 +77,12 @@ fn neither_a_page_nor_a_person_gets_a_dialog_a_file_another_origin_or_a_second_w
 
         is_still_locked(attempt);
     }
+    screen.point(WINDOW, (560, 460), "click 1");
+    screen.until("a list opens", || screen.windows().len() == 3);
+    screen.act("key Down Return");
+    screen.until("the list closes", || site.count("/saw/choice") == 1 && screen.shows(&[GREETER, WINDOW]));
+    screen.act(&format!("search --onlyvisible --name {GREETER} windowfocus"));
+    screen.until("the window takes the keyboard back", || screen.has_keyboard(WINDOW));
     screen.point(WINDOW, (100, 460), "click 1");
     screen.until("the page sees the click on its field", || site.count("/saw/field") == 1);
     for key in KEYS {

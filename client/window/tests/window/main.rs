@@ -41,7 +41,7 @@ fn the_greeter_keeps_the_keyboard_and_gets_it_back_and_a_closed_window_leaves_no
     screen.until("the clipboard is empty", || site.count("/saw/typed/x.") == 1);
     screen.escape();
     assert_eq!(screen.files_with(MARK), "");
-    screen.log_on();
+    screen.log_on(|| ());
 }
 
 #[test]
@@ -49,21 +49,19 @@ fn the_window_runs_without_privileges_and_ends_with_the_greeter() {
     let authority = authority();
     let site = Server::site(&authority, &plain_page(), "");
     let screen = Screen::start(&authority, &site.url("/logon/"), &[]);
-    screen.open();
-    screen.until("the page loads", || site.count(FRESH) == 1);
-
     let ours = || {
         let is_ours = |name: &str| name.starts_with("passquorum") || name.starts_with("WebKit");
         screen.processes().into_iter().filter(|[_, name, _]| is_ours(name)).collect::<Vec<_>>()
     };
-    let running = ours();
-    assert!(running.iter().all(|[user, ..]| user == "lightdm"), "{running:?}");
-    let namespace = |of: &str| running.iter().find(|[_, name, _]| name == of).unwrap()[2].clone();
-    let is_sandboxed = namespace("WebKitWebProcess") != namespace("passquorum-window");
-    assert_eq!(is_sandboxed, screen.logged("without its sandbox") == 0);
-
-    screen.act("search --onlyvisible --name lightdm-gtk-greeter windowfocus --sync");
-    screen.log_on();
+    screen.log_on(|| {
+        screen.open();
+        screen.until("the page loads", || site.count(FRESH) == 1);
+        let running = ours();
+        assert!(running.iter().all(|[user, ..]| user == "lightdm"), "{running:?}");
+        let namespace = |of: &str| running.iter().find(|[_, name, _]| name == of).unwrap()[2].clone();
+        let is_sandboxed = namespace("WebKitWebProcess") != namespace("passquorum-window");
+        assert_eq!(is_sandboxed, screen.logged("without its sandbox") == 0);
+    });
     screen.until("nothing is left over the session", || screen.windows().is_empty() && ours().is_empty());
 }
 
@@ -140,7 +138,7 @@ fn the_window_and_the_site_use_the_language_of_the_screen() {
 
 #[test]
 fn users_log_on_when_the_package_is_gone_and_lightdm_still_has_its_setting() {
-    Screen::start(&authority(), "", &[("RIG_WINDOW", "")]).log_on();
+    Screen::start(&authority(), "", &[("RIG_WINDOW", "")]).log_on(|| ());
 }
 
 #[test]

@@ -124,7 +124,9 @@ impl Screen {
 
     pub(crate) fn open(&self) {
         self.click_link();
-        self.until("the window has the keyboard", || self.has_keyboard(WINDOW));
+        self.until("the window has the keyboard", || {
+            self.shows(&[GREETER, WINDOW]) && self.has_keyboard(WINDOW)
+        });
     }
 
     pub(crate) fn until_closed(&self) {
@@ -138,12 +140,18 @@ impl Screen {
         self.until_closed();
     }
 
-    pub(crate) fn log_on(&self) {
+    /// Logs on, and does `meanwhile` while the password is being checked.
+    pub(crate) fn log_on(&self, meanwhile: impl FnOnce()) {
+        let hold = self.dir.path().join("hold");
+        fs::write(&hold, "").unwrap();
         let prompts = || self.read("log/lightdm.log").matches("Prompt greeter").count();
         self.until("the greeter asks for a name", || prompts() == 1);
         self.act("key a l i c e Tab");
         self.until("the greeter asks for a password", || prompts() == 2);
         self.act("key w o n d e r l a n d Return");
+        self.until("the greeter sends the password", || self.dir.path().join("held").exists());
+        meanwhile();
+        fs::remove_file(hold).unwrap();
         self.until("the session starts", || self.dir.path().join("session").exists());
     }
 
