@@ -14,6 +14,7 @@ mod directory;
 mod extensions;
 #[path = "fakes/host.rs"]
 mod host;
+#[path = "fakes/legacy_objects.rs"]
 mod legacy_objects;
 #[path = "fakes/realm.rs"]
 mod realm;

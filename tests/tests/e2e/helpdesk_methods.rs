@@ -10,7 +10,7 @@ use passquorum_tests::rig::command_line::parse;
 use passquorum_tests::rig::samba::seeded_password;
 use serde_json::json;
 
-async fn begin_registration(browser: &Browser, site: &str, user: &str, next: &str) {
+pub(crate) async fn begin_registration(browser: &Browser, site: &str, user: &str, next: &str) {
     start_task(browser, site, "register", user).await;
     browser.wait_for_text("Enter your password").await.unwrap();
     browser.fill("Password", &seeded_password(user)).await.unwrap();

@@ -8,7 +8,8 @@ use std::process::Command;
 use serde::Deserialize;
 
 /// The folders to whose files the rules apply.
-const FOLDERS: [&str; 16] = [
+const FOLDERS: [&str; 17] = [
+    "client",
     "factors",
     "node",
     "raft",
