@@ -52,8 +52,9 @@ impl Ldap {
 impl Directory for Ldap {
     fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
         let Search { base, depth, kind, attributes } = search;
-        let subtree = (depth == Depth::Subtree).then_some(PAGE);
-        let search = ldap::Search { base, subtree, filter: kind.filter(), attributes };
+        let scope =
+            if depth == Depth::Subtree { ldap::Scope::Subtree { page: PAGE } } else { ldap::Scope::Object };
+        let search = ldap::Search { base, scope, filter: kind.filter(), attributes };
         let mut named = |ldap::Entry { dn, values }| {
             each(Entry::new(dn, attributes.iter().map(|name| (*name).to_owned()).zip(values)));
         };

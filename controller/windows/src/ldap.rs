@@ -76,10 +76,17 @@ unsafe fn bytes(value: *const LDAP_BERVAL) -> Vec<u8> {
     }
 }
 
+/// `page` is how many entries the controller returns at a time.
+#[derive(Clone, Copy)]
+pub enum Scope {
+    Object,
+    Children { page: u16 },
+    Subtree { page: u16 },
+}
+
 pub struct Search<'a> {
     pub base: &'a str,
-    /// The size of a page for a search of the subtree. `None` reads the base alone.
-    pub subtree: Option<u16>,
+    pub scope: Scope,
     pub filter: &'a str,
     pub attributes: &'a [&'a str],
 }
@@ -134,10 +141,14 @@ impl Connection {
         let (session, base, filter) = (self.session.0, wide(search.base), wide(search.filter));
         let names: Vec<_> = search.attributes.iter().map(|name| wide(name)).collect();
         let attributes: Vec<_> = names.iter().map(|name| name.as_ptr()).chain([null()]).collect();
-        let scope = if search.subtree.is_some() { api::LDAP_SCOPE_SUBTREE } else { api::LDAP_SCOPE_BASE };
+        let (scope, page_size) = match search.scope {
+            Scope::Object => (api::LDAP_SCOPE_BASE, None),
+            Scope::Children { page } => (api::LDAP_SCOPE_ONELEVEL, Some(page)),
+            Scope::Subtree { page } => (api::LDAP_SCOPE_SUBTREE, Some(page)),
+        };
         let mut cookie = Vec::new();
         loop {
-            let control = search.subtree.map(|size| self.page_control(size, &mut cookie)).transpose()?;
+            let control = page_size.map(|size| self.page_control(size, &mut cookie)).transpose()?;
             let controls = [control.as_ref().map_or(null(), |control| control.0.cast_const()), null()];
             let mut page = Owned(null_mut(), api::ldap_msgfree);
             // SAFETY: all texts end with a zero, both arrays end with null, and all outlive the call. The entries
@@ -231,12 +242,12 @@ impl Connection {
         }
     }
 
-    /// Creates an object with one value of each attribute.
+    /// Creates an object with these values. Those of one attribute must follow one another.
     pub fn add(&mut self, dn: &str, values: &[(&str, &str)]) -> Result<(), LdapError> {
         check("adding an object", self.change(api::ldap_add_sW, api::LDAP_MOD_ADD, dn, values))
     }
 
-    /// Gives each attribute this one value.
+    /// Gives each attribute these values, which must follow one another.
     pub fn replace(&mut self, dn: &str, values: &[(&str, &str)]) -> Result<(), LdapError> {
         check("changing an object", self.change(api::ldap_modify_sW, api::LDAP_MOD_REPLACE, dn, values))
     }
@@ -249,10 +260,12 @@ impl Connection {
         values: &[(&str, &str)],
     ) -> u32 {
         let mut texts: Vec<_> = values.iter().map(|(name, value)| (wide(name), wide(value))).collect();
-        let mut lists: Vec<_> = texts
-            .iter_mut()
-            .map(|(name, value)| (name.as_mut_ptr(), [value.as_mut_ptr(), null_mut()]))
-            .collect();
+        let mut lists = Vec::new();
+        for attribute in texts.chunk_by_mut(|one, next| one.0 == next.0) {
+            let list: Vec<_> =
+                attribute.iter_mut().map(|(_, value)| value.as_mut_ptr()).chain([null_mut()]).collect();
+            lists.extend(attribute.first_mut().map(|(name, _)| (name.as_mut_ptr(), list)));
+        }
         let mut changes = Vec::new();
         for (name, list) in &mut lists {
             let mod_vals = api::LDAPModW_0 { modv_strvals: list.as_mut_ptr() };

@@ -1,0 +1,141 @@
+//! Facts about this computer and session: names, language, clocks and random bytes.
+
+use crate::registry::Key;
+use crate::security::{Token, account_of};
+use crate::{check, check_code, narrow, text, wide};
+use std::io;
+use std::path::PathBuf;
+use std::ptr::{null, null_mut};
+use std::time::Duration;
+use uuid::Uuid;
+use windows_sys::Win32::Globalization::{GetUserDefaultUILanguage, LCIDToLocaleName};
+use windows_sys::Win32::Networking::ActiveDirectory as domain;
+use windows_sys::Win32::Security::Authentication::Identity::RtlGenRandom;
+use windows_sys::Win32::System::Console::{
+    ATTACH_PARENT_PROCESS, AttachConsole, GetStdHandle, STD_OUTPUT_HANDLE,
+};
+use windows_sys::Win32::System::SystemInformation::{
+    ComputerNameNetBIOS, GetComputerNameExW, GetTickCount64,
+};
+use windows_sys::Win32::UI::Shell as shell;
+use windows_sys::Win32::UI::WindowsAndMessaging::{GetSystemMetrics, SM_REMOTESESSION};
+
+/// What the client remembers until Windows restarts. Only SYSTEM and Administrators can write there.
+pub fn until_restart() -> io::Result<Key> {
+    Key::volatile(r"SYSTEM\CurrentControlSet\Control\passquorum-client")
+}
+
+/// Differs with each start of Windows. Fast startup is hibernation: it keeps this, and the uptime goes on.
+pub fn boot() -> io::Result<Uuid> {
+    let key = until_restart()?;
+    if let Some(boot) = key.text("Boot").and_then(|boot| boot.parse().ok()) {
+        return Ok(boot);
+    }
+    let mut bytes = [0; 16];
+    random(&mut bytes)?;
+    let boot = Uuid::from_bytes(bytes);
+    key.set_text("Boot", &boot.to_string()).map(|()| boot)
+}
+
+/// With sleep and hibernation.
+#[must_use]
+pub fn uptime() -> Duration {
+    // SAFETY: the call takes nothing.
+    Duration::from_millis(unsafe { GetTickCount64() })
+}
+
+pub fn random(bytes: &mut [u8]) -> io::Result<()> {
+    let count = bytes.len().try_into().map_err(io::Error::other)?;
+    // SAFETY: the buffer has that many bytes.
+    check("drawing random bytes", unsafe { RtlGenRandom(bytes.as_mut_ptr().cast(), count) }.into())
+}
+
+/// The name of the computer's account, without `$`.
+pub fn name() -> io::Result<String> {
+    let mut name = [0; 64];
+    // SAFETY: the buffer has the length that the call is given.
+    let read = unsafe { GetComputerNameExW(ComputerNameNetBIOS, name.as_mut_ptr(), &mut 64) };
+    check("reading the computer's name", read).map(|()| narrow(&name))
+}
+
+/// The name of the account of this process, without its domain.
+pub fn user() -> io::Result<String> {
+    Ok(account_of(&Token::own()?.user()?)?.1)
+}
+
+/// The display language, such as `de-AT`. For SYSTEM it is that of the logon screen.
+#[must_use]
+pub fn language() -> String {
+    let mut name = [0; 85];
+    // SAFETY: the buffer has the length that the call is given.
+    unsafe { LCIDToLocaleName(GetUserDefaultUILanguage().into(), name.as_mut_ptr(), 85, 0) };
+    narrow(&name)
+}
+
+#[must_use]
+pub fn is_remote_session() -> bool {
+    // SAFETY: the call takes no pointer.
+    unsafe { GetSystemMetrics(SM_REMOTESESSION) != 0 }
+}
+
+/// The DNS name of a writable controller of this domain, or of the computer's. Windows remembers its choice unless it
+/// is told to look `again`.
+pub fn controller(of_domain: Option<&str>, again: bool) -> io::Result<String> {
+    #[link(name = "netapi32")]
+    unsafe extern "system" {
+        fn NetApiBufferFree(buffer: *mut domain::DOMAIN_CONTROLLER_INFOW) -> u32;
+    }
+    let wanted =
+        domain::DS_DIRECTORY_SERVICE_REQUIRED | domain::DS_WRITABLE_REQUIRED | domain::DS_RETURN_DNS_NAME;
+    let flags = wanted | if again { domain::DS_FORCE_REDISCOVERY } else { 0 };
+    let (name, mut found) = (of_domain.map(wide), null_mut());
+    let name = name.as_ref().map_or(null(), Vec::as_ptr);
+    // SAFETY: the name is null or ends with a zero. A success returns a buffer, which is read before it is freed.
+    unsafe {
+        check_code(
+            "finding a domain controller",
+            domain::DsGetDcNameW(null(), name, null(), null(), flags, &mut found),
+        )?;
+        let host = text((*found).DomainControllerName);
+        NetApiBufferFree(found);
+        Ok(host.trim_start_matches('\\').to_owned())
+    }
+}
+
+#[derive(Debug, Clone, Copy)]
+pub enum Place {
+    ProgramData,
+    /// That of the account of this process.
+    LocalData,
+    /// That of all users.
+    Desktop,
+    /// That of all users.
+    StartMenu,
+}
+
+impl Place {
+    pub fn path(self) -> io::Result<PathBuf> {
+        let id = match self {
+            Self::ProgramData => shell::FOLDERID_ProgramData,
+            Self::LocalData => shell::FOLDERID_LocalAppData,
+            Self::Desktop => shell::FOLDERID_PublicDesktop,
+            Self::StartMenu => shell::FOLDERID_CommonPrograms,
+        };
+        let mut path = null_mut();
+        // SAFETY: the path is null or a text that we must free, also after a failure.
+        let (result, path) = unsafe {
+            (shell::SHGetKnownFolderPath(&id, 0, null_mut(), &mut path), crate::com::take_text(path))
+        };
+        check_code(&format!("finding the folder {self:?}"), result.cast_unsigned()).map(|()| path.into())
+    }
+}
+
+/// Lets a program without a console of its own write to that of its caller, unless its output is redirected.
+pub fn use_parents_console() {
+    // SAFETY: the calls take no pointer.
+    unsafe {
+        if GetStdHandle(STD_OUTPUT_HANDLE).is_null() {
+            AttachConsole(ATTACH_PARENT_PROCESS);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! The folder with the computer's keys, which only SYSTEM and Administrators may open.
+
+use crate::security::{ADMINISTRATORS, Local, SYSTEM, Token, sid_text};
+use crate::{check, check_code, wide};
+use std::fs::{File, OpenOptions};
+use std::io;
+use std::os::windows::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::os::windows::io::AsRawHandle as _;
+use std::path::Path;
+use std::ptr::null_mut;
+use windows_sys::Win32::Security::Authorization::{
+    ConvertStringSecurityDescriptorToSecurityDescriptorW, GetSecurityInfo, SDDL_REVISION_1, SE_FILE_OBJECT,
+};
+use windows_sys::Win32::Security::{
+    ACCESS_ALLOWED_ACE, DACL_SECURITY_INFORMATION, GetAce, OWNER_SECURITY_INFORMATION, SECURITY_ATTRIBUTES,
+};
+use windows_sys::Win32::Storage::FileSystem::{
+    CreateDirectoryW, FILE_ATTRIBUTE_REPARSE_POINT, FILE_FLAG_BACKUP_SEMANTICS, FILE_FLAG_OPEN_REPARSE_POINT,
+    FILE_SHARE_READ, FILE_SHARE_WRITE,
+};
+
+const ACCESS: &str = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)";
+const EVERYONE: &str = "S-1-1-0";
+/// Types of entries in a list of permissions.
+const ALLOWS: u8 = 0;
+const DENIES: u8 = 1;
+
+/// While this lives, the folder cannot be renamed or removed.
+pub struct Private(#[expect(dead_code, reason = "it is only held open")] File);
+
+/// Creates the folder if it is missing. Any user may create a folder in ProgramData, and could plant a key in it. So
+/// this refuses a link, and a folder that another account owns or may open.
+pub fn private(path: &Path) -> io::Result<Private> {
+    let opened = create(path).and_then(|()| {
+        let flags = FILE_FLAG_BACKUP_SEMANTICS | FILE_FLAG_OPEN_REPARSE_POINT;
+        OpenOptions::new()
+            .read(true)
+            .share_mode(FILE_SHARE_READ | FILE_SHARE_WRITE)
+            .custom_flags(flags)
+            .open(path)
+    });
+    let refused = |why: String| io::Error::other(format!("{} {why}", path.display()));
+    let folder =
+        opened.map_err(|error| refused(format!("cannot be opened: {error}; run as an administrator")))?;
+    let metadata = folder.metadata()?;
+    if !metadata.is_dir() || metadata.file_attributes() & FILE_ATTRIBUTE_REPARSE_POINT != 0 {
+        return Err(refused("is a link or a file; remove it".into()));
+    }
+    let own = Token::own()?.user()?;
+    match accounts(&folder)?.iter().find(|sid| ![SYSTEM, ADMINISTRATORS, &own].contains(&sid.as_str())) {
+        Some(other) => Err(refused(format!("is open to the account {other}; remove the folder"))),
+        None => Ok(Private(folder)),
+    }
+}
+
+fn create(path: &Path) -> io::Result<()> {
+    let (access, mut descriptor) = (wide(ACCESS), Local(null_mut()));
+    // SAFETY: both texts end with a zero, and the descriptor outlives its use.
+    unsafe {
+        let parse = ConvertStringSecurityDescriptorToSecurityDescriptorW;
+        check("reading permissions", parse(access.as_ptr(), SDDL_REVISION_1, &mut descriptor.0, null_mut()))?;
+        let attributes = SECURITY_ATTRIBUTES {
+            nLength: size_of::<SECURITY_ATTRIBUTES>() as u32,
+            lpSecurityDescriptor: descriptor.0,
+            bInheritHandle: 0,
+        };
+        if CreateDirectoryW(wide(path).as_ptr(), &attributes) != 0 {
+            return Ok(());
+        }
+    }
+    let error = io::Error::last_os_error();
+    if error.kind() == io::ErrorKind::AlreadyExists { Ok(()) } else { Err(error) }
+}
+
+/// The owner, and each account with any right.
+fn accounts(folder: &File) -> io::Result<Vec<String>> {
+    let (mut owner, mut list, mut descriptor) = (null_mut(), null_mut(), Local(null_mut()));
+    let (handle, parts) = (folder.as_raw_handle(), OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION);
+    // SAFETY: owner and list lie in the descriptor, which outlives their use. An entry's type is read before its SID.
+    unsafe {
+        let (kind, all) = (SE_FILE_OBJECT, &mut descriptor.0);
+        let read = GetSecurityInfo(handle, kind, parts, &mut owner, null_mut(), &mut list, null_mut(), all);
+        check_code("reading the folder's permissions", read)?;
+        if owner.is_null() || list.is_null() {
+            return Ok(vec![EVERYONE.into()]);
+        }
+        let mut accounts = vec![sid_text(owner)?];
+        for index in 0..(*list).AceCount {
+            let mut entry = null_mut();
+            check("reading a permission", GetAce(list, index.into(), &mut entry))?;
+            let entry = entry.cast::<ACCESS_ALLOWED_ACE>();
+            match (*entry).Header.AceType {
+                ALLOWS => accounts.push(sid_text((&raw mut (*entry).SidStart).cast())?),
+                DENIES => {}
+                _ => accounts.push(EVERYONE.into()),
+            }
+        }
+        Ok(accounts)
+    }
+}

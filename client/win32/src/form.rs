@@ -1,0 +1,231 @@
+//! A dialog of standard controls, which screen readers know: texts, codes, a QR code and at most one field.
+
+use crate::window::{End, Frame};
+use crate::{check, wide};
+use std::io;
+use std::ptr::{null, null_mut};
+use std::time::Duration;
+use windows_sys::Win32::Foundation::{HWND, RECT};
+use windows_sys::Win32::Graphics::Gdi as gdi;
+use windows_sys::Win32::Graphics::Gdi::HGDIOBJ;
+use windows_sys::Win32::UI::Input::KeyboardAndMouse::SetFocus;
+use windows_sys::Win32::UI::WindowsAndMessaging as api;
+use zeroize::Zeroizing;
+
+/// In pixels. Windows scales the dialog for dense screens.
+const WIDTH: i32 = 720;
+const MARGIN: i32 = 20;
+const GAP: i32 = 10;
+const QR_SIDE: usize = 260;
+/// The white modules around a QR code.
+const QUIET: usize = 4;
+/// The most UTF-16 units that Windows takes as a password.
+const LONGEST: usize = 256;
+const SS_RIGHT: u32 = 0x2;
+const SS_BITMAP: u32 = 0xe;
+const SS_NOPREFIX: u32 = 0x80;
+const EM_SETSEL: u32 = 0xb1;
+const EM_LIMITTEXT: u32 = 0xc5;
+
+pub enum Line {
+    Text(String),
+    /// Why the last input was refused.
+    Problem(String),
+    /// From left to right in every language.
+    Address(String),
+    /// Large, and from left to right in every language.
+    Code(String),
+}
+
+pub struct Field {
+    pub label: String,
+    pub value: String,
+    pub is_secret: bool,
+}
+
+pub struct Form {
+    pub title: String,
+    pub is_right_to_left: bool,
+    pub lines: Vec<Line>,
+    /// The rows of a QR code. Dark is `true`.
+    pub qr: Option<Vec<Vec<bool>>>,
+    pub field: Option<Field>,
+    pub confirm: String,
+    pub cancel: Option<String>,
+}
+
+struct Drawing(HGDIOBJ);
+
+impl Drawing {
+    fn font(face: &str, height: i32, weight: u32) -> Self {
+        let mut font = gdi::LOGFONTW {
+            lfHeight: -height,
+            lfWeight: weight.cast_signed(),
+            lfCharSet: gdi::DEFAULT_CHARSET,
+            ..Default::default()
+        };
+        font.lfFaceName.iter_mut().zip(wide(face)).for_each(|(place, unit)| *place = unit);
+        // SAFETY: the name ends with a zero. Without a font, controls take the system's.
+        Self(unsafe { gdi::CreateFontIndirectW(&font) })
+    }
+
+    /// The picture and its side. It is black on white in every theme.
+    fn qr(rows: &[Vec<bool>]) -> (Self, i32) {
+        let modules = rows.len() + 2 * QUIET;
+        let scale = (QR_SIDE / modules).max(2);
+        let side = modules * scale;
+        let module = |pixel: usize| (pixel / scale).checked_sub(QUIET);
+        let is_dark = |at: usize| rows.get(module(at / side)?)?.get(module(at % side)?).copied();
+        let pixels: Vec<u32> =
+            (0..side * side).map(|at| if is_dark(at) == Some(true) { 0 } else { 0xff_ffff }).collect();
+        let side = side as i32;
+        // SAFETY: there are that many pixels of 32 bits.
+        (Self(unsafe { gdi::CreateBitmap(side, side, 1, 32, pixels.as_ptr().cast()) }), side)
+    }
+
+    /// The height of a text in this font.
+    fn height(&self, text: &str, width: i32) -> i32 {
+        let mut area = RECT { left: 0, top: 0, right: width, bottom: 0 };
+        let format = gdi::DT_CALCRECT | gdi::DT_WORDBREAK | gdi::DT_NOPREFIX;
+        // SAFETY: the text ends with a zero, and the context is deleted after its use.
+        unsafe {
+            let context = gdi::CreateCompatibleDC(null_mut());
+            gdi::SelectObject(context, self.0);
+            gdi::DrawTextW(context, wide(text).as_ptr(), -1, &mut area, format);
+            gdi::DeleteDC(context);
+        }
+        area.bottom
+    }
+}
+
+impl Drop for Drawing {
+    fn drop(&mut self) {
+        // SAFETY: the object is ours.
+        unsafe { gdi::DeleteObject(self.0) };
+    }
+}
+
+impl Frame {
+    /// `place` is left, top, width and height.
+    fn add(&self, class: &str, text: &str, style: u32, place: [i32; 4], font: &Drawing) -> io::Result<HWND> {
+        let (class, text, style) = (wide(class), wide(text), style | api::WS_CHILD | api::WS_VISIBLE);
+        let ([left, top, width, height], none) = (place, null_mut());
+        // SAFETY: both texts end with a zero, and the font outlives the frame.
+        unsafe {
+            let (class, text) = (class.as_ptr(), text.as_ptr());
+            let control = api::CreateWindowExW(
+                0,
+                class,
+                text,
+                style,
+                left,
+                top,
+                width,
+                height,
+                self.window,
+                none,
+                none,
+                null(),
+            );
+            check("creating a control", (!control.is_null()).into())?;
+            api::SendMessageW(control, api::WM_SETFONT, font.0 as usize, 0);
+            Ok(control)
+        }
+    }
+}
+
+/// Takes a control out of the mirrored layout.
+fn left_to_right(control: HWND) {
+    // SAFETY: the call takes no pointer.
+    unsafe { api::SetWindowLongW(control, api::GWL_EXSTYLE, 0) };
+}
+
+impl Form {
+    /// What the user typed. `None` if the user cancels, or does nothing for `idle`.
+    pub fn ask(&self, idle: Duration) -> io::Result<Option<Zeroizing<String>>> {
+        let [plain, bold] =
+            [gdi::FW_NORMAL, gdi::FW_BOLD].map(|weight| Drawing::font("Segoe UI", 16, weight));
+        let large = Drawing::font("Consolas", 36, gdi::FW_BOLD);
+        let qr = self.qr.as_deref().map(Drawing::qr);
+        let frame = Frame::new(&self.title, self.is_right_to_left)?;
+        let (full, side) = (WIDTH - 2 * MARGIN, qr.as_ref().map_or(0, |(_, side)| *side));
+        let mut top = MARGIN;
+        let write = |top: &mut i32, text: &str, font: &Drawing, is_latin: bool| -> io::Result<()> {
+            let width = if *top < MARGIN + side { full - side - GAP } else { full };
+            let height = font.height(text, width);
+            let style = SS_NOPREFIX | if is_latin && self.is_right_to_left { SS_RIGHT } else { 0 };
+            let control = frame.add("STATIC", text, style, [MARGIN, *top, width, height], font)?;
+            if is_latin {
+                left_to_right(control);
+            }
+            *top += height + GAP;
+            Ok(())
+        };
+        for line in &self.lines {
+            match line {
+                Line::Text(text) => write(&mut top, text, &plain, false),
+                Line::Problem(text) => write(&mut top, text, &bold, false),
+                Line::Address(text) => write(&mut top, text, &bold, true),
+                Line::Code(text) => write(&mut top, text, &large, true),
+            }?;
+        }
+        if let Some((picture, _)) = &qr {
+            let control =
+                frame.add("STATIC", "", SS_BITMAP, [WIDTH - MARGIN - side, MARGIN, side, side], &plain)?;
+            left_to_right(control);
+            // SAFETY: the picture outlives the frame.
+            unsafe {
+                api::SendMessageW(control, api::STM_SETIMAGE, api::IMAGE_BITMAP as usize, picture.0 as isize)
+            };
+            top = top.max(MARGIN + side + GAP);
+        }
+        let mut input = None;
+        if let Some(Field { label, value, is_secret }) = &self.field {
+            write(&mut top, label, &plain, false)?;
+            let kind = api::ES_AUTOHSCROLL | if *is_secret { api::ES_PASSWORD } else { 0 };
+            let style = kind.cast_unsigned() | api::WS_BORDER | api::WS_TABSTOP;
+            let control = frame.add("EDIT", value, style, [MARGIN, top, full, 28], &plain)?;
+            left_to_right(control);
+            input = Some(control);
+            top += 28 + GAP;
+        }
+        let (mut left, mut focus) = (MARGIN, input);
+        for (text, id, kind) in [
+            (Some(&self.confirm), api::IDOK, api::BS_DEFPUSHBUTTON),
+            (self.cancel.as_ref(), api::IDCANCEL, api::BS_PUSHBUTTON),
+        ] {
+            let Some(text) = text else { continue };
+            let style = kind.cast_unsigned() | api::WS_TABSTOP;
+            let button = frame.add("BUTTON", text, style, [left, top + GAP, 140, 34], &plain)?;
+            // SAFETY: the call takes no pointer.
+            unsafe { api::SetWindowLongPtrW(button, api::GWLP_ID, id as isize) };
+            focus.get_or_insert(button);
+            left += 140 + GAP;
+        }
+        frame.show(WIDTH, top + GAP + 34 + MARGIN);
+        Ok(wait(&frame, input, focus.unwrap_or(frame.window), idle))
+    }
+}
+
+fn wait(frame: &Frame, input: Option<HWND>, focus: HWND, idle: Duration) -> Option<Zeroizing<String>> {
+    let (mut units, mut length) = (Zeroizing::new([0_u16; LONGEST + 1]), 0);
+    // SAFETY: all windows exist, and the buffer has the length that the call is given.
+    let end = unsafe {
+        if let Some(input) = input {
+            api::SendMessageW(input, EM_LIMITTEXT, LONGEST, 0);
+            api::SendMessageW(input, EM_SETSEL, 0, -1);
+        }
+        SetFocus(focus);
+        let end = frame.run(idle, |message| api::IsDialogMessageW(frame.window, message) != 0);
+        if let Some(input) = input {
+            length = api::GetWindowTextW(input, units.as_mut_ptr(), units.len() as i32) as usize;
+            api::SetWindowTextW(input, wide(" ".repeat(length)).as_ptr());
+        }
+        end
+    };
+    // With room for all, so that no copy is left behind when it grows.
+    let mut typed = Zeroizing::new(String::with_capacity(3 * LONGEST));
+    let letters = char::decode_utf16(units.iter().copied().take(length));
+    typed.extend(letters.map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)));
+    (end == End::Confirmed).then_some(typed)
+}

@@ -1,0 +1,117 @@
+//! The domain users who have logged on to this computer, and the call that changes a cached logon.
+
+use crate::check_code;
+use crate::registry::Key;
+use crate::security::account_of;
+use std::io;
+use std::ptr::null_mut;
+use uuid::Uuid;
+use windows_sys::Win32::Security::Authentication::Identity as lsa;
+use windows_sys::Win32::Security::Authentication::Identity::{
+    LSA_STRING, LSA_UNICODE_STRING, MSV1_0_CHANGEPASSWORD_REQUEST,
+};
+use zeroize::Zeroizing;
+
+const PROFILES: &str = r"SOFTWARE\Microsoft\Windows NT\CurrentVersion\ProfileList";
+const WINLOGON: &str = r"SOFTWARE\Microsoft\Windows NT\CurrentVersion\Winlogon";
+const GROUP_POLICY: &str = r"SOFTWARE\Microsoft\Windows\CurrentVersion\Group Policy\DataStore";
+const PACKAGE: &str = "MICROSOFT_AUTHENTICATION_PACKAGE_V1_0";
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct User {
+    pub sid: String,
+    /// The `objectGUID`.
+    pub guid: Uuid,
+    /// The NetBIOS name.
+    pub domain: String,
+    pub name: String,
+}
+
+/// The users with a profile and a GUID, which local accounts lack. None if Windows is set to cache no logon.
+#[must_use]
+pub fn users() -> Vec<User> {
+    if Key::open(WINLOGON)
+        .and_then(|key| key.text("CachedLogonsCount"))
+        .is_some_and(|count| count.trim() == "0")
+    {
+        return Vec::new();
+    }
+    let user = |sid: String| {
+        let guid = Key::open(&format!(r"{PROFILES}\{sid}"))?.text("Guid")?.parse().ok()?;
+        let (domain, name) = name_at_last_logon(&sid).or_else(|| account_of(&sid).ok())?;
+        Some(User { sid, guid, domain, name })
+    };
+    let sids = Key::open(PROFILES).map(|key| key.subkeys()).unwrap_or_default();
+    // Windows sets a damaged profile aside under the SID with `.bak`.
+    sids.into_iter().filter(|sid| !sid.contains('.')).filter_map(user).collect()
+}
+
+/// Without a controller Windows may not resolve a SID. Group policy has noted the name.
+fn name_at_last_logon(sid: &str) -> Option<(String, String)> {
+    let name = Key::open(&format!(r"{GROUP_POLICY}\{sid}\0"))?.text("szName")?;
+    name.split_once('\\').map(|(domain, name)| (domain.to_owned(), name.to_owned()))
+}
+
+/// LSA takes one block of memory: the request, and behind it the texts to which it points.
+#[repr(C)]
+struct Block {
+    request: MSV1_0_CHANGEPASSWORD_REQUEST,
+    texts: [[u16; 257]; 3],
+}
+
+fn counted(place: &mut [u16; 257], text: &str) -> io::Result<LSA_UNICODE_STRING> {
+    let length = text.encode_utf16().count();
+    if length >= place.len() {
+        return Err(io::Error::other("a name or the password is longer than Windows allows"));
+    }
+    place.iter_mut().zip(text.encode_utf16()).for_each(|(place, unit)| *place = unit);
+    let bytes = 2 * length as u16;
+    Ok(LSA_UNICODE_STRING { Length: bytes, MaximumLength: bytes + 2, Buffer: place.as_mut_ptr() })
+}
+
+fn check_status(step: &str, status: i32) -> io::Result<()> {
+    // SAFETY: the call takes no pointer.
+    check_code(&format!("{step} (status {status:#x})"), unsafe { lsa::LsaNtStatusToWinError(status) })
+}
+
+fn ascii(text: &'static str) -> LSA_STRING {
+    LSA_STRING {
+        Length: text.len() as u16,
+        MaximumLength: text.len() as u16,
+        Buffer: text.as_ptr().cast_mut(),
+    }
+}
+
+/// Makes the user's cached logon accept this password. It needs the privilege to act as part of the system.
+pub fn change_cached_password(user: &User, password: &str) -> io::Result<()> {
+    let mut memory = Zeroizing::new(vec![0_u64; size_of::<Block>().div_ceil(8)]);
+    // SAFETY: the memory is aligned and large enough, and all zeros is a valid block.
+    let block = unsafe { &mut *memory.as_mut_ptr().cast::<Block>() };
+    let [domain, name, new] = &mut block.texts;
+    block.request.MessageType = lsa::MsV1_0ChangeCachedPassword;
+    block.request.DomainName = counted(domain, &user.domain)?;
+    block.request.AccountName = counted(name, &user.name)?;
+    block.request.NewPassword = counted(new, password)?;
+    let (mut connection, mut package, mut answer, mut status) = (null_mut(), 0, null_mut(), 0);
+    let (request, bytes) = (memory.as_ptr().cast(), size_of::<Block>() as u32);
+    // SAFETY: the block outlives the call. Connection and answer are given back after their use.
+    unsafe {
+        check_status(
+            "connecting to LSA",
+            lsa::LsaRegisterLogonProcess(&ascii("passquorum"), &mut connection, &mut 0),
+        )?;
+        let found = lsa::LsaLookupAuthenticationPackage(connection, &ascii(PACKAGE), &mut package);
+        let called = check_status("finding the package MSV1_0", found).and_then(|()| {
+            let call = lsa::LsaCallAuthenticationPackage;
+            check_status(
+                "calling LSA",
+                call(connection, package, request, bytes, &mut answer, &mut 0, &mut status),
+            )
+        });
+        if !answer.is_null() {
+            lsa::LsaFreeReturnBuffer(answer);
+        }
+        lsa::LsaDeregisterLogonProcess(connection);
+        called.and_then(|()| check_status("changing the cached logon", status))
+    }
+}

@@ -1,0 +1,47 @@
+//! In a user's session: a notification, and the user's own browser.
+
+use crate::window::{self, End, Frame};
+use crate::{check, wide};
+use std::io;
+use std::ptr::{null, null_mut};
+use std::time::Duration;
+use windows_sys::Win32::UI::Shell as api;
+use windows_sys::Win32::UI::WindowsAndMessaging::{IDI_INFORMATION, LoadIconW, SW_SHOWNORMAL};
+
+fn fill(place: &mut [u16], text: &str) {
+    let room = place.len() - 1;
+    place.iter_mut().take(room).zip(text.encode_utf16()).for_each(|(place, unit)| *place = unit);
+}
+
+/// Shows a notification, and its icon in the taskbar for `time`. Returns whether the user clicked either.
+pub fn notify(title: &str, text: &str, time: Duration) -> io::Result<bool> {
+    let frame = Frame::new(title, false)?;
+    let mut icon = api::NOTIFYICONDATAW {
+        cbSize: size_of::<api::NOTIFYICONDATAW>() as u32,
+        hWnd: frame.window,
+        uFlags: api::NIF_MESSAGE | api::NIF_ICON | api::NIF_TIP | api::NIF_INFO,
+        uCallbackMessage: window::ICON_EVENT,
+        // SAFETY: this is the number of one of Windows' own icons.
+        hIcon: unsafe { LoadIconW(null_mut(), IDI_INFORMATION) },
+        dwInfoFlags: api::NIIF_INFO,
+        ..Default::default()
+    };
+    fill(&mut icon.szTip, title);
+    fill(&mut icon.szInfoTitle, title);
+    fill(&mut icon.szInfo, text);
+    // SAFETY: the texts end with a zero, and the window outlives the icon.
+    unsafe {
+        check("showing a notification", api::Shell_NotifyIconW(api::NIM_ADD, &icon))?;
+        let end = frame.run(time, |_| false);
+        api::Shell_NotifyIconW(api::NIM_DELETE, &icon);
+        Ok(end == End::Confirmed)
+    }
+}
+
+/// `url` must begin with `https://` or `http://`: Windows would also start a program.
+pub fn open(url: &str) -> io::Result<()> {
+    // SAFETY: the text ends with a zero.
+    let result =
+        unsafe { api::ShellExecuteW(null_mut(), null(), wide(url).as_ptr(), null(), null(), SW_SHOWNORMAL) };
+    check("opening the browser", (result.addr() > 32).into())
+}

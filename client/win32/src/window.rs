@@ -1,0 +1,174 @@
+//! The frame of our windows, and their loop of messages. A thread has one at a time.
+
+use crate::{check, narrow, wide};
+use std::cell::Cell;
+use std::io;
+use std::ptr::{null, null_mut};
+use std::time::{Duration, Instant};
+use windows_sys::Win32::Foundation::{HWND, LPARAM, LRESULT, RECT, WPARAM};
+use windows_sys::Win32::Graphics::Gdi::{
+    COLOR_WINDOW, COLOR_WINDOWTEXT, GetSysColor, GetSysColorBrush, SetBkColor, SetTextColor,
+};
+use windows_sys::Win32::System::LibraryLoader::GetModuleHandleW;
+use windows_sys::Win32::System::Threading::GetCurrentThreadId;
+use windows_sys::Win32::UI::Shell::NIN_BALLOONUSERCLICK;
+use windows_sys::Win32::UI::WindowsAndMessaging as api;
+use windows_sys::Win32::UI::WindowsAndMessaging::{HHOOK, MSG};
+
+/// Dialogs, menus, and the browser control's own dialogs and windows.
+const REFUSED: [&str; 4] = ["#32770", "#32768", "Internet Explorer_TridentDlgFrame", "IEFrame"];
+
+/// The message for what happens to an icon in the taskbar.
+pub(crate) const ICON_EVENT: u32 = api::WM_APP;
+
+/// Why the loop of messages has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum End {
+    Confirmed,
+    Closed,
+    Failed,
+}
+
+thread_local! {
+    static END: Cell<Option<End>> = const { Cell::new(None) };
+}
+
+pub(crate) fn end(why: End) {
+    END.set(Some(why));
+    // SAFETY: the message has no pointer. It wakes the loop.
+    unsafe { api::PostMessageW(null_mut(), api::WM_NULL, 0, 0) };
+}
+
+unsafe extern "system" fn procedure(window: HWND, message: u32, first: WPARAM, second: LPARAM) -> LRESULT {
+    // SAFETY: Windows passes the arguments that belong to the message.
+    unsafe {
+        match (message, first as i32) {
+            (api::WM_COMMAND, api::IDOK) => end(End::Confirmed),
+            (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end(End::Closed),
+            (ICON_EVENT, _) if matches!(second as u32, NIN_BALLOONUSERCLICK | api::WM_LBUTTONUP) => {
+                end(End::Confirmed)
+            }
+            (api::WM_HELP | api::WM_CONTEXTMENU, _) => {}
+            (api::WM_CTLCOLORSTATIC, _) => {
+                SetBkColor(first as _, GetSysColor(COLOR_WINDOW));
+                SetTextColor(first as _, GetSysColor(COLOR_WINDOWTEXT));
+                return GetSysColorBrush(COLOR_WINDOW) as LRESULT;
+            }
+            _ => return api::DefWindowProcW(window, message, first, second),
+        }
+    }
+    0
+}
+
+/// A dialog or a menu at the logon screen can lead to files and programs.
+unsafe extern "system" fn refuse_dialogs(code: i32, window: WPARAM, details: LPARAM) -> LRESULT {
+    let mut class = [0; 64];
+    // SAFETY: with this code, the first argument is a window. The buffer has the length that the call is given.
+    unsafe {
+        if code == api::HCBT_CREATEWND.cast_signed() {
+            api::GetClassNameW(window as HWND, class.as_mut_ptr(), 64);
+            if REFUSED.contains(&narrow(&class).as_str()) {
+                return 1;
+            }
+        }
+        api::CallNextHookEx(null_mut(), code, window, details)
+    }
+}
+
+/// A window above all others that users cannot resize. It is hidden until [`Self::show`].
+pub(crate) struct Frame {
+    pub(crate) window: HWND,
+    hook: HHOOK,
+}
+
+impl Frame {
+    const STYLE: u32 = api::WS_POPUP | api::WS_CAPTION | api::WS_SYSMENU | api::WS_CLIPCHILDREN;
+
+    pub(crate) fn new(title: &str, is_right_to_left: bool) -> io::Result<Self> {
+        let (name, title) = (wide("passquorum"), wide(title));
+        let extended = api::WS_EX_TOPMOST | if is_right_to_left { api::WS_EX_LAYOUTRTL } else { 0 };
+        END.set(None);
+        // SAFETY: both texts end with a zero. A second registration of the class fails without harm.
+        unsafe {
+            let module = GetModuleHandleW(null());
+            api::RegisterClassW(&api::WNDCLASSW {
+                lpfnWndProc: Some(procedure),
+                hInstance: module,
+                hCursor: api::LoadCursorW(null_mut(), api::IDC_ARROW),
+                hbrBackground: GetSysColorBrush(COLOR_WINDOW),
+                lpszClassName: name.as_ptr(),
+                ..Default::default()
+            });
+            let hook =
+                api::SetWindowsHookExW(api::WH_CBT, Some(refuse_dialogs), null_mut(), GetCurrentThreadId());
+            check("shutting out dialogs", (!hook.is_null()).into())?;
+            let (name, title, none) = (name.as_ptr(), title.as_ptr(), null_mut());
+            let window = api::CreateWindowExW(
+                extended,
+                name,
+                title,
+                Self::STYLE,
+                0,
+                0,
+                0,
+                0,
+                none,
+                none,
+                module,
+                null(),
+            );
+            let frame = Self { window, hook };
+            check("creating a window", (!window.is_null()).into()).map(|()| frame)
+        }
+    }
+
+    /// Shows the window in the middle of the screen, with this much room inside if the screen has it. Returns the room.
+    pub(crate) fn show(&self, width: i32, height: i32) -> RECT {
+        let mut area = RECT { left: 0, top: 0, right: width, bottom: height };
+        // SAFETY: the window exists.
+        unsafe {
+            api::AdjustWindowRect(&mut area, Self::STYLE, 0);
+            let [across, down] = [api::SM_CXSCREEN, api::SM_CYSCREEN].map(|side| api::GetSystemMetrics(side));
+            let (width, height) = ((area.right - area.left).min(across), (area.bottom - area.top).min(down));
+            let (left, top) = ((across - width) / 2, (down - height) / 2);
+            api::SetWindowPos(self.window, api::HWND_TOPMOST, left, top, width, height, api::SWP_SHOWWINDOW);
+            api::SetForegroundWindow(self.window);
+            api::GetClientRect(self.window, &mut area);
+        }
+        area
+    }
+
+    /// Passes messages on, except those that `takes`. The window counts as closed after `idle` without a key or a click.
+    pub(crate) fn run(&self, idle: Duration, takes: impl Fn(&mut MSG) -> bool) -> End {
+        let (mut message, mut used) = (MSG::default(), Instant::now());
+        // SAFETY: the window exists, and the message is one that Windows has written.
+        unsafe {
+            api::SetTimer(self.window, 1, 10_000, None);
+            loop {
+                if let Some(why) = END.take() {
+                    return why;
+                }
+                if api::GetMessageW(&mut message, null_mut(), 0, 0) <= 0 || used.elapsed() > idle {
+                    return End::Closed;
+                }
+                if matches!(message.message, api::WM_KEYDOWN | api::WM_LBUTTONDOWN) {
+                    used = Instant::now();
+                }
+                if !takes(&mut message) {
+                    api::TranslateMessage(&message);
+                    api::DispatchMessageW(&message);
+                }
+            }
+        }
+    }
+}
+
+impl Drop for Frame {
+    fn drop(&mut self) {
+        // SAFETY: both are ours.
+        unsafe {
+            api::DestroyWindow(self.window);
+            api::UnhookWindowsHookEx(self.hook);
+        }
+    }
+}

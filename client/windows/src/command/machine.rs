@@ -1,0 +1,44 @@
+//! What the core needs from this computer: clocks, random bytes and files.
+
+use passquorum_client::log::Log;
+use passquorum_client::settings::Settings;
+use passquorum_client::store::Store;
+use passquorum_client::{Client, Machine, Moment};
+use passquorum_win32::computer;
+use passquorum_win32::policy::{self, State};
+use std::io;
+use std::time::SystemTime;
+
+struct Windows;
+
+impl Machine for Windows {
+    fn now(&self) -> io::Result<Moment> {
+        let calendar = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
+        Ok(Moment { boot: computer::boot()?, uptime: computer::uptime().as_secs(), calendar })
+    }
+
+    fn random(&self, bytes: &mut [u8]) -> io::Result<()> {
+        computer::random(bytes)
+    }
+}
+
+/// The site's address lies beside the program, where all users can read and only administrators can write.
+fn store() -> io::Result<Store> {
+    Ok(Store::new(policy::folder()?, std::env::current_exe()?.with_file_name("site.json")))
+}
+
+/// What the last sync learnt. It needs no rights. Without the file, group policy may still name the site.
+pub(super) fn remembered(log: &Log) -> passquorum_client::store::Remembered {
+    let read = store().and_then(|store| store.remembered().map_err(io::Error::other));
+    read.inspect_err(|error| log.warning(error)).unwrap_or_default()
+}
+
+/// Runs `work` with the computer's keys, after their folder was checked.
+pub(super) fn with_client<T>(
+    settings: &Settings,
+    log: &str,
+    work: impl FnOnce(Client<'_>) -> io::Result<T>,
+) -> io::Result<T> {
+    let state = State::open(settings, log)?;
+    work(Client { settings, store: &store()?, machine: &Windows, log: &state.log })
+}

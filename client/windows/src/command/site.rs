@@ -1,0 +1,111 @@
+//! The window with the site. The logon screen starts it as SYSTEM, which only starts it again without rights.
+
+use super::machine;
+use passquorum_client::language::Language;
+use passquorum_client::log::Log;
+use passquorum_client::proxy::Route;
+use passquorum_client::settings::Settings;
+use passquorum_client::target::Target;
+use passquorum_client::texts::Text;
+use passquorum_win32::browser::{self, Visit};
+use passquorum_win32::form::{Form, Line};
+use passquorum_win32::policy::{self, State};
+use passquorum_win32::{computer, process};
+use std::io;
+use std::time::Duration;
+
+/// The command of the process without rights.
+pub(super) const CONFINED: &str = "confined-window";
+/// The next person at the computer must not find a run that is half done.
+const IDLE: Duration = Duration::from_mins(5);
+
+pub(super) fn open_confined() -> io::Result<()> {
+    let (settings, language) = (policy::read().0, computer::language());
+    let ran =
+        std::env::current_exe().and_then(|program| process::run_confined(&program, &[CONFINED, &language]));
+    let error = match ran {
+        Ok(0) => return Ok(()),
+        Ok(code) => {
+            io::Error::other(format!("the window ended with {code:#x}; look into window.log of its account"))
+        }
+        Err(error) => error,
+    };
+    if let Ok(state) = State::open(&settings, "logon-screen") {
+        state.log.error(&error);
+    }
+    tell(&settings, &language, not_opened(&language))?;
+    Err(error)
+}
+
+/// Tries each URL, on each way to it, until one loads.
+pub(super) fn browse(language: &str) -> io::Result<()> {
+    let settings = policy::read().0;
+    let log = policy::users_log(&settings, "window");
+    let urls = machine::remembered(&log).urls(&settings);
+    if urls.is_empty() {
+        return tell(&settings, language, Text::NoSite.of(&Language::of(language)));
+    }
+    let title = settings.link_text(&Language::of(language));
+    for (url, site) in urls.iter().filter_map(|url| Some((url, Target::parse(url)?))) {
+        for proxy in ways(&settings, &site, &log) {
+            let (site, proxy) = (site.clone(), proxy.as_deref());
+            let allows = Box::new(move |url: &str| is_at(&site, url));
+            let way =
+                format!("{url} {}", proxy.map_or("directly".into(), |proxy| format!("through {proxy}")));
+            log.detail(format_args!("opening {way}"));
+            if (Visit { title, url, proxy, allows, idle: IDLE })
+                .show()
+                .inspect_err(|error| log.error(error))?
+            {
+                return Ok(());
+            }
+            log.warning(format_args!("cannot load {way}; `passquorum spe diagnose` finds the reason"));
+        }
+    }
+    tell(&settings, language, not_opened(language))
+}
+
+/// A site that is named with `http` may also move to `https`.
+fn is_at(site: &Target, url: &str) -> bool {
+    let secured = Target { is_tls: true, port: 443, ..site.clone() };
+    Target::parse(url)
+        .is_some_and(|next| site.is_same_origin(&next) || (!site.is_tls && secured.is_same_origin(&next)))
+}
+
+/// The proxies to try, in order. `None` is a direct connection.
+fn ways(settings: &Settings, site: &Target, log: &Log) -> Vec<Option<String>> {
+    let Some(proxy) = &settings.proxy else { return vec![None] };
+    let proxies = match proxy.route(site).map_err(io::Error::other) {
+        Ok(Route::Bypassed) => Ok(Vec::new()),
+        Ok(Route::Server(host, port)) => Ok(vec![Target { host, port, ..site.clone() }.authority()]),
+        Ok(Route::Script(script)) => browser::proxies_by_script(script, &site.to_string()),
+        Err(error) => Err(error),
+    };
+    let proxies = proxies.inspect_err(|error| log.error(format_args!("no proxy: {error}")));
+    let is_direct = proxy.direct_fallback || proxies.as_ref().is_ok_and(Vec::is_empty);
+    proxies.unwrap_or_default().into_iter().map(Some).chain(is_direct.then_some(None)).collect()
+}
+
+fn not_opened(language: &str) -> &'static str {
+    match language.split('-').next() {
+        Some("de") => {
+            "Die Passwort-Website lässt sich nicht öffnen. Prüfen Sie die Netzwerkverbindung, oder rufen Sie den Helpdesk an."
+        }
+        Some("ar") => "تعذّر فتح موقع كلمات المرور. تحقق من اتصال الشبكة، أو اتصل بمكتب المساعدة.",
+        _ => "The password site cannot be opened. Check the network connection, or call the helpdesk.",
+    }
+}
+
+fn tell(settings: &Settings, language: &str, text: &str) -> io::Result<()> {
+    let language = Language::of(language);
+    let form = Form {
+        title: settings.link_text(&language).to_owned(),
+        is_right_to_left: language.is_right_to_left(),
+        lines: vec![Line::Text(text.to_owned())],
+        qr: None,
+        field: None,
+        confirm: Text::Continue.of(&language).to_owned(),
+        cancel: None,
+    };
+    form.ask(IDLE).map(drop)
+}

@@ -1,0 +1,43 @@
+//! What an administrator asks first when the client does not work.
+
+use super::{machine, sync};
+use passquorum_client::log::Log;
+use passquorum_win32::{logons, policy};
+use std::io::{self, Write as _};
+use std::time::SystemTime;
+
+pub(super) fn print() -> io::Result<()> {
+    let (settings, errors) = policy::read();
+    let remembered = machine::remembered(&Log::default());
+    let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
+    let mut lines = vec![format!("client: {}", sync::PROGRAM)];
+    lines.extend(errors.iter().map(|error| format!(r"wrong setting in HKLM\{}: {error}", policy::KEY)));
+    lines.push(match remembered.synced {
+        0 => "last sync: never; look into sync.log".to_owned(),
+        synced => format!("last sync: {} min ago", now.saturating_sub(synced) / 60),
+    });
+    let urls = remembered.urls(&settings);
+    lines.push(format!("site: {}", if urls.is_empty() { "not known".to_owned() } else { urls.join(" ") }));
+    let enrolment =
+        machine::with_client(&settings, "sync", |client| client.status().map_err(io::Error::other));
+    lines.push(match enrolment {
+        _ if !settings.offline_reset => "offline reset: turned off".to_owned(),
+        Ok(None) => "offline reset: not enrolled; look into sync.log".to_owned(),
+        Ok(Some(status)) => format!(
+            "offline reset: enrolled as {} with realm {}; own key {}, {} days old; realm's key {}",
+            status.computer,
+            status.realm,
+            status.keys.computer.fingerprint(),
+            now.saturating_sub(status.keys.made) / 86_400,
+            status.keys.realm.fingerprint(),
+        ),
+        Err(error) => format!("offline reset: not known: {error}"),
+    });
+    lines.extend(
+        logons::users()
+            .iter()
+            .map(|user| format!(r"logged on here: {}\{} {}", user.domain, user.name, user.guid)),
+    );
+    lines.push(format!("settings: {settings:#?}"));
+    writeln!(io::stdout(), "{}", lines.join("\n"))
+}
