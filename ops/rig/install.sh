@@ -21,6 +21,8 @@ packages=(
     chromium chromium-driver                                              # the browser and its WebDriver
     oathtool                                                              # an authenticator app
     gcc-mingw-w64-x86-64-win32 wine wine64                                # to build for Windows, and to run that
+    xvfb xdotool x11-apps netpbm zbar-tools fonts-dejavu-core             # to use the Windows client's dialogs
+    python3-argon2 python3-cryptography                                   # to answer its challenge
     etcd-server etcd-client                                               # the peer of the benchmark
     iproute2 iptables                                                     # the networks that the faults cut
     openssl util-linux procps gcc libc6-dev make                          # certificates, namespaces, to build C

@@ -1,4 +1,4 @@
-# Sourced by ops/windows.sh: the filter and the agent under wine, in a Windows of their own that is removed afterwards.
+# Sourced by ops/windows.sh: filter, agent and client under wine, in a Windows of their own that is removed afterwards.
 
 source "$top/ops/rig/process.sh"
 work=$(mktemp --directory)
@@ -30,6 +30,7 @@ finish() {
     if ((code != 0)); then tail -n 30 "$events" >&2 || true; fi
     if [[ -d $WINEPREFIX ]]; then shut_down; fi
     if [[ -n ${relay:-} ]]; then kill "$relay" || true; wait "$relay" || true; fi
+    if [[ -n ${screen:-} ]]; then kill "$screen" || true; wait "$screen" || true; fi
     if [[ -d $work/dc ]]; then "$top/ops/rig/samba.sh" down "$work/dc"; fi
     rm -rf "$work"
     exit "$code"
@@ -248,6 +249,8 @@ without_the_bind_the_service_installs_the_rules_and_reports() {
     report_has '"runs":false'
 }
 
+source "$top/ops/windows/client/test.sh"
+
 prepare
 for test in \
     the_filter_needs_only_basic_libraries_of_windows \
@@ -257,7 +260,8 @@ for test in \
     a_panic_fails_open_or_closed_and_the_filter_goes_on \
     many_calls_take_no_more_memory_and_no_handle \
     the_service_starts_and_stops_and_reads_nothing_unsealed \
-    without_the_bind_the_service_installs_the_rules_and_reports; do
+    without_the_bind_the_service_installs_the_rules_and_reports \
+    "${client_tests[@]}"; do
     echo "windows: ${test//_/ }"
     $test
 done

@@ -1,4 +1,4 @@
-//! Safe functions for the parts of Windows that the filter and the agent call. On other systems the crate is empty.
+//! Safe functions for the parts of Windows that filter, agent and client call. On other systems the crate is empty.
 
 #![cfg(windows)]
 #![expect(unsafe_code, reason = "each module calls functions of Windows")]

@@ -26,7 +26,13 @@ const UNWANTED_CRATES: [&str; 5] = ["aws-lc-rs", "aws-lc-sys", "openssl-sys", "n
 
 /// The packages that call Windows or are called by it. They copy the workspace's lints, so that a module can allow
 /// unsafe code.
-const WITH_FFI: [&str; 3] = ["passquorum-rules-browser", "passquorum-filter", "passquorum-windows"];
+const WITH_FFI: [&str; 5] = [
+    "passquorum-rules-browser",
+    "passquorum-filter",
+    "passquorum-windows",
+    "passquorum-win32",
+    "passquorum-provider",
+];
 
 fn offenders(what: &str, wrong: impl Fn(&Source) -> bool) {
     let wrong: Vec<_> =
