@@ -90,6 +90,7 @@ prepare() {
     windows wineboot --init
     # After its first start, wine forgets new services until it is restarted.
     shut_down
+    start_screen
     wineserver --persistent
     x86_64-w64-mingw32-gcc -O2 -Wall -Werror -shared -o "$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll" \
         "$top/ops/windows/bcryptprimitives.c"

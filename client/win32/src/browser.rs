@@ -31,9 +31,9 @@ unsafe extern "system" {
     fn OleInitialize(reserved: *const c_void) -> HRESULT;
 }
 
-#[link(name = "urlmon")]
+#[link(name = "wininet")]
 unsafe extern "system" {
-    fn UrlMkSetSessionOption(option: u32, value: *const c_void, bytes: u32, reserved: u32) -> HRESULT;
+    fn InternetSetOptionA(session: *const c_void, option: u32, value: *const c_void, bytes: u32) -> i32;
 }
 
 pub struct Visit<'a> {
@@ -142,10 +142,8 @@ fn use_proxy(proxy: Option<&str>) -> io::Result<()> {
     let setting =
         proxy.as_ref().map_or(Setting(1, null(), null()), |proxy| Setting(3, proxy.as_ptr(), c"".as_ptr()));
     // SAFETY: the option takes this structure, and copies its texts.
-    let result = unsafe {
-        UrlMkSetSessionOption(PROXY, ptr::from_ref(&setting).cast(), size_of::<Setting>() as u32, 0)
-    };
-    step("setting the proxy", ok(result))
+    let result = unsafe { InternetSetOptionA(null(), PROXY, ptr::from_ref(&setting).cast(), size_of::<Setting>() as u32) };
+    check("setting the proxy", result)
 }
 
 /// Lets Windows run a proxy script. Returns the proxies for the URL as `HOST:PORT`, or none for a direct connection.

@@ -29,6 +29,15 @@ provider_header() {
     echo "$prefix"
 }
 
+# Wine's desktop takes its display from the first program that it runs.
+start_screen() {
+    Xvfb -displayfd 3 -screen 0 1024x768x24 -nolisten tcp -noreset 3>"$work/display" 2>/dev/null &
+    screen=$!
+    wait_until 60 'the screen is there' grep --quiet . "$work/display"
+    DISPLAY=:$(<"$work/display")
+    export DISPLAY LC_ALL=C.UTF-8
+}
+
 # server CLASS LIBRARY
 server() {
     printf '%s\n' "[HKEY_LOCAL_MACHINE\\SOFTWARE\\Classes\\CLSID\\$1\\InprocServer32]" "@=\"$2\"" '"ThreadingModel"="Apartment"'
@@ -49,15 +58,6 @@ prepare_client() {
         '[HKEY_LOCAL_MACHINE\SYSTEM\CurrentControlSet\Control\Lsa\doubles]' \
         "[$microsoft\\Windows NT\\CurrentVersion\\ProfileList\\$carol]" "\"Guid\"=\"{$carols_guid}\"" \
         "[$microsoft\\Windows\\CurrentVersion\\Group Policy\\DataStore\\$carol\\0]" '"szName"="CORP\\carol"'
-    # Wine's desktop takes its display from the first program after a restart.
-    Xvfb -displayfd 3 -screen 0 1024x768x24 -nolisten tcp 3>"$work/display" 2>/dev/null &
-    screen=$!
-    wait_until 60 'the screen is there' grep --quiet . "$work/display"
-    shut_down
-    DISPLAY=:$(<"$work/display")
-    export DISPLAY LC_ALL=C.UTF-8
-    wineserver --persistent
-    windows wineboot
 }
 
 readonly plain_tile="tile of $carol
@@ -165,14 +165,17 @@ the_link_opens_a_dialog_that_changes_the_cached_logon() {
     key=$(attribute "CN=passquorum-offline,$account" keywords | sed -n 's/^passquorum.keys=1;\([^;]*\);.*/\1/p')
     mkdir -p "$top/target/screenshots"
     exec {input}> >(logon_screen 1 click "$title" >/dev/null)
-    next_window "$title" && enter ivan
-    next_window "$title" && enter 'corp\Carol'
+    next_window "$title"
+    enter ivan
+    next_window "$title"
+    enter 'corp\Carol'
     next_window "$title"
     wait_until 60 'the QR code can be read' scan windows-offline-reset
     has "$link" "https://pw.example.test/self-service/offline?computer=$computer&challenge="
     response=$("$here/realm.py" "$(attribute "$account" objectGUID)" "$key" $carols_guid "${link##*=}" 'Glacier Owl-7')
     enter "${response,,}"
-    next_window "$title" && enter Another-Owl-7
+    next_window "$title"
+    enter Another-Owl-7
     next_window "$title"
     [[ ! -e $drive/seen ]] || fail 'another password was cached'
     enter 'Glacier Owl-7'
@@ -188,9 +191,10 @@ the_link_opens_a_dialog_that_changes_the_cached_logon() {
 the_dialog_runs_from_right_to_left_in_arabic() {
     local link dialog
     set_policy "[$policy\\OfflineResetTexts]" '"ar"="offline in Arabic"'
-    LC_ALL=ar_EG.UTF-8 windows "$program" offline $carol &
+    env LC_ALL=ar_EG.UTF-8 wine "$program" offline $carol 2>>"$events" &
     dialog=$!
-    next_window 'offline in Arabic' && enter ''
+    next_window 'offline in Arabic'
+    enter ''
     next_window 'offline in Arabic'
     wait_until 60 'the QR code can be read' scan windows-offline-reset-arabic
     xdotool windowfocus --sync "$window" key Escape
@@ -199,7 +203,7 @@ the_dialog_runs_from_right_to_left_in_arabic() {
 
 the_window_tries_each_url_and_way_and_stays_at_the_site() {
     local lines
-    rm "$drive/seen"
+    rm -f "$drive/seen"
     mapfile -t lines < <(server '{8856f961-340a-11d0-a96b-00c04fd705a2}' doubles.dll)
     set_policy '"EnableProxy"=dword:1' '"ProxyServer"="proxy.example.test:8080"' '"ProxyBypass"="pw.*"' \
         '"ProxyDirectFallback"=dword:1' "${lines[@]}"
