@@ -142,15 +142,18 @@ fn use_proxy(proxy: Option<&str>) -> io::Result<()> {
     let setting =
         proxy.as_ref().map_or(Setting(1, null(), null()), |proxy| Setting(3, proxy.as_ptr(), c"".as_ptr()));
     // SAFETY: the option takes this structure, and copies its texts.
-    let result = unsafe { InternetSetOptionA(null(), PROXY, ptr::from_ref(&setting).cast(), size_of::<Setting>() as u32) };
+    let result = unsafe {
+        InternetSetOptionA(null(), PROXY, ptr::from_ref(&setting).cast(), size_of::<Setting>() as u32)
+    };
     check("setting the proxy", result)
 }
 
-/// Lets Windows run a proxy script. Returns the proxies for the URL as `HOST:PORT`, or none for a direct connection.
+/// Lets Windows' own service run a proxy script. Returns the proxies for the URL as `HOST:PORT`, or none for a direct
+/// connection.
 pub fn proxies_by_script(script: &str, url: &str) -> io::Result<Vec<String>> {
     let script = wide(script);
     let mut options = http::WINHTTP_AUTOPROXY_OPTIONS {
-        dwFlags: http::WINHTTP_AUTOPROXY_CONFIG_URL,
+        dwFlags: http::WINHTTP_AUTOPROXY_CONFIG_URL | http::WINHTTP_AUTOPROXY_RUN_OUTPROCESS_ONLY,
         lpszAutoConfigUrl: script.as_ptr(),
         ..Default::default()
     };

@@ -134,6 +134,11 @@ impl Frame {
     }
 }
 
+/// Without these marks a control may put the full stop and the numbers of a sentence on the wrong side.
+fn right_to_left(text: &str) -> String {
+    format!("\u{202B}{text}\u{202C}\u{200F}")
+}
+
 /// Takes a control out of the mirrored layout.
 fn left_to_right(control: HWND) {
     // SAFETY: the call takes no pointer.
@@ -152,6 +157,8 @@ impl Form {
         let mut top = MARGIN;
         let write = |top: &mut i32, text: &str, font: &Drawing, is_latin: bool| -> io::Result<()> {
             let width = if *top < MARGIN + side { full - side - GAP } else { full };
+            let text =
+                &if self.is_right_to_left && !is_latin { right_to_left(text) } else { text.to_owned() };
             let height = font.height(text, width);
             let style = SS_NOPREFIX | if is_latin && self.is_right_to_left { SS_RIGHT } else { 0 };
             let control = frame.add("STATIC", text, style, [MARGIN, *top, width, height], font)?;

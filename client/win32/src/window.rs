@@ -11,6 +11,7 @@ use windows_sys::Win32::Graphics::Gdi::{
 };
 use windows_sys::Win32::System::LibraryLoader::GetModuleHandleW;
 use windows_sys::Win32::System::Threading::GetCurrentThreadId;
+use windows_sys::Win32::UI::Input::KeyboardAndMouse::SetFocus;
 use windows_sys::Win32::UI::Shell::NIN_BALLOONUSERCLICK;
 use windows_sys::Win32::UI::WindowsAndMessaging as api;
 use windows_sys::Win32::UI::WindowsAndMessaging::{HHOOK, MSG};
@@ -47,6 +48,12 @@ unsafe extern "system" fn procedure(window: HWND, message: u32, first: WPARAM, s
             (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end(End::Closed),
             (ICON_EVENT, _) if matches!(second as u32, NIN_BALLOONUSERCLICK | api::WM_LBUTTONUP) => {
                 end(End::Confirmed)
+            }
+            (api::WM_SETFOCUS, _) => {
+                let first = api::GetNextDlgTabItem(window, null_mut(), 0);
+                if !first.is_null() {
+                    SetFocus(first);
+                }
             }
             (api::WM_HELP | api::WM_CONTEXTMENU, _) => {}
             (api::WM_CTLCOLORSTATIC, _) => {

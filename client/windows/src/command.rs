@@ -33,8 +33,8 @@ pub(crate) fn run() -> ExitCode {
         }
         ["run"] => sync::repeat(),
         ["remind"] | ["remind", _] => remind::repeat(arguments.get(1).copied()),
-        ["window"] => site::open_confined(),
-        [site::CONFINED, language] => site::browse(language),
+        ["window"] => site::open(),
+        [site::CONFINED, language, url, proxy] => return site::browse(language, url, proxy),
         ["offline"] | ["offline", _] => offline::run(arguments.get(1).copied()),
         _ => Err(io::Error::other(USAGE)),
     };

@@ -60,6 +60,12 @@ prepare_client() {
         "[$microsoft\\Windows\\CurrentVersion\\Group Policy\\DataStore\\$carol\\0]" '"szName"="CORP\\carol"'
 }
 
+the_provider_needs_no_library_for_networks() {
+    local libraries
+    libraries=$(x86_64-w64-mingw32-objdump --private-headers "$drive/client/passquorum_provider.dll" | grep 'DLL Name')
+    if grep -Ei 'ws2_32|wldap32|wininet|winhttp|netapi32' <<<"$libraries"; then fail 'the provider needs these'; fi
+}
+
 readonly plain_tile="tile of $carol
   field 7, type 5, state 1, options 1: Password
   logs on with typed
@@ -91,7 +97,10 @@ tile of nobody
   field 1, type 3, state 1, options 0: Forgot My Password"
     registry "[-$policy]" "[$policy]" "\"CredentialProviderGuid\"=\"{$carols_guid}\""
     same "$(logon_screen 1)" <<<"$fallback"
-    registry "[-$policy]"
+    has "$(<"$state/logon-screen.log")" 'check CredentialProviderGuid'
+    registry "[-$policy]" "[$microsoft\\Windows\\CurrentVersion\\Policies\\System]" "\"ExcludedCredentialProviders\"=\"${passwords^^}\""
+    same "$(logon_screen 1)" <<<"$fallback"
+    registry "[$microsoft\\Windows\\CurrentVersion\\Policies\\System]" '"ExcludedCredentialProviders"=-'
     for _ in 1 2 3; do logon_screen 1 crash; done
     same "$(logon_screen 1)" <<<"$fallback"
     has "$(<"$state/logon-screen.log")" 'error the logon screen did not show the link'
@@ -152,7 +161,7 @@ is_new_window() {
 }
 next_window() { wait_until 60 "the next window '$1' opens" is_new_window "$1"; }
 has_no_window() { ! xdotool search --onlyvisible --name "$1"; }
-enter() { xdotool windowfocus --sync "$window" type --delay 0 -- "$1"$'\n'; }
+enter() { xdotool windowfocus --sync "$window" type --delay 0 -- "$1" && xdotool key Return; }
 
 # scan NAME: takes a picture of the window, and reads its QR code into `link`.
 scan() {
@@ -229,7 +238,7 @@ refused unseen redirects
 refused scripts
 refused a dialog
 END
-    same "$(sed -n 's/.* detail opening //p' "$drive"/users/*/AppData/Local/passquorum-client/window.log)" <<END
+    same "$(sed -n 's/.* detail opening //p' "$state/logon-screen.log")" <<END
 https://down.example.test/logon/ through proxy.example.test:8080
 https://down.example.test/logon/ directly
 https://pw.example.test/logon/ directly
@@ -255,6 +264,7 @@ a_user_without_a_profile_is_reminded() {
 
 readonly client_tests=(
     prepare_client
+    the_provider_needs_no_library_for_networks
     the_links_are_on_the_wrapped_tile_which_still_logs_on
     the_ordinary_tile_stays_if_wrapping_fails_or_the_logon_screen_keeps_crashing
     the_client_chooses_its_urls_enrols_and_keeps_its_shortcuts

@@ -12,57 +12,75 @@ use passquorum_win32::form::{Form, Line};
 use passquorum_win32::policy::{self, State};
 use passquorum_win32::{computer, process};
 use std::io;
+use std::process::ExitCode;
 use std::time::Duration;
 
 /// The command of the process without rights.
 pub(super) const CONFINED: &str = "confined-window";
 /// The next person at the computer must not find a run that is half done.
 const IDLE: Duration = Duration::from_mins(5);
+/// The exit code of that process if the first page did not load.
+const NOT_LOADED: u8 = 2;
 
-pub(super) fn open_confined() -> io::Result<()> {
+pub(super) fn open() -> io::Result<()> {
     let (settings, language) = (policy::read().0, computer::language());
-    let ran =
-        std::env::current_exe().and_then(|program| process::run_confined(&program, &[CONFINED, &language]));
-    let error = match ran {
-        Ok(0) => return Ok(()),
-        Ok(code) => {
-            io::Error::other(format!("the window ended with {code:#x}; look into window.log of its account"))
-        }
-        Err(error) => error,
-    };
-    if let Ok(state) = State::open(&settings, "logon-screen") {
-        state.log.error(&error);
-    }
-    tell(&settings, &language, not_opened(&language))?;
-    Err(error)
-}
-
-/// Tries each URL, on each way to it, until one loads.
-pub(super) fn browse(language: &str) -> io::Result<()> {
-    let settings = policy::read().0;
-    let log = policy::users_log(&settings, "window");
+    let state = State::open(&settings, "logon-screen");
+    let log = state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
     let urls = machine::remembered(&log).urls(&settings);
     if urls.is_empty() {
-        return tell(&settings, language, Text::NoSite.of(&Language::of(language)));
+        return tell(&settings, &language, Text::NoSite.of(&Language::of(&language)));
     }
-    let title = settings.link_text(&Language::of(language));
+    match try_each(&urls, &settings, &language, &log).inspect_err(|error| log.error(error)) {
+        Ok(true) => Ok(()),
+        failed => tell(&settings, &language, not_opened(&language)).and(failed.map(drop)),
+    }
+}
+
+/// Tries each URL, on each way to it, until one loads. Each try is a process, since a proxy holds for a process.
+fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> io::Result<bool> {
+    let program = std::env::current_exe()?;
     for (url, site) in urls.iter().filter_map(|url| Some((url, Target::parse(url)?))) {
-        for proxy in ways(&settings, &site, &log) {
-            let (site, proxy) = (site.clone(), proxy.as_deref());
-            let allows = Box::new(move |url: &str| is_at(&site, url));
-            let way =
-                format!("{url} {}", proxy.map_or("directly".into(), |proxy| format!("through {proxy}")));
-            log.detail(format_args!("opening {way}"));
-            if (Visit { title, url, proxy, allows, idle: IDLE })
-                .show()
-                .inspect_err(|error| log.error(error))?
-            {
-                return Ok(());
+        for proxy in ways(settings, &site, log) {
+            let way = proxy.as_ref().map_or("directly".into(), |proxy| format!("through {proxy}"));
+            log.detail(format_args!("opening {url} {way}"));
+            match process::run_confined(
+                &program,
+                &[CONFINED, language, url, proxy.as_deref().unwrap_or_default()],
+            )? {
+                0 => return Ok(true),
+                code if code == u32::from(NOT_LOADED) => {
+                    log.warning(format_args!(
+                        "cannot load {url} {way}; `passquorum spe diagnose` finds the reason"
+                    ));
+                }
+                code => {
+                    return Err(io::Error::other(format!(
+                        "the window ended with {code:#x}; look into window.log"
+                    )));
+                }
             }
-            log.warning(format_args!("cannot load {way}; `passquorum spe diagnose` finds the reason"));
         }
     }
-    tell(&settings, language, not_opened(language))
+    Ok(false)
+}
+
+/// In the process without rights. An empty `proxy` is a direct connection.
+pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
+    let settings = policy::read().0;
+    let shown =
+        Target::parse(url).ok_or_else(|| io::Error::other(format!("{url} is no site"))).and_then(|site| {
+            let (title, proxy) =
+                (settings.link_text(&Language::of(language)), Some(proxy).filter(|proxy| !proxy.is_empty()));
+            Visit { title, url, proxy, allows: Box::new(move |url| is_at(&site, url)), idle: IDLE }.show()
+        });
+    match shown {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => NOT_LOADED.into(),
+        Err(error) => {
+            policy::users_log(&settings, "window").error(error);
+            ExitCode::FAILURE
+        }
+    }
 }
 
 /// A site that is named with `http` may also move to `https`.
@@ -89,7 +107,7 @@ fn ways(settings: &Settings, site: &Target, log: &Log) -> Vec<Option<String>> {
 fn not_opened(language: &str) -> &'static str {
     match language.split('-').next() {
         Some("de") => {
-            "Die Passwort-Website lässt sich nicht öffnen. Prüfen Sie die Netzwerkverbindung, oder rufen Sie den Helpdesk an."
+            "Die Kennwort-Website lässt sich nicht öffnen. Prüfen Sie die Netzwerkverbindung, oder rufen Sie den Helpdesk an."
         }
         Some("ar") => "تعذّر فتح موقع كلمات المرور. تحقق من اتصال الشبكة، أو اتصل بمكتب المساعدة.",
         _ => "The password site cannot be opened. Check the network connection, or call the helpdesk.",

@@ -21,6 +21,7 @@ pub(super) fn print() -> io::Result<()> {
     let enrolment =
         machine::with_client(&settings, "sync", |client| client.status().map_err(io::Error::other));
     lines.push(match enrolment {
+        Err(error) => format!("offline reset: not known: {error}"),
         _ if !settings.offline_reset => "offline reset: turned off".to_owned(),
         Ok(None) => "offline reset: not enrolled; look into sync.log".to_owned(),
         Ok(Some(status)) => format!(
@@ -31,7 +32,6 @@ pub(super) fn print() -> io::Result<()> {
             now.saturating_sub(status.keys.made) / 86_400,
             status.keys.realm.fingerprint(),
         ),
-        Err(error) => format!("offline reset: not known: {error}"),
     });
     lines.extend(
         logons::users()
