@@ -33,7 +33,7 @@ provider_header() {
 start_screen() {
     Xvfb -displayfd 3 -screen 0 1024x768x24 -nolisten tcp -noreset 3>"$work/display" 2>/dev/null &
     screen=$!
-    wait_until 60 'the screen is there' grep --quiet . "$work/display"
+    wait_until 60 'the screen is there' test -s "$work/display"
     DISPLAY=:$(<"$work/display")
     export DISPLAY LC_ALL=C.UTF-8
 }
