@@ -26,12 +26,14 @@ const UNWANTED_CRATES: [&str; 5] = ["aws-lc-rs", "aws-lc-sys", "openssl-sys", "n
 
 /// The packages that call Windows or C, or are called by them. They copy the workspace's lints, so that a module can allow
 /// unsafe code.
-const WITH_FFI: [&str; 5] = [
-    "passquorum-window",
+const WITH_FFI: [&str; 7] = [
     "passquorum-rules-browser",
-    "passquorum-pam",
     "passquorum-filter",
     "passquorum-windows",
+    "passquorum-pam",
+    "passquorum-window",
+    "passquorum-win32",
+    "passquorum-provider",
 ];
 
 fn offenders(what: &str, wrong: impl Fn(&Source) -> bool) {
