@@ -824,8 +824,8 @@ offline-no-response = تم تعيين كلمة المرور الجديدة، ل�
 offline-done-title = اكتب رمز الاستجابة هذا في حاسوبك
 offline-done = تم تعيين كلمة مرورك الجديدة. سيطلب حاسوبك رمز الاستجابة هذا، ثم كلمة المرور الجديدة نفسها.
 offline-done-more = يصلح مرة واحدة، لك، على هذا الحاسوب. لا تُعِد تشغيل الحاسوب قبل ذلك، ولا تعطِ الرمز لأي شخص آخر.
-offline-callers-computer = حاسوب المتصل خارج الشبكة
-offline-callers-computer-hint = في هذه الحالة فقط، أدخل ما تعرضه شاشة تسجيل الدخول.
+offline-callers-computer = إذا كان حاسوب المتصل خارج الشبكة
+offline-callers-computer-hint = أدخل ما تعرضه شاشة تسجيل الدخول. وإلا فاترك هذين الحقلين فارغين.
 offline-response = رمز الاستجابة للحاسوب
 offline-read-aloud = اقرأه على المتصل. سيطلب الحاسوب رمز الاستجابة هذا، ثم كلمة المرور الجديدة.
 # One word for each letter from A to Z.

@@ -745,8 +745,8 @@ offline-no-response = Das neue Kennwort ist gesetzt, aber der Antwortcode für d
 offline-done-title = Geben Sie diesen Antwortcode am Computer ein
 offline-done = Ihr neues Kennwort ist gesetzt. Ihr Computer fragt nach diesem Antwortcode und dann nach demselben neuen Kennwort.
 offline-done-more = Er gilt einmal, für Sie, an diesem Computer. Starten Sie den Computer vorher nicht neu, und geben Sie den Code keiner anderen Person.
-offline-callers-computer = Der Computer des Anrufers ist nicht im Firmennetz
-offline-callers-computer-hint = Geben Sie nur dann ein, was sein Anmeldebildschirm zeigt.
+offline-callers-computer = Wenn der Computer des Anrufers nicht im Firmennetz ist
+offline-callers-computer-hint = Geben Sie ein, was sein Anmeldebildschirm zeigt. Lassen Sie die Felder sonst leer.
 offline-response = Antwortcode für den Computer
 offline-read-aloud = Lesen Sie ihn dem Anrufer vor. Der Computer fragt nach diesem Code und dann nach dem neuen Kennwort.
 # One word for each letter from A to Z.

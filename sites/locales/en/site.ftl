@@ -722,8 +722,8 @@ offline-no-response = The new password is set, but no response for the computer 
 offline-done-title = Type this response at your computer
 offline-done = Your new password is set. Your computer asks for this response, and then for the same new password.
 offline-done-more = It works once, for you, at this computer. Do not restart the computer before, and give the response to no other person.
-offline-callers-computer = The caller’s computer is away from the network
-offline-callers-computer-hint = Only then, enter what its logon screen shows.
+offline-callers-computer = If the caller’s computer is away from the network
+offline-callers-computer-hint = Enter what its logon screen shows. Otherwise leave these fields empty.
 offline-response = Response for the computer
 offline-read-aloud = Read it to the caller. The computer asks for this response, and then for the new password.
 # One word for each letter from A to Z.

@@ -2,6 +2,7 @@
 
 use super::desk::Desk;
 use crate::extract::Checked;
+use crate::extract::computer::{Computer, OfflineFields};
 use crate::extract::cookies;
 use crate::page_error::{self, PageError};
 use crate::view::input_kind::InputKind;
@@ -58,6 +59,7 @@ struct UserPage {
     workflows: Vec<Offer>,
     /// The id of this page's forms. A repeated form does not make its change again.
     once: String,
+    offline: OfflineFields,
 }
 
 impl UserPage {
@@ -103,6 +105,7 @@ struct WorkflowPage {
     removes: bool,
     /// The id of this form. A repeated form is not carried out again.
     once: String,
+    offline: OfflineFields,
 }
 
 impl WorkflowPage {
@@ -157,7 +160,9 @@ pub(super) async fn show_answers(desk: Desk, Checked(form): Checked) -> Result<R
 
 pub(super) async fn act(desk: Desk, form: Form, task: HelpdeskTask) -> Result<Response, PageError> {
     let (user, said) = errand::act(&desk, &form, task).await?;
-    person(&desk, user, said)
+    // After an error the operator need not ask the caller for the challenge again.
+    let offline = Computer::in_form(&form).offline.filter(|_| !said.problems.is_empty());
+    person_with(&desk, user, said, offline.unwrap_or_default())
 }
 
 pub(super) async fn show_workflow(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
@@ -188,7 +193,16 @@ fn address(desk: &Desk, user: &PersonStatus) -> Result<String, Failure> {
 }
 
 /// Draws the page of a user with the result of the request.
-fn person(desk: &Desk, user: PersonStatus, mut said: Said) -> Result<Response, PageError> {
+fn person(desk: &Desk, user: PersonStatus, said: Said) -> Result<Response, PageError> {
+    person_with(desk, user, said, OfflineFields::default())
+}
+
+fn person_with(
+    desk: &Desk,
+    user: PersonStatus,
+    mut said: Said,
+    offline: OfflineFields,
+) -> Result<Response, PageError> {
     // The browser's history keeps the title, so it contains no name.
     let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("account"))?;
     let (problems, proof) = (std::mem::take(&mut said.problems), said.proof.take());
@@ -199,7 +213,7 @@ fn person(desk: &Desk, user: PersonStatus, mut said: Said) -> Result<Response, P
     let workflows = user.workflows().map(|workflow| Offer::new(workflow, &desk.texts)).collect();
     let once = fresh_uuid(&*desk.app.ports.entropy).to_string();
     let page = page.reloaded_from(address(desk, &user)?);
-    let mut response = render_as(status, &UserPage { page, said, problems, user, workflows, once })?;
+    let mut response = render_as(status, &UserPage { page, said, problems, user, workflows, once, offline })?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
     }
@@ -229,6 +243,7 @@ async fn form_for(
         assigns: workflow.tasks.contains(HelpdeskTask::AssignPasscode),
         removes: workflow.tasks.contains(HelpdeskTask::RemoveMethod),
         once: fresh_uuid(&*desk.app.ports.entropy).to_string(),
+        offline: form.and_then(|form| Computer::in_form(form).offline).unwrap_or_default(),
     };
     render_as(status, &template)
 }

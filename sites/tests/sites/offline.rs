@@ -291,6 +291,7 @@ async fn an_operator_gets_the_response_for_a_callers_computer() {
     }
     let page = reset("2", "made", laptop.challenge(1)).await;
     assert!(page.html.contains("answered before") && world.directory.user("alice").password == NEW);
+    assert!(page.html.contains(&laptop.challenge(1).to_string()), "the form keeps what the caller read out");
     let page = reset("3", "made", laptop.challenge(2)).await;
     let made = world.directory.user("alice").password;
     assert_eq!(response(&page), Some(expected(&world, &laptop, laptop.challenge(2), &made)));
