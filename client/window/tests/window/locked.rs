@@ -6,6 +6,8 @@ use crate::{FRESH, PAGE};
 
 /// The cells of the page, which the test clicks. `OTHER` is another origin.
 const CLICKS: [&str; 25] = [
+    // First, because a page does not print after a navigation that was stopped.
+    "<button onclick=print()>print</button>",
     "<a href=OTHER>link</a>",
     "<a href=/away>redirect</a>",
     "<form action=OTHER method=post><button style=width:100%;height:100%>form</button></form>",
@@ -25,7 +27,6 @@ const CLICKS: [&str; 25] = [
     "<a href=/document>PDF</a>",
     "<input type=file>",
     "<input type=color style='width:auto;height:auto'>",
-    "<button onclick=print()>print</button>",
     "<button onclick=\"alert('a')\">alert</button>",
     "<button onclick=\"fetch('/protected').finally(() => saw('no-credentials'))\">HTTP sign-in</button>",
     "<button onclick=\"document.body.requestFullscreen().then(() => saw('granted'))\">full screen</button>",
@@ -91,10 +92,10 @@ fn neither_a_page_nor_a_person_gets_a_dialog_a_file_another_origin_or_a_second_w
     }
     screen.point(WINDOW, (100, 460), "click 3");
     is_still_locked("a right click");
-    screen.point(WINDOW, cell(12), "click 2");
+    screen.point(WINDOW, cell(13), "click 2");
 
     is_still_locked("a middle click");
-    screen.point(WINDOW, cell(0), "mousedown 1 mousemove_relative 30 60 mousemove_relative 30 60");
+    screen.point(WINDOW, cell(1), "mousedown 1 mousemove_relative 30 60 mousemove_relative 30 60");
     screen.until("dragging is refused", || site.count("/saw/drag/refused") > 0);
     screen.act("mouseup 1");
 
