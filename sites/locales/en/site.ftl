@@ -727,4 +727,4 @@ offline-callers-computer-hint = Enter what its logon screen shows. Otherwise lea
 offline-response = Response for the computer
 offline-read-aloud = Read it to the caller. The computer asks for this response, and then for the new password.
 # One word for each letter from A to Z.
-spelling-alphabet = Alfa Bravo Charlie Delta Echo Foxtrot Golf Hotel India Juliett Kilo Lima Mike November Oscar Papa Quebec Romeo Sierra Tango Uniform Victor Whiskey X-ray Yankee Zulu
+spelling-alphabet = Alfa Bravo Charlie Delta Echo Foxtrot Golf Hotel India Juliett Kilo Lima Mike November Oscar Papa Quebec Romeo Sierra Tango Uniform Victor Whiskey Xray Yankee Zulu

@@ -23,8 +23,8 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-/// The length of the larger cookies before encryption. Sealed and in base64 they stay below the 4,096 bytes that browsers accept.
-pub const PADDED: usize = 2_800;
+/// The length of the largest cookie before encryption. Sealed and in base64 it stays below the 4,096 bytes that browsers accept.
+pub const PADDED: usize = 2_910;
 
 /// A browser's random id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -111,7 +111,8 @@ impl SealedCookie {
     /// The padded length before encryption. Small values stay small, since a browser sends all cookies with each request.
     fn padded(self) -> usize {
         match self {
-            Self::Progress | Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => PADDED,
+            Self::Progress => PADDED,
+            Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => 2_800,
             Self::SignIn => 2_200,
             Self::Bookmark => 140,
             Self::Verified => 600,
