@@ -186,7 +186,7 @@ deny_prepared=$!
 aside cargo test "${tested[@]}" --test simulation >target/simulation.log 2>&1 &
 simulation_tested=$!
 step 'test' tests
-step 'filter and agent for Windows' ops/windows.sh test
+step 'filter, agent and client for Windows' ops/windows.sh test
 step 'upgrade from the release before' upgrade
 step 'simulation' simulation
 step 'fresh seeds of the simulation' seeds

@@ -44,6 +44,9 @@ pub(super) async fn retire(
     Extension(caller): Extension<Caller>,
     PathPart(fingerprint): PathPart<String>,
 ) -> Result<StatusCode, ApiProblem> {
+    if fingerprint.len() != 8 || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+        return Err(ApiProblem::bad_input("id", "a key's fingerprint has eight hexadecimal digits"));
+    }
     fleet::retire(&ports, caller.actor, &fingerprint).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1460,7 +1460,7 @@ paths:
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/offline/keys/{id}:
     parameters:
-      - {name: id, in: path, required: true, schema: {type: string}, description: The fingerprint of the key.}
+      - {name: id, in: path, required: true, schema: {type: string, pattern: '^[0-9a-fA-F]{8}$'}, description: The fingerprint of the key.}
     delete:
       operationId: retireOfflineKey
       tags: [offline]
@@ -1746,7 +1746,7 @@ components:
     Unauthenticated: {description: No token that is valid., headers: {WWW-Authenticate: {required: true, schema: {type: string, pattern: '^Bearer '}}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 401}, code: {const: PQ-UNAUTHENTICATED}}}]}}}}
     Forbidden: {description: 'The token lacks the scope (for a join: it is unknown, expired or used), or a node of this role may not do that.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 403}, code: {enum: [PQ-FORBIDDEN, PQ-NOT-THIS-NODE, PQ-TOKEN-INVALID]}}}]}}}}
     NotFound: {description: There is nothing with this name., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 404}, code: {const: PQ-NOT-FOUND}}}]}}}}
-    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 409}, code: {enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD]}}}]}}}}
+    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 409}, code: {enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD]}}}]}}}}
     PreconditionFailed: {description: 'Another revision is in force, `current`; or what is named is not in the state that the request asks for.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 412}, code: {enum: [PQ-STALE-REVISION, PQ-CONDITION-FAILED]}}}]}}}}
     TooLarge: {description: 'The request is larger than the route accepts, or than the realm can store.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 413}, code: {const: PQ-TOO-LARGE}}}]}}}}
     InvalidConfig: {description: The configuration would not be valid; `problems` names each field., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 422}, code: {const: PQ-INVALID-CONFIG}}}]}}}}

@@ -103,6 +103,7 @@ fn status_of(code: ErrorCode) -> StatusCode {
         | ErrorCode::KeysChanged
         | ErrorCode::KeyInUse
         | ErrorCode::TooManyKeys
+        | ErrorCode::OfflineKeys
         | ErrorCode::UpgradeNotReady
         | ErrorCode::UpgradeUnfinished
         | ErrorCode::ProgramTooOld => StatusCode::CONFLICT,

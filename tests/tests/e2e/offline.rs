@@ -79,6 +79,9 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     world.reconfigure(1, |config| turn_on(config, &site)).await;
     let laptop = Laptop::join(&world.dir.path().join("laptop"), &world.domain).await.unwrap();
     let first_key = world.enrols(&laptop).await;
+    let table = world.realm.passquorum(2, &["computers", "list"]).await.unwrap();
+    let row: Vec<_> = table.lines().nth(1).unwrap().split_whitespace().collect();
+    assert_eq!([row[0], row[1], row[5], row[6]], ["LAP1", "linux", &first_key, "ready"], "{table}");
     assert!(laptop.log_on("alice", &old).await.unwrap().accepted);
     let phone = Browser::start(&screenshots(), Viewport::Phone, Scripts::Blocked).await.unwrap();
     begin_registration(&phone, &site, "alice", "Choose your security questions").await;
@@ -90,6 +93,13 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
         ["realm.backup", "passphrase"].map(|name| world.dir.path().join(name).display().to_string());
     write_secret(secret.as_ref(), "five planted words open this backup").unwrap();
     world.realm.passquorum(2, &["backup", &backup, "--passphrase-file", &secret]).await.unwrap();
+    world.realm.passquorum(1, &["keys", "rotate"]).await.unwrap();
+    let resealed =
+        wait::until("the key for offline reset is sealed under the new data key", LONG, || async {
+            let keys = parse(&world.realm.passquorum(1, &["keys", "status", "--json"]).await.ok()?).ok()?;
+            (keys["sealing"] == 2 && keys["uses"]["1"]["to_reseal"] == 0).then_some(())
+        });
+    resealed.await.unwrap();
     world.realm.passquorum(1, &["offline", "rotate"]).await.unwrap();
     let refused =
         world.realm.passquorum(1, &["offline", "retire", &first_key]).await.unwrap_err().to_string();

@@ -139,6 +139,8 @@ codes! {
         "Encrypt the profiles with the current key: passquorum profiles migrate. Then retire old keys with passquorum keys retire N.";
     ServiceFailed = "PQ-SERVICE-FAILED", "A RADIUS server, message provider or identity provider gave no usable answer, so nothing was proved.",
         "Test the service on the page Factors of the Admin site. The node's log has the cause under the request id.";
+    OfflineKeys = "PQ-OFFLINE-KEYS", "The realm's keys for offline reset cannot be changed in this way now; nothing was changed.",
+        "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
 }
 
 impl fmt::Display for ErrorCode {

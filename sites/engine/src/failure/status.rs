@@ -24,6 +24,7 @@ impl Failure {
             | ErrorCode::LastVoter
             | ErrorCode::KeysChanged
             | ErrorCode::KeyInUse
+            | ErrorCode::OfflineKeys
             | ErrorCode::TooManyKeys => 409,
             ErrorCode::InvalidConfig | ErrorCode::PasswordPolicy | ErrorCode::WrongCredentials => 422,
             ErrorCode::Locked | ErrorCode::TooManyRequests => 429,

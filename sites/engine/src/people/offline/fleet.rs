@@ -161,7 +161,7 @@ pub(crate) async fn make_missing_key(ports: &Ports) {
 async fn add_key(ports: &Ports, actor: Actor, state: &State) -> Result<String, Failure> {
     if !state.offline().has_room() {
         let text = "The realm has as many keys for offline reset as it may. Remove one with passquorum offline retire.";
-        return Err(Failure::new(ErrorCode::KeysChanged).saying(text));
+        return Err(Failure::new(ErrorCode::OfflineKeys).saying(text));
     }
     let mut random = Zeroizing::new([0; 32]);
     ports.entropy.fill(&mut *random);
@@ -182,7 +182,7 @@ pub async fn retire(ports: &Ports, actor: Actor, fingerprint: &str) -> Result<()
     })?;
     if state.offline().offered() == Some(key) {
         let text = "The realm still offers this key. Make a new one first: passquorum offline rotate.";
-        return Err(Failure::new(ErrorCode::KeyInUse).saying(text));
+        return Err(Failure::new(ErrorCode::OfflineKeys).saying(text));
     }
     ports.commit(actor, Action::Offline(OfflineChange::RetireKey(key))).await.map(drop)
 }
