@@ -38,6 +38,19 @@ pub const NAMES: [&str; 23] = [
     "LogFolder",
 ];
 
+/// The values that decide which page a client reaches.
+const ROUTE: [&str; 9] = [
+    "SelfServiceUrl",
+    "OverrideUrl",
+    "RealmAffinity",
+    "MaximumConnectionAttempts",
+    "EnableProxy",
+    "ProxyServer",
+    "ProxyScriptUrl",
+    "ProxyBypass",
+    "ProxyDirectFallback",
+];
+
 /// The names that are subkeys in the registry, and become a [`Value::Table`].
 pub const TABLES: [&str; 4] = ["TileTexts", "LinkTexts", "OfflineResetTexts", "SharedSecretReaders"];
 
@@ -165,6 +178,17 @@ impl Settings {
     pub fn read(text: &str) -> Result<Self, SettingsError> {
         let (settings, errors) = Self::of(&values_of_text(text)?);
         errors.into_iter().next().map_or(Ok(settings), Err)
+    }
+
+    /// Reads a settings file for `spe diagnose`, which has always ignored values that do not decide the way to the site.
+    ///
+    /// # Errors
+    /// As [`Self::read`], but a wrong type counts only for those values.
+    pub fn read_route(text: &str) -> Result<Self, SettingsError> {
+        let (settings, errors) = Self::of(&values_of_text(text)?);
+        let is_ignored =
+            |error: &SettingsError| matches!(error, SettingsError::Kind(name, _) if !ROUTE.contains(name));
+        errors.into_iter().find(|error| !is_ignored(error)).map_or(Ok(settings), Err)
     }
 
     /// Reads a settings file in UTF-8, UTF-16 or Windows-1252.
@@ -320,6 +344,18 @@ mod tests {
             ("EnableProxy = 'yes'", "EnableProxy: use true or false"),
         ] {
             assert_eq!(Settings::read(bad).unwrap_err().to_string(), what);
+        }
+    }
+
+    #[test]
+    fn a_diagnosis_ignores_wrong_values_that_do_not_decide_the_way_to_the_site() {
+        let text =
+            "OverrideUrl = 'https://a/'\nToastRecurrenceMinutes = 0\nTileTexts = 'x'\nSeparateTile = 'yes'";
+        assert_eq!(Settings::read_route(text).unwrap().override_url.as_deref(), Some("https://a/"));
+        assert!(Settings::read(text).is_err());
+        for bad in ["Nonsense = 1", "OverrideUrl = 5", "MaximumConnectionAttempts = 0", "EnableProxy = 'yes'"]
+        {
+            assert!(Settings::read_route(bad).is_err(), "{bad}");
         }
     }
 }

@@ -64,7 +64,7 @@ fn print(report: &Report, json: bool) -> Result<(), Failure> {
 
 fn settings(args: &DiagnoseArgs) -> Result<Settings, Failure> {
     let mut settings = match &args.settings {
-        Some(file) => Settings::read(&brought::text(file)?)
+        Some(file) => Settings::read_route(&brought::text(file)?)
             .map_err(|error: SettingsError| Failure::usage(format!("{}: {error}", file.display())))?,
         None => Settings::default(),
     };
