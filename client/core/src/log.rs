@@ -67,7 +67,7 @@ impl Log {
         let Some((_, path)) = self.0.as_ref().filter(|(most, _)| level <= *most) else { return };
         let format = format_description!("[year]-[month]-[day]T[hour]:[minute]:[second]Z");
         let now = OffsetDateTime::now_utc().format(format).unwrap_or_default();
-        // A full disk must not keep anybody from logging on.
+        // A full disk must not keep a user from logging on.
         append(path, &format!("{now} {label} {}\n", one_line(&message.to_string()))).ok();
     }
 }

@@ -29,7 +29,7 @@ pub(crate) enum Kind {
 pub(crate) struct Conversation(File);
 
 impl Conversation {
-    /// Without the buffer of the standard input, which nobody wipes.
+    /// Without the buffer of the standard input, which the library does not wipe.
     pub(crate) fn open() -> io::Result<Self> {
         Ok(Self(io::stdin().as_fd().try_clone_to_owned()?.into()))
     }

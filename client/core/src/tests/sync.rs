@@ -253,3 +253,14 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn an_address_without_tls_does_not_get_into_the_qr_code() {
+    let mut world = World::new();
+    let offer = Offer { key: realm_key(1).public(), origin: Some("http://plain.example".to_owned()) };
+    world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
+    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    let own = crate::sync::OwnKeys::load(&world.laptop.store.lock().unwrap()).unwrap();
+    let origin = own.current.as_ref().unwrap().origin.as_deref().unwrap();
+    assert!(origin.starts_with("https://"), "the point's own URL takes its place, not {origin}");
+}
