@@ -29,9 +29,11 @@ impl Clock for SetClock {
     }
 }
 
-/// Signs for 90 days from the host's time, and counts the requests.
+/// Signs for 90 days from `now`, and counts the requests.
 struct Source {
     authority: Authority,
+    /// The host's time when the test began. TLS reads the host's clock itself, so this cannot be any time.
+    now: Timestamp,
     asked: watch::Sender<u32>,
     has_quorum: AtomicBool,
     clock_is_fit: AtomicBool,
@@ -41,6 +43,7 @@ impl Source {
     fn of(authority: &NewAuthority) -> Arc<Self> {
         Arc::new(Self {
             authority: Authority::open(&authority.certificate, &authority.key).unwrap(),
+            now: SystemClock.now(),
             asked: watch::Sender::new(0),
             has_quorum: AtomicBool::new(true),
             clock_is_fit: AtomicBool::new(true),
@@ -59,12 +62,12 @@ impl CertificateSource for Source {
     }
 
     fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        let valid = Validity::lasting(SystemClock.now(), Span::hours(24 * 90));
+        let valid = Validity::lasting(self.now, Span::hours(24 * 90));
         Ok(self.authority.sign(csr, &IDENTITY, &[], [7; 16], valid).unwrap())
     }
 
     fn redate_authority(&self) -> Result<String, MembershipError> {
-        Ok(self.authority.redated(IDENTITY.realm, SystemClock.now(), [9; 16]).unwrap())
+        Ok(self.authority.redated(IDENTITY.realm, self.now, [9; 16]).unwrap())
     }
 
     fn leadership(&self) -> Leadership {
@@ -136,7 +139,7 @@ async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_b
     assert_eq!(*asked.borrow(), 0, "40 of 90 days are over");
 
     world.source.has_quorum.store(false, Ordering::SeqCst);
-    world.clock.0.store(SystemClock.now().0, Ordering::SeqCst);
+    world.clock.0.store(world.source.now.0, Ordering::SeqCst);
     asked.wait_for(|asked| *asked == 2).await.unwrap();
     assert_eq!(world.on_disk().tls.certificate, before.tls.certificate, "a failure changes nothing");
     assert_eq!(world.renewal.site.ends_at(), Some(before.tls.valid.until));
@@ -196,8 +199,8 @@ async fn a_certificate_that_is_not_valid_yet_is_replaced_unless_this_clock_is_th
 
 #[tokio::test(start_paused = true)]
 async fn an_authority_that_is_not_valid_yet_gets_a_certificate_that_is_and_vouches_for_the_same_nodes() {
-    let now = SystemClock.now();
-    let world = world_since(now.plus(Span::hours(24 * 365 * 11)));
+    let world = world_since(SystemClock.now().plus(Span::hours(24 * 365 * 11)));
+    let now = world.source.now;
     world.clock.0.store(now.0, Ordering::SeqCst);
     let dates = |keys: &NodeKeys| validity_of_pem(&keys.authority).unwrap();
     let before = world.on_disk();
