@@ -233,6 +233,7 @@ fn label(purpose: Purpose) -> &'static [u8] {
         Purpose::EarlierPassword => b"passquorum/1/earlier-password",
         Purpose::OfflineKey => b"passquorum/1/offline-key",
         Purpose::OfflineResponse => b"passquorum/1/offline-response",
+        Purpose::History => b"passquorum/1/history",
     }
 }
 

@@ -309,6 +309,7 @@ impl Parts<'_> {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
             services: Arc::new(NetworkServices),
+            history: Arc::new(passquorum_domain::ports::history::NoHistory),
             membership: Arc::clone(self.cluster) as Arc<dyn Membership>,
             admission: Arc::new(RealmAdmission {
                 consensus: Arc::clone(self.consensus),

@@ -82,6 +82,18 @@ impl DistinguishedName {
         normal(&self.0).ends_with(&normal(&ancestor.0))
     }
 
+    /// The object that holds this one.
+    #[must_use]
+    pub fn parent(&self) -> Option<Self> {
+        let mut escaped = false;
+        let (_, parent) = self.0.split_once(|c| {
+            let ends_part = c == ',' && !escaped;
+            escaped = c == '\\' && !escaped;
+            ends_part
+        })?;
+        Self::parse(parent).ok()
+    }
+
     /// The DNS name of the domain that its last `DC=` parts name (RFC 2247); `None` when it has none.
     #[must_use]
     pub fn dns_domain(&self) -> Option<String> {

@@ -8,6 +8,7 @@ pub mod connection_point;
 mod container;
 mod directory;
 mod extensions;
+pub mod history;
 mod key_care;
 mod leadership;
 mod points;

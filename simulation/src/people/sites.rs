@@ -13,6 +13,7 @@ use crate::node;
 use async_trait::async_trait;
 use axum::Router;
 use passquorum_domain::policy::qa::HashCost;
+use passquorum_domain::ports::history::NoHistory;
 use passquorum_domain::ports::{Consensus, KeyCare, KeyCareError, NoBreachList, Vault, VaultError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
@@ -142,6 +143,7 @@ impl Sites {
             extensions: Arc::new(NoExtensions),
             bundles,
             services: Arc::new(self.services.clone()),
+            history: Arc::new(NoHistory),
         };
         let mut settings = SiteSettings::new(format!("node-{}", ports.node));
         settings.hashing = Hashing::InPlace;

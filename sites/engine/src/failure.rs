@@ -7,6 +7,7 @@ mod status;
 use crate::locale::text;
 use crate::locale::{Message, Texts};
 use passquorum_domain::policy::qa::HashError;
+use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{
     DirectoryError, DirectoryReason, ExtensionError, ProposeError, ReadError, VaultError,
 };
@@ -153,6 +154,12 @@ impl From<DirectoryError> for Failure {
             reason => reason.code(),
         };
         Self::new(shown).because(format!("{error}{code}"))
+    }
+}
+
+impl From<HistoryError> for Failure {
+    fn from(error: HistoryError) -> Self {
+        Self::new(ErrorCode::HistoryUnavailable).because(error)
     }
 }
 

@@ -16,6 +16,7 @@ use crate::ports::hashing::Hashing;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::policy::qa::HashCost;
+use passquorum_domain::ports::history::History;
 use passquorum_domain::ports::{
     Admission, Backups, BreachList, Bundles, Clock, Consensus, Consistency, Directories, Entropy, Extensions,
     KeyCare, Membership, Services, Upgrades, Vault, VaultError, fresh_uuid,
@@ -61,6 +62,8 @@ pub struct Ports {
     pub bundles: Arc<dyn Bundles>,
     /// RADIUS servers, message providers and identity providers.
     pub services: Arc<dyn Services>,
+    /// Audit records beyond the window, and the census.
+    pub history: Arc<dyn History>,
 }
 
 /// The node's settings for its sites.

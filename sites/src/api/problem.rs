@@ -124,6 +124,7 @@ fn status_of(code: ErrorCode) -> StatusCode {
         | ErrorCode::CommandNotAllowed
         | ErrorCode::KeyExposed => StatusCode::INTERNAL_SERVER_ERROR,
         ErrorCode::DirectoryUnreachable
+        | ErrorCode::HistoryUnavailable
         | ErrorCode::DirectoryRefused
         | ErrorCode::CommandFailed
         | ErrorCode::ServiceFailed => StatusCode::BAD_GATEWAY,

@@ -172,6 +172,7 @@ pub(super) async fn count_users(
     let place = limits.sources.count_users()?;
     Ok(lines(|line| async move {
         let _place = place;
-        user_count::count(&ports, &config, None, names, &line).await
+        let naming = if names { user_count::Naming::ThoseToAct } else { user_count::Naming::Nobody };
+        user_count::count(&ports, &config, None, naming, &line).await
     }))
 }

@@ -171,6 +171,7 @@ impl World {
             extensions: self.extensions.clone(),
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
+            history: Arc::new(passquorum_domain::ports::history::NoHistory),
         }
     }
 

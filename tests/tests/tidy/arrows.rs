@@ -29,6 +29,8 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-text",
         ],
     ),
+    ("passquorum-history", &["passquorum-domain"]),
+    ("passquorum-reports", &["passquorum-domain"]),
     ("passquorum-factors", &["passquorum-domain"]),
     (
         "passquorum-sites-engine",
@@ -64,6 +66,7 @@ const OURS: &[(&str, &[&str])] = &[
             "passquorum-sites",
             "passquorum-client",
             "passquorum-containment",
+            "passquorum-history",
             "passquorum-text",
             "passquorum-allocator",
         ],
@@ -97,7 +100,9 @@ const OURS: &[(&str, &[&str])] = &[
 const RIG: &str = "passquorum-tests";
 
 /// Restricted third-party crates, each with the packages that may use it. The domain uses none of them.
-const FOREIGN: [(&str, &[&str]); 14] = [
+const FOREIGN: [(&str, &[&str]); 16] = [
+    ("rusqlite", &["passquorum-history"]),
+    ("tokio-postgres", &["passquorum-history"]),
     ("fluent-bundle", &["passquorum-sites-engine"]),
     ("fluent-syntax", &["passquorum-sites-engine"]),
     ("lettre", &["passquorum"]),

@@ -8,7 +8,9 @@ use std::process::Command;
 use serde::Deserialize;
 
 /// The folders to whose files the rules apply.
-const FOLDERS: [&str; 17] = [
+const FOLDERS: [&str; 19] = [
+    "reports",
+    "history",
     "client",
     "factors",
     "node",

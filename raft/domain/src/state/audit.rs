@@ -3,7 +3,10 @@
 //! Names of users are sealed in [`AuditRecord::detail`] or kept as keyed hashes: a node without keys cannot read
 //! them.
 
+mod flat;
 mod group;
+
+pub use flat::{EventOutcome, FlatRecord};
 
 use crate::authentication::credential::CredentialKind;
 use crate::authentication::exchange::ExchangeKind;
@@ -17,7 +20,7 @@ use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision, TicketId,
+    ApiTokenId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -252,6 +255,18 @@ pub enum AuditEvent {
     ChallengeAnswered,
     /// A user or an operator got no response; the detail says why.
     ChallengeRefused,
+    /// An administrator read or exported a report with names, or the realm mailed one; the detail names it.
+    ReportRead,
+    /// An administrator erased a user's personal data from the history. Each store does so when it gets this record.
+    PersonErased,
+    /// The history was copied to another database; the detail names it.
+    HistoryMoved,
+    /// Records of another product were added to the history.
+    HistoryImported {
+        records: u64,
+    },
+    /// An administrator made this record to test a webhook.
+    WebhookTested(WebhookId),
 }
 
 /// What is done to many profiles.
@@ -290,6 +305,11 @@ impl AuditEvent {
             | Self::ComputerReinstated
             | Self::ChallengeAnswered
             | Self::ChallengeRefused
+            | Self::ReportRead
+            | Self::PersonErased
+            | Self::HistoryMoved
+            | Self::HistoryImported { .. }
+            | Self::WebhookTested(_)
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

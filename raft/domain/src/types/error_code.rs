@@ -141,6 +141,8 @@ codes! {
         "Test the service on the page Factors of the Admin site. The node's log has the cause under the request id.";
     OfflineKeys = "PQ-OFFLINE-KEYS", "The realm's keys for offline reset cannot be changed in this way now; nothing was changed.",
         "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
+    HistoryUnavailable = "PQ-HISTORY-UNAVAILABLE", "The history store cannot be used now. The realm goes on, and its latest records are on the Audit page.",
+        "Look at passquorum history status on this node, or try another node.";
 }
 
 impl fmt::Display for ErrorCode {

@@ -82,4 +82,6 @@ pub enum Purpose {
     OfflineKey,
     /// Responses of offline reset; context: the run. Also the keyed hash of a challenge and its computer.
     OfflineResponse,
+    /// Keyed hashes that protect the entries of the history, and the key of its personal data.
+    History,
 }

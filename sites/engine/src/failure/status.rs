@@ -35,7 +35,10 @@ impl Failure {
             ErrorCode::Unauthenticated | ErrorCode::TokenInvalid => 401,
             ErrorCode::Forbidden | ErrorCode::NotThisNode | ErrorCode::Csrf | ErrorCode::NoProfile => 403,
             ErrorCode::SessionExpired => 410,
-            ErrorCode::DirectoryRefused | ErrorCode::CommandFailed | ErrorCode::ServiceFailed => 502,
+            ErrorCode::DirectoryRefused
+            | ErrorCode::HistoryUnavailable
+            | ErrorCode::CommandFailed
+            | ErrorCode::ServiceFailed => 502,
             ErrorCode::Corrupt
             | ErrorCode::Diverged
             | ErrorCode::OldDisk

@@ -1,9 +1,43 @@
 //! Audit records in words, for administrators and operators.
 
 use passquorum_domain::mail::MailResult;
-use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask, Site};
+use passquorum_domain::ports::Vault;
+use passquorum_domain::ports::history::Entry;
+use passquorum_domain::state::audit::{Actor, AuditEvent, FlatRecord, ProfileTask, Site};
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
+use passquorum_domain::types::sealed::Purpose;
+
+/// A record as the history and other systems get it. A detail that does not open is left out.
+pub fn entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> Entry {
+    let FlatRecord { record, opening, event, outcome } = *flat;
+    let detail = record.detail.as_ref().or_else(|| opening?.detail.as_ref());
+    let note = detail.and_then(|sealed| vault.open(Purpose::AuditDetail, &[], sealed).ok());
+    Entry {
+        seq: record.seq,
+        at: record.at,
+        event: event.to_owned(),
+        outcome,
+        actor: record.actor.clone(),
+        subject: record.subject,
+        text: whole_event(flat),
+        note: note.map(|clear| String::from_utf8_lossy(&clear).into_owned()),
+        previous: record.previous,
+        hash: record.hash,
+    }
+}
+
+/// The words for a record that say, without the record before it, what it ended.
+fn whole_event(flat: &FlatRecord<'_>) -> String {
+    let ending = event(&flat.record.event);
+    match flat.opening.map(|opening| &opening.event) {
+        Some(AuditEvent::TicketOpened(_, kind)) => format!("{}: {ending}", ticket(*kind)),
+        Some(AuditEvent::AttemptCounted { remaining }) if flat.record.event == AuditEvent::AttemptFailed => {
+            format!("{ending}, {remaining} left")
+        }
+        _ => ending,
+    }
+}
 
 pub fn actor(actor: &Actor) -> String {
     match actor {
@@ -135,6 +169,11 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::ComputerReinstated => "Computer reinstated for offline reset".to_owned(),
         AuditEvent::ChallengeAnswered => "Response for an offline reset given".to_owned(),
         AuditEvent::ChallengeRefused => "Response for an offline reset refused".to_owned(),
+        AuditEvent::ReportRead => "Report read".to_owned(),
+        AuditEvent::PersonErased => "Personal data erased from the history".to_owned(),
+        AuditEvent::HistoryMoved => "History copied to another database".to_owned(),
+        AuditEvent::HistoryImported { records } => format!("{records} records imported into the history"),
+        AuditEvent::WebhookTested(_) => "Webhook tested".to_owned(),
     }
 }
 

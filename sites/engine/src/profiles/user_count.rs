@@ -17,6 +17,7 @@ use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::scope::{Belonging, UserScope};
+use passquorum_domain::ports::history::{CountedUser, Registration};
 use passquorum_domain::ports::{Directory, HavingProfile, Listing};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use serde::Serialize;
@@ -39,6 +40,9 @@ pub struct UserCount {
     /// Users who have to register or update, if the caller asked for names. Each report has only those since the last one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     people: Vec<UserToAct>,
+    /// The users since the last report, for a census.
+    #[serde(skip)]
+    found: Vec<CountedUser>,
     /// Whether the count is finished.
     pub done: bool,
 }
@@ -79,6 +83,15 @@ enum Must {
     Update,
 }
 
+/// The users whom a count names.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Naming {
+    Nobody,
+    /// Those who have to register or update.
+    ThoseToAct,
+    Everybody,
+}
+
 #[derive(Clone, Copy)]
 struct UserStatus {
     registered: bool,
@@ -93,6 +106,14 @@ impl UserStatus {
             Self { registered: false, .. } => Some(Must::Register),
             Self { must_update: true, .. } => Some(Must::Update),
             _ => None,
+        }
+    }
+
+    fn registration(self) -> Registration {
+        match self.must() {
+            Some(Must::Register) => Registration::Missing,
+            Some(Must::Update) => Registration::Outdated,
+            None => Registration::Current,
         }
     }
 }
@@ -114,7 +135,9 @@ pub async fn within(
     only: PolicyId,
 ) -> Result<Option<UserCount>, Failure> {
     let mut last = None;
-    match timeout(limit, gather(ports, config, Some(only), &mut last)).await {
+    match timeout(limit, gather(ports, config, Some(only), Naming::Nobody, |counted| last = Some(counted)))
+        .await
+    {
         Ok(Err(why)) => Err(why),
         Ok(Ok(())) | Err(_) => Ok(last),
     }
@@ -123,22 +146,40 @@ pub async fn within(
 /// Counts the users of all policies, however long that takes.
 pub async fn whole(ports: &Ports, config: &RealmConfig) -> Result<UserCount, Failure> {
     let mut last = None;
-    gather(ports, config, None, &mut last).await?;
-    last.ok_or_else(|| Failure::internal("a count of users ended without a result"))
+    gather(ports, config, None, Naming::Nobody, |counted| last = Some(counted)).await?;
+    last.ok_or_else(|| Failure::internal(NO_RESULT))
 }
 
-/// Counts, and keeps the latest report in `last`.
+/// The same, and returns each user too.
+pub async fn with_users(
+    ports: &Ports,
+    config: &RealmConfig,
+) -> Result<(UserCount, Vec<CountedUser>), Failure> {
+    let (mut last, mut users, began) = (None, BTreeMap::new(), ports.now());
+    let take = |mut counted: UserCount| {
+        // A user whom several connections show comes again if an earlier policy serves them there.
+        users.extend(counted.found.drain(..).map(|user| (user.subject, CountedUser { seen: began, ..user })));
+        last = Some(counted);
+    };
+    gather(ports, config, None, Naming::Everybody, take).await?;
+    Ok((last.ok_or_else(|| Failure::internal(NO_RESULT))?, users.into_values().collect()))
+}
+
+const NO_RESULT: &str = "a count of users ended without a result";
+
+/// Counts, and passes each report to `take`.
 async fn gather(
     ports: &Ports,
     config: &RealmConfig,
     only: Option<PolicyId>,
-    last: &mut Option<UserCount>,
+    naming: Naming,
+    mut take: impl FnMut(UserCount),
 ) -> Result<(), Failure> {
     let (line, mut told) = mpsc::channel(1);
-    let work = async move { count(ports, config, only, false, &line).await };
+    let work = async move { count(ports, config, only, naming, &line).await };
     let listen = async {
         while let Some(counted) = told.recv().await {
-            *last = Some(counted);
+            take(counted);
         }
     };
     match join(work, listen).await {
@@ -147,13 +188,12 @@ async fn gather(
     }
 }
 
-/// Counts the users of all policies, or only in the domains of one. It reports after each page of a list. With `names` the reports
-/// also name the users who have to register or update.
+/// Counts the users of all policies, or only in the domains of one. It reports after each page of a list.
 pub async fn count(
     ports: &Ports,
     config: &RealmConfig,
     only: Option<PolicyId>,
-    names: bool,
+    naming: Naming,
     line: &mpsc::Sender<UserCount>,
 ) -> Result<(), Stopped> {
     let blank = |policy: &ManagementPolicy| PolicyCount {
@@ -167,8 +207,8 @@ pub async fn count(
         gone: BTreeSet::new(),
     };
     let policies = config.policies.iter().map(blank).collect();
-    let (left_out, people) = (Vec::new(), Vec::new());
-    let mut counted = UserCount { users: 0, unserved: 0, policies, left_out, people, done: false };
+    let (left_out, people, found) = (Vec::new(), Vec::new(), Vec::new());
+    let mut counted = UserCount { users: 0, unserved: 0, policies, left_out, people, found, done: false };
     let is_meant = |policy: &&ManagementPolicy| only.is_none_or(|only| policy.id == only);
     let named = connections_of(config.policies.iter());
     let meant = connections_of(config.policies.iter().filter(is_meant));
@@ -183,7 +223,7 @@ pub async fn count(
     let (mut is_any_counted, mut failure) = (connections.is_empty(), None);
     let mut tally = Tally::over(&connections);
     for connection in connections {
-        match count_in(&mut counted, &mut tally, ports, config, connection, names, line).await {
+        match count_in(&mut counted, &mut tally, ports, config, connection, naming, line).await {
             Ok(()) => is_any_counted = true,
             Err(Stopped::Deserted) => return Err(Stopped::Deserted),
             Err(Stopped::Failed(why)) => {
@@ -279,7 +319,7 @@ async fn count_in(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    names: bool,
+    naming: Naming,
     line: &mpsc::Sender<UserCount>,
 ) -> Result<(), Stopped> {
     let directory = ports.directories.open(connection.id).await?;
@@ -314,7 +354,8 @@ async fn count_in(
     let outdated_for = |place: usize| requirements.get(place).and_then(|one| outdated.get(one));
     let (state, now) = (ports.consensus.local(), ports.now());
 
-    let mut pages = directory.list(&Listing::default()).await?;
+    let mut pages =
+        directory.list(&Listing { expiry: naming == Naming::Everybody, ..Listing::default() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
             let guid = listed.user.guid;
@@ -338,17 +379,30 @@ async fn count_in(
                 locked: state.locked_until(AttemptTarget::User(subject), now).is_some(),
             };
             let counts = tally.count(counted, guid, place, status);
-            if names
+            let name = || format!("{}\\{}", connection.alias, listed.account);
+            if naming == Naming::Everybody && counts {
+                counted.found.push(CountedUser {
+                    subject,
+                    connection: connection.id,
+                    name: name(),
+                    unit: listed.dn.parent(),
+                    policy: policy.map(|policy| policy.id),
+                    registration: status.registration(),
+                    password_expires: listed.password_expires,
+                    seen: now,
+                });
+            }
+            if naming == Naming::ThoseToAct
                 && counts
                 && let Some(policy) = policy
                 && let Some(must) = status.must()
             {
-                let user = format!("{}\\{}", connection.alias, listed.account);
-                counted.people.push(UserToAct { user, policy: policy.id, must });
+                counted.people.push(UserToAct { user: name(), policy: policy.id, must });
             }
         }
         tell(line, counted).await?;
         counted.people.clear();
+        counted.found.clear();
     }
     Ok(())
 }

@@ -53,6 +53,11 @@ impl AuditEvent {
             | Self::MirrorRebuilt
             | Self::ComputerRevoked
             | Self::ComputerReinstated
+            | Self::ReportRead
+            | Self::PersonErased
+            | Self::HistoryMoved
+            | Self::HistoryImported { .. }
+            | Self::WebhookTested(_)
             | Self::WorkflowRehearsed(_) => EventGroup::Configuration,
             Self::RealmCreated
             | Self::JoinTokenCreated(..)

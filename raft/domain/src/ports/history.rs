@@ -1,0 +1,137 @@
+//! The history: audit records beyond the window of the state, and the census that gives their users names.
+
+use crate::directory::DistinguishedName;
+use crate::state::audit::{Actor, ChainHash, EventOutcome};
+use crate::types::ids::{ConnectionId, KeyedHash, PolicyId};
+use crate::types::time::Timestamp;
+use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
+
+/// An audit record in its flat form.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Entry {
+    /// The record's number in the audit. A restore uses numbers again; only `hash` identifies a record.
+    pub seq: u64,
+    pub at: Timestamp,
+    /// Such as `password.reset`.
+    pub event: String,
+    pub outcome: EventOutcome,
+    pub actor: Actor,
+    /// The user whom it concerns.
+    pub subject: Option<KeyedHash>,
+    /// What happened, in English and without names.
+    pub text: String,
+    /// The record's detail, with names and addresses. None if it has none, or if it was erased.
+    pub note: Option<String>,
+    pub previous: ChainHash,
+    pub hash: ChainHash,
+}
+
+/// The place of an entry in one store. Later entries have higher places.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Place(pub u64);
+
+/// Which entries are read: those that meet all of these conditions.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Selection {
+    pub from: Timestamp,
+    /// The end of the period, exclusive.
+    pub until: Timestamp,
+    /// The names of the events; all events if empty.
+    pub events: Vec<&'static str>,
+    /// Only entries with this user as subject or actor.
+    pub person: Option<KeyedHash>,
+}
+
+/// A user as the directory showed them at a census.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CountedUser {
+    pub subject: KeyedHash,
+    pub connection: ConnectionId,
+    /// The logon name, with the alias of the connection.
+    pub name: String,
+    /// The OU or container that holds the account.
+    pub unit: Option<DistinguishedName>,
+    /// The policy that serves the user.
+    pub policy: Option<PolicyId>,
+    pub registration: Registration,
+    pub password_expires: Option<Timestamp>,
+    /// The time of the last census that found the user.
+    pub seen: Timestamp,
+}
+
+/// Whether a user can prove who they are.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Registration {
+    Missing,
+    /// The user's profile was created under other requirements than the present ones.
+    Outdated,
+    Current,
+}
+
+/// Why the history cannot be used now. The text is for administrators and names no secret.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{0}")]
+pub struct HistoryError(pub String);
+
+/// The history of the realm, as this node reaches it.
+#[async_trait]
+pub trait History: Send + Sync {
+    /// Returns up to `most` entries from before a place, latest first. It first stores what this node has applied, so
+    /// the entries include the window.
+    async fn read(
+        &self,
+        selection: &Selection,
+        before: Option<Place>,
+        most: usize,
+    ) -> Result<Vec<(Place, Entry)>, HistoryError>;
+
+    /// Stores the users of a census. Users of earlier ones stay until their entries have expired.
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError>;
+
+    /// All users that a census has found, also those who have left since.
+    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError>;
+
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError>;
+
+    /// The time of the latest census.
+    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError>;
+}
+
+/// The history of a node that keeps none.
+pub struct NoHistory;
+
+impl NoHistory {
+    fn refusal<T>() -> Result<T, HistoryError> {
+        Err(HistoryError("this node keeps no history; ask a voter".to_owned()))
+    }
+}
+
+#[async_trait]
+impl History for NoHistory {
+    async fn read(
+        &self,
+        _: &Selection,
+        _: Option<Place>,
+        _: usize,
+    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+        Self::refusal()
+    }
+
+    async fn keep_users(&self, _: Vec<CountedUser>) -> Result<(), HistoryError> {
+        Self::refusal()
+    }
+
+    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+        Self::refusal()
+    }
+
+    async fn user(&self, _: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+        Self::refusal()
+    }
+
+    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+        Self::refusal()
+    }
+}

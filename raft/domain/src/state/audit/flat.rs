@@ -1,0 +1,208 @@
+//! The flat form of an audit record: one name for what happened and one for how it ended. Reports, the history and
+//! other systems read this form. The names are a public format: never change one.
+
+use super::{AuditEvent, AuditRecord};
+use crate::authentication::exchange::ExchangeKind;
+use crate::mail::MailResult;
+use crate::state::State;
+use crate::state::outcome::Rejection;
+use crate::state::ticket::{TicketKind, TicketResult};
+use serde::{Deserialize, Serialize};
+
+/// How an event ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EventOutcome {
+    /// A later record has the result.
+    Begun,
+    Success,
+    Failure,
+    /// It may have happened.
+    Unknown,
+}
+
+impl EventOutcome {
+    pub const ALL: [Self; 4] = [Self::Begun, Self::Success, Self::Failure, Self::Unknown];
+
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Begun => "begun",
+            Self::Success => "success",
+            Self::Failure => "failure",
+            Self::Unknown => "unknown",
+        }
+    }
+}
+
+/// A record, read together with the one that began what it ends.
+#[derive(Debug, Clone, Copy)]
+pub struct FlatRecord<'s> {
+    pub record: &'s AuditRecord,
+    /// The record that opened the ticket or counted the attempt, while the window has it. Only that one has the detail.
+    pub opening: Option<&'s AuditRecord>,
+    /// Such as `password.reset`.
+    pub event: &'static str,
+    pub outcome: EventOutcome,
+}
+
+impl FlatRecord<'_> {
+    /// Whether the record is the last attempt before a lock.
+    #[must_use]
+    pub fn locks(&self) -> bool {
+        let was_last = |opening: &AuditRecord| opening.event == AuditEvent::AttemptCounted { remaining: 0 };
+        self.record.event == AuditEvent::AttemptFailed && self.opening.is_some_and(was_last)
+    }
+}
+
+impl State {
+    /// The flat form of a record of the window.
+    #[must_use]
+    pub fn flat<'s>(&'s self, record: &'s AuditRecord) -> FlatRecord<'s> {
+        let mut earlier = self.audit.range(..record.seq).rev().map(|(_, earlier)| earlier);
+        let opening = match record.event {
+            AuditEvent::TicketClosed(id, _) => {
+                earlier.find(|one| matches!(one.event, AuditEvent::TicketOpened(opened, _) if opened == id))
+            }
+            AuditEvent::AttemptSucceeded | AuditEvent::AttemptFailed => earlier.find(|one| {
+                one.subject == record.subject && matches!(one.event, AuditEvent::AttemptCounted { .. })
+            }),
+            _ => None,
+        };
+        let (event, outcome) = (record.event.flat_name(), record.event.outcome());
+        let flat = FlatRecord { record, opening, event, outcome };
+        match opening {
+            _ if flat.locks() => FlatRecord { event: "attempt.last", ..flat },
+            Some(opening) => FlatRecord { event: opening.event.flat_name(), ..flat },
+            None => flat,
+        }
+    }
+}
+
+impl TicketKind {
+    fn flat_name(self) -> &'static str {
+        match self {
+            Self::Reset => "password.reset",
+            Self::Change => "password.change",
+            Self::MustChange => "password.expire",
+            Self::Unlock => "account.unlock",
+            Self::Enable => "account.enable",
+            Self::WriteProfile => "profile.write",
+            Self::EnforceUpdate => "profile.outdate",
+            Self::WritePrivateAddress => "profile.address",
+            Self::RunCommand => "workflow.command",
+            Self::HelpdeskWorkflow => "workflow.helpdesk",
+        }
+    }
+}
+
+impl AuditEvent {
+    fn flat_name(&self) -> &'static str {
+        match self {
+            Self::TicketOpened(_, kind) => kind.flat_name(),
+            Self::TicketClosed(..) => "account.change",
+            Self::AttemptCounted { .. } | Self::AttemptSucceeded | Self::AttemptFailed => "attempt.check",
+            Self::Refused(Rejection::Locked { .. }) => "attempt.locked",
+            Self::LockLifted => "attempt.unlock",
+            Self::SignedIn(_) | Self::SignInRefused(_) => "session.sign-in",
+            Self::SessionEnded(_) => "session.end",
+            Self::NotServed(_) => "session.not-served",
+            Self::AccessRefused(_) => "session.access",
+            Self::PeopleSearched => "user.search",
+            Self::ProfilesBegun(_) | Self::ProfilesEnded { .. } => "profile.task",
+            Self::ProfileTaken(_) | Self::ProfilesTaken { .. } => "profile.select",
+            Self::ProfileRewritten => "profile.read",
+            Self::AnswersShown { .. } => "profile.show",
+            Self::NotificationsChosen => "profile.notifications",
+            Self::PasscodeAssigned { .. } => "passcode.assign",
+            Self::PasscodeSpent => "passcode.use",
+            Self::MailCodeSent { .. } => "mail-code.send",
+            Self::MailCodeSpent => "mail-code.use",
+            Self::CallerVerified { .. } => "caller.verify",
+            Self::CallerVerifiedAnotherWay { .. } => "caller.vouch",
+            Self::CredentialAdded(_) => "method.add",
+            Self::CredentialRemoved(_) => "method.remove",
+            Self::CredentialUsed(_) => "method.use",
+            Self::ExchangeBegun(kind) | Self::ExchangeFailed(kind) => match kind {
+                ExchangeKind::Radius => "service.radius",
+                ExchangeKind::Message => "service.message",
+                ExchangeKind::CodeCheck => "service.code",
+                ExchangeKind::Identity => "service.identity",
+                ExchangeKind::SignIn => "service.sign-in",
+            },
+            Self::PasswordWouldBeRefused(_) => "password.shadow",
+            Self::ChallengeAnswered | Self::ChallengeRefused => "offline.response",
+            Self::OfflineKeyMade(_) => "offline.key-create",
+            Self::OfflineKeyRetired(_) => "offline.key-retire",
+            Self::ComputerRevoked => "computer.revoke",
+            Self::ComputerReinstated => "computer.reinstate",
+            Self::ConfigChanged(_) | Self::ConfigRefused(..) => "config.change",
+            Self::ConfigExported => "config.export",
+            Self::WorkflowsExported(_) => "workflow.export",
+            Self::WorkflowRehearsed(_) => "workflow.dry-run",
+            Self::ApiTokenCreated(_) => "api-token.create",
+            Self::ApiTokenRevoked(_) => "api-token.revoke",
+            Self::JoinTokenCreated(..) | Self::ReplacementTokenCreated(..) => "join-token.create",
+            Self::JoinTokenRevoked(_) => "join-token.revoke",
+            Self::PointRemoved => "mirror.remove-point",
+            Self::MirrorRebuilt => "mirror.rebuild",
+            Self::RealmCreated => "realm.create",
+            Self::RealmRestored { .. } => "realm.restore",
+            Self::RealmRecovered { .. } => "realm.recover",
+            Self::LevelRaised(_) => "realm.upgrade",
+            Self::BackupBegun => "realm.backup",
+            Self::DrillBegun { .. } | Self::DrillEnded { .. } => "realm.drill",
+            Self::NodeAdmitted(..) => "node.admit",
+            Self::NodeRoleChanged(..) => "node.role",
+            Self::NodeLeaving(_) | Self::NodeRemoved(_) => "node.remove",
+            Self::NodeMoved(_) | Self::SiteUrlChanged(_) => "node.address",
+            Self::NodeCertified(..) => "node.certify",
+            Self::LeadershipTransferred(_) => "node.lead",
+            Self::KeyRotationBegun(_) | Self::KeyInUse(_) => "key.rotate",
+            Self::KeyRetired(_) => "key.retire",
+            Self::ControllerChanged { .. } => "controller.change",
+            Self::LabelWritten(..) => "label.write",
+            Self::LabelRemoved(_) => "label.remove",
+            Self::MailQueued(_) | Self::MailClosed(..) => "mail.send",
+            Self::MailReleased(_) => "mail.release",
+            Self::DailyTaskAsked(_) | Self::DailyTaskEnded { .. } => "task.run",
+            Self::PeopleReminded { .. } => "task.remind",
+            Self::ReportRead => "report.read",
+            Self::PersonErased => "history.erase",
+            Self::HistoryMoved => "history.move",
+            Self::HistoryImported { .. } => "history.import",
+            Self::WebhookTested(_) => "webhook.test",
+            Self::Refused(_) => "command.refuse",
+        }
+    }
+
+    fn outcome(&self) -> EventOutcome {
+        match self {
+            Self::TicketOpened(..)
+            | Self::AttemptCounted { .. }
+            | Self::ProfilesBegun(_)
+            | Self::ExchangeBegun(_)
+            | Self::DrillBegun { .. }
+            | Self::NodeLeaving(_)
+            | Self::KeyRotationBegun(_)
+            | Self::MailQueued(_)
+            | Self::DailyTaskAsked(_) => EventOutcome::Begun,
+            Self::TicketClosed(_, TicketResult::Unknown) => EventOutcome::Unknown,
+            Self::TicketClosed(_, TicketResult::Failed { .. })
+            | Self::AttemptFailed
+            | Self::Refused(_)
+            | Self::SignInRefused(_)
+            | Self::NotServed(_)
+            | Self::AccessRefused(_)
+            | Self::ProfileRewritten
+            | Self::ProfilesEnded { failed: 1.., .. }
+            | Self::ExchangeFailed(_)
+            | Self::PasswordWouldBeRefused(_)
+            | Self::ChallengeRefused
+            | Self::ConfigRefused(..)
+            | Self::DrillEnded { ok: false, .. }
+            | Self::MailClosed(_, MailResult::Refused { .. } | MailResult::Expired) => EventOutcome::Failure,
+            _ => EventOutcome::Success,
+        }
+    }
+}
