@@ -7,7 +7,7 @@
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-readonly deny_version=0.20.2
+readonly deny_version=0.19.0
 readonly fresh_seeds=25
 
 # Every process that descends from this run carries the mark in its environment, daemons too.
@@ -73,12 +73,15 @@ aside() {
         bash -c '{ echo 19 >/proc/self/autogroup; } 2>/dev/null || true; exec "$@"' aside "$@"
 }
 
-# cargo-deny is built once, beside the other build products. It has seconds of work, which are not worth minutes of optimising.
-deny_tool=target/tools/bin/cargo-deny
+# cargo-deny comes from conda-forge, or else is built once: its seconds of work are not worth minutes of optimising.
+deny_tool=target/deny/bin/cargo-deny
 prepare_deny() {
-    if [[ $("$deny_tool" --version 2>/dev/null) != "cargo-deny $deny_version" ]]; then
+    if [[ $("$deny_tool" --version 2>/dev/null) == "cargo-deny $deny_version" ]]; then return 0; fi
+    rm -rf target/deny
+    if ! micromamba create --yes --quiet --prefix "$PWD/target/deny" --override-channels --channel conda-forge \
+        "cargo-deny=$deny_version" >/dev/null 2>&1; then
         aside env --unset=RUSTC_WORKSPACE_WRAPPER CARGO_PROFILE_DEV_DEBUG=false \
-            cargo install cargo-deny --version "=$deny_version" --locked --debug --quiet --root target/tools
+            cargo install cargo-deny --version "=$deny_version" --locked --debug --quiet --root target/deny
     fi
 }
 
@@ -108,13 +111,13 @@ advisories() {
             GIT_CONFIG_VALUE_0=https://github.com/RustSec/advisory-db)
     fi
     sed "s|^\[advisories\]|&\ndb-path = \"$at\"\ngit-fetch-with-cli = true|" deny.toml >"$at/deny.toml"
-    if ! env "${instead[@]}" "$deny_tool" --locked --config "$at/deny.toml" fetch db; then
+    if ! env "${instead[@]}" "$deny_tool" --locked fetch --config "$at/deny.toml" db; then
         if [[ -n ${ADVISORY_DB:-} ]]; then return 1; fi
         without_advisories=yes
         echo "== !!! CARGO.LOCK IS HELD AGAINST NO ADVISORIES: GitHub is not reached; name a copy of the database in ADVISORY_DB" >&2
         return 0
     fi
-    env "${instead[@]}" "$deny_tool" --locked --config "$at/deny.toml" check advisories
+    env "${instead[@]}" "$deny_tool" --locked check --config "$at/deny.toml" advisories
 }
 
 # Besides the seeds that the tests always run, each commit tries others, and the same ones each time.
@@ -169,10 +172,11 @@ build() {
     cargo test "${tested[@]}" --test simulation --test e2e --no-run
 }
 
-# Each end-to-end test waits most of its time, so more of them are begun than there are processors.
+# Each end-to-end test waits most of its time, so more of them are begun than there are processors. No comment has an example to
+# run, and --tests saves the minute that it takes to find that out.
 tests() {
     local code=0
-    cargo test "${tested[@]}" --no-fail-fast -- --skip "$upgrade_test" || code=$?
+    cargo test "${tested[@]}" --tests --no-fail-fast -- --skip "$upgrade_test" || code=$?
     cargo test "${tested[@]}" --test e2e -- --test-threads 4 || code=$?
     return "$code"
 }

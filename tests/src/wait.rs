@@ -3,7 +3,8 @@
 use std::future::Future;
 use std::time::Duration;
 
-const PAUSE: Duration = Duration::from_millis(25);
+const SHORTEST_PAUSE: Duration = Duration::from_millis(25);
+const LONGEST_PAUSE: Duration = Duration::from_millis(500);
 
 /// The condition did not come true before the deadline.
 #[derive(Debug, thiserror::Error)]
@@ -13,7 +14,8 @@ pub struct Elapsed {
     deadline: Duration,
 }
 
-/// Calls `probe` until it gives a value, and returns that.
+/// Calls `probe` until it gives a value, and returns that. Many probes start a program, so the pauses grow to a
+/// twentieth of the time that has passed.
 ///
 /// # Errors
 /// [`Elapsed`], naming `what`, when `deadline` passes first; a probe under way is then dropped.
@@ -21,12 +23,13 @@ pub async fn until<T, F>(what: &str, deadline: Duration, mut probe: impl FnMut()
 where
     F: Future<Output = Option<T>>,
 {
+    let begun = tokio::time::Instant::now();
     let polling = async {
         loop {
             if let Some(value) = probe().await {
                 return value;
             }
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep((begun.elapsed() / 20).clamp(SHORTEST_PAUSE, LONGEST_PAUSE)).await;
         }
     };
     tokio::time::timeout(deadline, polling).await.map_err(|_| Elapsed { what: what.to_owned(), deadline })
