@@ -176,8 +176,8 @@ build() {
 # run, and --tests saves the minute that it takes to find that out.
 tests() {
     local code=0
-    cargo test "${tested[@]}" --tests --no-fail-fast -- --skip "$upgrade_test" || code=$?
     cargo test "${tested[@]}" --test e2e -- --test-threads 4 || code=$?
+    cargo test "${tested[@]}" --tests --no-fail-fast -- --skip "$upgrade_test" || code=$?
     return "$code"
 }
 step 'lint and build' build
