@@ -11,6 +11,7 @@ mod cluster;
 mod confirm;
 mod connection_form;
 mod connections;
+mod dashboard;
 mod described;
 mod designer;
 mod directory;
@@ -40,6 +41,7 @@ mod policies;
 mod policy_form;
 mod policy_list;
 mod questions;
+mod reports;
 mod roles;
 mod scope_form;
 mod scripts;
@@ -64,8 +66,10 @@ use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
 /// The path and label of each entry in the navigation.
-const NAVIGATION: [(&str, &str); 16] = [
-    ("/admin/", "Cluster"),
+const NAVIGATION: [(&str, &str); 18] = [
+    ("/admin/", "Dashboard"),
+    (reports::PART, "Reports"),
+    (cluster::PART, "Cluster"),
     ("/admin/instances", "Realm Instances"),
     ("/admin/policies", "Policies"),
     (passwords::PART, "Passwords"),
@@ -110,7 +114,15 @@ pub const ROUTES: &[Route] = &[
         })
     })
     .takes(Permission::Enter),
-    Route::get("/admin/", || routing::get(cluster::page)).takes(Permission::Enter),
+    Route::get("/admin/", || routing::get(dashboard::page)).takes(Permission::Enter),
+    Route::get(reports::PART, || routing::get(reports::list)).takes(Permission::SeeAudit),
+    Route::get(reports::SHOW, || routing::get(reports::show)).takes(Permission::SeeAudit),
+    Route::post(reports::SHOW, || routing::post(reports::send)).takes(Permission::SeeAudit),
+    Route::get(reports::settings::PATH, || routing::get(reports::settings::show))
+        .takes(Permission::SeeSettings),
+    Route::post(reports::settings::PATH, || routing::post(reports::settings::save))
+        .takes(Permission::Administer),
+    Route::get(cluster::PART, || routing::get(cluster::page)).takes(Permission::Enter),
     Route::get("/admin/cluster", || routing::get(cluster::fragment)).takes(Permission::Enter),
     Route::get("/admin/instances", || routing::get(instances::list)).takes(Permission::Enter),
     Route::post("/admin/instances/{id}", || routing::post(instances::change))

@@ -6,7 +6,7 @@ use axum::routing::get;
 use http::header;
 use passquorum_sites_engine::ports::app::App;
 
-const FILES: [(&str, &str, &[u8]); 13] = [
+const FILES: [(&str, &str, &[u8]); 14] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
     ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
     ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
@@ -27,6 +27,7 @@ const FILES: [(&str, &str, &[u8]); 13] = [
     ("/static/admin.css", "text/css; charset=utf-8", include_bytes!("../static/admin.css")),
     ("/static/admin.js", "text/javascript; charset=utf-8", include_bytes!("../static/admin.js")),
     ("/static/designer.js", "text/javascript; charset=utf-8", include_bytes!("../static/designer.js")),
+    ("/static/reports.css", "text/css; charset=utf-8", include_bytes!("../static/reports.css")),
     ("/static/logo.svg", "image/svg+xml", include_bytes!("../static/logo.svg")),
 ];
 

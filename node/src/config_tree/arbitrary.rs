@@ -4,6 +4,7 @@ mod factors;
 mod general;
 mod helpdesk;
 mod passwords;
+mod reports;
 
 use general::{looks, mail, schedules, webhooks};
 use helpdesk::helpdesk;
@@ -404,7 +405,7 @@ fn admin_role(number: u8, place: usize, policies: &[ManagementPolicy]) -> AdminR
 
 /// Any valid configuration.
 pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
-    passwords::added_to(factors::added_to(without_factors().boxed()).boxed())
+    reports::added_to(passwords::added_to(factors::added_to(without_factors().boxed()).boxed()).boxed())
         .prop_filter("not valid", |config| config.problems().is_empty())
 }
 
@@ -489,6 +490,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     factors: Box::default(),
                     passwords: Box::default(),
                     offline: Box::default(),
+                    reports: Box::default(),
                 },
                 connections,
             }

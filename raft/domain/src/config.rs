@@ -25,6 +25,7 @@ mod mail;
 mod offline;
 pub mod passwords;
 mod personal_data;
+mod reports;
 mod roles;
 pub mod schedule;
 mod sharing;
@@ -40,6 +41,7 @@ pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, ShownAttribute};
 pub use looks::{Accent, Colour, Logo, LogoFault, Looks, LowContrast, Mode, NotAColour, Picture};
 pub use offline::OfflineSettings;
 pub use personal_data::{PersonalData, masked};
+pub use reports::{ReportKind, ReportSettings};
 pub use sharing::ConnectionUse;
 pub use undo::{CannotUndo, undone};
 
@@ -314,6 +316,7 @@ impl RealmConfig {
         check.leavers("general.leavers", &self.general.leavers);
         check.passwords("general.passwords", self);
         check.offline(&self.general);
+        check.reports(&self.general);
         check.at_most_100("general.monitors", self.general.monitors.len());
         check.at_most_100("general.logging", self.general.logging.len());
         let (mut aliases, mut ids) = (BTreeSet::new(), BTreeSet::new());

@@ -130,6 +130,7 @@ fn tasks() -> Vec<Action> {
         unserved: 1,
         policies: vec![policy],
         left_out: vec![CONNECTION],
+        ..UserStatistics::default()
     };
     let steps = [
         (registration, TaskStep::Ask),

@@ -1,4 +1,4 @@
-//! The daily tasks, which the leader runs: invite and remind users, count them, expire old passwords, and remove the profiles of users who have left.
+//! The daily tasks, which the leader runs: invite and remind users, count them, mail reports, expire old passwords, and remove the profiles of users who have left.
 //!
 //! The state of a run is in the log. The command that queues the mails of a run also moves its place forward. So a new leader continues
 //! where the last one stopped, and a node that only believes that it leads is refused. Each user is read again right before a mail to
@@ -9,6 +9,7 @@ mod leavers;
 mod overview;
 mod password_age;
 mod reminders;
+mod reports;
 mod statistics;
 
 pub use overview::{Overview, ask};
@@ -55,11 +56,11 @@ impl DailyTasks {
         Self { ports, leadership, reads, spell: Duration::from_secs(60) }
     }
 
-    /// Runs until it is dropped. Tasks that send mail have a loop of their own, so they never wait for a task that reads a whole domain.
+    /// Runs until it is dropped. Tasks that remind users have a loop of their own, so they never wait for a task that reads a whole domain.
     pub async fn run(self) {
-        let again = async |sends_mail| {
+        let again = async |reminds| {
             loop {
-                self.go_on_with(|task| task.sends_mail() == sends_mail).await;
+                self.go_on_with(|task| task.reminds() == reminds).await;
                 sleep(TASK_INTERVAL).await;
             }
         };
@@ -117,6 +118,7 @@ impl DailyTasks {
             }
             DailyTask::Leavers(connection) => leader_run.forget_leavers(connection).await,
             DailyTask::PasswordAge(connection) => leader_run.expire_passwords(connection).await,
+            DailyTask::Reports => leader_run.mail_reports(&run).await,
         };
         match done {
             Ok(()) => {}
@@ -175,6 +177,11 @@ impl LeaderRun<'_> {
         let counted = TaskCount { people: statistics.users, ..TaskCount::default() };
         let statistics = Some(Document(statistics));
         self.commit(TaskStep::End { run: self.run, counted, statistics }).await
+    }
+
+    async fn mail_reports(&self, run: &TaskRun) -> Result<(), Failure> {
+        let counted = reports::mail(&self.tasks.ports, run).await?;
+        self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
     }
 
     /// Runs to its end, however long that takes. After an interruption the next run handles and counts only the users that are left.

@@ -15,6 +15,8 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 
+pub(super) const PART: &str = "/admin/nodes";
+
 #[derive(Template)]
 #[template(path = "admin/cluster.html")]
 struct ClusterPage {
@@ -29,21 +31,21 @@ struct ClusterFragment {
     view: View,
 }
 
-struct View {
-    quorum: bool,
-    leader: String,
+pub(super) struct View {
+    pub(super) quorum: bool,
+    pub(super) leader: String,
     term: u64,
     revision: u64,
     level: FeatureLevel,
     answering: String,
     picture: Picture,
     /// Each finding with the CSS class and the label of its severity.
-    findings: Vec<(&'static str, &'static str, Finding)>,
-    rows: Vec<Row>,
+    pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
+    pub(super) rows: Vec<Row>,
     controllers: Vec<DomainControllers>,
 }
 
-struct Row {
+pub(super) struct Row {
     id: u64,
     name: String,
     role: &'static str,
@@ -120,13 +122,13 @@ fn in_words(finding: Finding) -> (&'static str, &'static str, Finding) {
     (look, word, finding)
 }
 
-fn present(desk: &Desk) -> View {
+pub(super) fn present(desk: &Desk) -> View {
     let consensus = &desk.app.ports.consensus;
     view(&consensus.status(), &consensus.local())
 }
 
 pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
-    render(&ClusterPage { page: desk.page("Cluster")?, part: "/admin/", view: present(&desk) })
+    render(&ClusterPage { page: desk.page("Cluster")?, part: PART, view: present(&desk) })
 }
 
 /// The part of the page that changes, for the script that refreshes it.

@@ -84,6 +84,7 @@ fn daily_tasks(general: &GeneralSettings) -> Section {
             TaskKind::Statistics => "Such as 22:30.",
             TaskKind::Leavers => "Such as sun 04:00.",
             TaskKind::PasswordAge => "Such as mon-thu 05:00, so that no password ends before a weekend.",
+            TaskKind::Reports => "Such as mon 06:00. Choose the reports under Reports.",
         };
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
         Input::line(schedule_field(kind), tasks::called(kind), hint, &schedule)

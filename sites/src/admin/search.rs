@@ -64,6 +64,7 @@ fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
         mail_texts::editor(),
         webhooks::editor(config),
         roles::editor(config),
+        super::reports::settings::editor(config),
     ];
     editors.extend(factors::editors(config));
     editors.extend(super::passwords::editors(config, languages));

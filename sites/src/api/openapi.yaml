@@ -2667,8 +2667,17 @@ components:
         factors: {$ref: '#/components/schemas/Factors'}
         passwords: {$ref: '#/components/schemas/Passwords'}
         offline: {$ref: '#/components/schemas/OfflineSettings'}
+        reports: {$ref: '#/components/schemas/ReportSettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
+    ReportSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords]}, title: 'Reports to mail', description: 'A mail has the first 50 rows of its report at most, and a link to the rest.'}
+        recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 mail addresses. They get names of users without signing in.'}
+        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that a mailed report covers', description: 'The days before the day of the mail. For expiring passwords, the days from that day on.'}
+        allowance: {type: [integer, 'null'], minimum: 0, title: 'Allowance of managed users', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
       additionalProperties: false
@@ -3163,7 +3172,7 @@ components:
     # Mail.
     TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
     QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
-    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age]}
+    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age, reports]}
     AskedTask:
       type: object
       additionalProperties: false

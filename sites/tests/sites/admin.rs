@@ -83,6 +83,9 @@ async fn every_page_has_the_safe_headers_and_a_heading() {
     let new_workflow = format!("{workflows}/new");
     for path in [
         "/admin/",
+        "/admin/nodes",
+        "/admin/reports",
+        "/admin/reports/settings",
         "/admin/instances",
         "/admin/policies",
         "/admin/policies/new",
@@ -181,7 +184,13 @@ async fn the_cluster_page_shows_each_member_and_needs_no_quorum() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     world.consensus.set_quorum(Quorum::Lost);
-    let page = browser.get("/admin/").await;
+    let first = browser.get("/admin/").await;
+    assert!(
+        first.html.contains("No quorum") && first.html.contains("The leader has no majority"),
+        "{}",
+        first.html
+    );
+    let page = browser.get("/admin/nodes").await;
     for text in [
         "node-1 (node 1)",
         "Voter",

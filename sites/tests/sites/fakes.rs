@@ -12,6 +12,8 @@ mod consensus;
 mod directory;
 #[path = "fakes/extensions.rs"]
 mod extensions;
+#[path = "fakes/history.rs"]
+mod history;
 #[path = "fakes/host.rs"]
 mod host;
 #[path = "fakes/legacy_objects.rs"]
@@ -27,6 +29,7 @@ pub(crate) use bundles::signed;
 pub(crate) use consensus::{FakeConsensus, Quorum};
 pub(crate) use directory::{Controller, FakeDirectory, FakeUser};
 pub(crate) use extensions::FakeExtensions;
+pub(crate) use history::FakeHistory;
 pub(crate) use host::{FakeBreaches, FakeClock, FakeVault};
 pub(crate) use realm::{config, policy};
 pub(crate) use services::FakeServices;
@@ -71,6 +74,7 @@ pub(crate) struct World {
     pub(crate) breaches: Arc<FakeBreaches>,
     pub(crate) extensions: Arc<FakeExtensions>,
     pub(crate) services: Arc<FakeServices>,
+    pub(crate) history: Arc<FakeHistory>,
 }
 
 impl World {
@@ -107,17 +111,20 @@ impl World {
             ),
             user(5, "hilda", "Hilda Help", "Hilda-0ld-Secret", &["CN=PQ Helpdesk,DC=example,DC=com"]),
         ];
+        let consensus = Arc::new(FakeConsensus {
+            state: Mutex::new(state),
+            quorum: Mutex::new(Quorum::Whole),
+            behind: Mutex::default(),
+            term: Mutex::new(1),
+        });
+        let vault = Arc::new(FakeVault(AtomicU64::new(0)));
         Self {
-            consensus: Arc::new(FakeConsensus {
-                state: Mutex::new(state),
-                quorum: Mutex::new(Quorum::Whole),
-                behind: Mutex::default(),
-                term: Mutex::new(1),
-            }),
+            history: Arc::new(FakeHistory::of(consensus.clone(), vault.clone())),
+            consensus,
             directory: Arc::new(FakeDirectory::of(users)),
             second: Arc::new(FakeDirectory::of([])),
             clock: Arc::new(FakeClock(AtomicU64::new(at.0))),
-            vault: Arc::new(FakeVault(AtomicU64::new(0))),
+            vault,
             breaches: Arc::default(),
             extensions: Arc::default(),
             services: Arc::default(),
@@ -171,7 +178,7 @@ impl World {
             extensions: self.extensions.clone(),
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
-            history: Arc::new(passquorum_domain::ports::history::NoHistory),
+            history: self.history.clone(),
         }
     }
 

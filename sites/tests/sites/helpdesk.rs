@@ -10,7 +10,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_sites::Access;
 use passquorum_sites::helpdesk::ROUTES;
 
-async fn operator(world: &World) -> Browser {
+pub(crate) async fn operator(world: &World) -> Browser {
     let mut browser = Browser::new(world.node("n1"));
     let page = sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
     assert_eq!(location(&page), "/helpdesk/", "{}", page.html);
@@ -19,7 +19,7 @@ async fn operator(world: &World) -> Browser {
 }
 
 /// Registers a user and locks them by wrong answers.
-async fn lock_out(world: &World, account: &str, password: &str) {
+pub(crate) async fn lock_out(world: &World, account: &str, password: &str) {
     let node = world.node("n1");
     register(&node, account, password).await;
     let wrong = ANSWERS.map(|(field, _)| (field, "wrong answer"));

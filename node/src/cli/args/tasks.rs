@@ -39,4 +39,8 @@ pub enum TaskName {
     Statistics,
     /// Remove the Q&A profiles of users who have left.
     Leavers,
+    /// Make users change passwords that are too old for their password policy.
+    PasswordAge,
+    /// Mail the chosen reports.
+    Reports,
 }

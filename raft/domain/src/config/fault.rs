@@ -43,6 +43,7 @@ pub enum Things {
     Texts,
     Webhooks,
     Workflows,
+    Days,
 }
 
 impl fmt::Display for Things {
@@ -59,6 +60,7 @@ impl fmt::Display for Things {
             Self::Texts => "texts",
             Self::Webhooks => "webhooks",
             Self::Workflows => "workflows",
+            Self::Days => "days",
         })
     }
 }
@@ -311,4 +313,6 @@ pub enum Fault {
         "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
     )]
     OfflineWithoutMirror,
+    #[error("name at least one recipient, or mail no report")]
+    ReportsWithoutRecipient,
 }

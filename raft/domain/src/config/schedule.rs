@@ -30,11 +30,19 @@ pub enum TaskKind {
     Leavers,
     /// Passwords that are older than a password policy allows.
     PasswordAge,
+    /// Reports by mail.
+    Reports,
 }
 
 impl TaskKind {
-    pub const ALL: [Self; 5] =
-        [Self::Registration, Self::PasswordExpiry, Self::Statistics, Self::Leavers, Self::PasswordAge];
+    pub const ALL: [Self; 6] = [
+        Self::Registration,
+        Self::PasswordExpiry,
+        Self::Statistics,
+        Self::Leavers,
+        Self::PasswordAge,
+        Self::Reports,
+    ];
 
     /// Its name in the API and in logs.
     #[must_use]
@@ -45,6 +53,7 @@ impl TaskKind {
             Self::Statistics => "statistics",
             Self::Leavers => "leavers",
             Self::PasswordAge => "password-age",
+            Self::Reports => "reports",
         }
     }
 }

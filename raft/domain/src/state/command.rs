@@ -386,7 +386,7 @@ impl Action {
             | Self::ResealCredentials(_)
             | Self::BeginExchange { .. }
             | Self::EndExchange { .. }
-            | Self::DailyTask { task: DailyTask::PasswordAge(_), .. }
+            | Self::DailyTask { task: DailyTask::PasswordAge(_) | DailyTask::Reports, .. }
             | Self::RememberPasswords { .. }
             | Self::Offline(_)
             | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,

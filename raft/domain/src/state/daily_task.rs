@@ -35,6 +35,8 @@ pub enum DailyTask {
     Leavers(ConnectionId),
     /// Makes users of a domain change passwords that are too old for their password policy.
     PasswordAge(ConnectionId),
+    /// Mails reports.
+    Reports,
 }
 
 impl DailyTask {
@@ -46,7 +48,7 @@ impl DailyTask {
             | Self::PasswordExpiry(connection)
             | Self::Leavers(connection)
             | Self::PasswordAge(connection) => Some(connection),
-            Self::Statistics => None,
+            Self::Statistics | Self::Reports => None,
         }
     }
 
@@ -58,6 +60,7 @@ impl DailyTask {
             Self::Statistics => TaskKind::Statistics,
             Self::Leavers(_) => TaskKind::Leavers,
             Self::PasswordAge(_) => TaskKind::PasswordAge,
+            Self::Reports => TaskKind::Reports,
         }
     }
 
@@ -67,9 +70,15 @@ impl DailyTask {
         self.kind().name()
     }
 
-    /// Whether it writes to users, which needs a mail server.
+    /// Whether it needs a mail server.
     #[must_use]
     pub fn sends_mail(self) -> bool {
+        self.reminds() || self == Self::Reports
+    }
+
+    /// Whether it writes to users.
+    #[must_use]
+    pub fn reminds(self) -> bool {
         matches!(self, Self::Registration(_) | Self::PasswordExpiry(_))
     }
 
@@ -77,6 +86,7 @@ impl DailyTask {
     #[must_use]
     pub fn of(config: &RealmConfig) -> Vec<Self> {
         let mut tasks = vec![Self::Statistics];
+        tasks.extend((!config.general.reports.mailed.is_empty()).then_some(Self::Reports));
         for connection in config.connections.iter().map(|connection| connection.id) {
             let serves = |has: fn(&crate::policy::enforcement::EnforcementRules) -> bool| {
                 let here = config.policies.iter().filter(|policy| has(&policy.enforcement));
@@ -247,7 +257,10 @@ impl TaskPlan {
         let settled = now.minus(Self::SETTLING);
         let until = match task {
             DailyTask::Registration(_) => Some(settled).filter(|until| *until > after)?,
-            DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => settled.max(after),
+            DailyTask::Statistics
+            | DailyTask::Leavers(_)
+            | DailyTask::PasswordAge(_)
+            | DailyTask::Reports => settled.max(after),
             DailyTask::PasswordExpiry(_) => {
                 let next = config.general.times_of(task.kind()).next(now).unwrap_or_default();
                 now.plus(Span::hours(24)).max(next).max(after)
@@ -270,7 +283,8 @@ impl TaskPlan {
             DailyTask::PasswordExpiry(_)
             | DailyTask::Statistics
             | DailyTask::Leavers(_)
-            | DailyTask::PasswordAge(_) => BTreeMap::new(),
+            | DailyTask::PasswordAge(_)
+            | DailyTask::Reports => BTreeMap::new(),
         };
         Some(Self { number, after, until, rounds })
     }
@@ -368,6 +382,35 @@ pub struct UserStatistics {
     pub policies: Vec<PolicyStatistics>,
     /// The domains that are missing in whole or in part.
     pub left_out: Vec<ConnectionId>,
+    /// Served users with security questions, from feature level 7 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub with_questions: Option<u64>,
+    /// The served users at the last whole count of each day, oldest first, from feature level 7 on.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub trend: Vec<(Timestamp, u64)>,
+}
+
+impl UserStatistics {
+    const MOST_DAYS: usize = 366;
+
+    /// The users whom some policy serves, each once.
+    #[must_use]
+    pub fn served(&self) -> u64 {
+        self.users.saturating_sub(self.unserved)
+    }
+
+    /// Continues the trend of the count before. A count that missed a domain does not enter it.
+    #[must_use]
+    pub fn following(self, before: Option<&Self>) -> Self {
+        let mut trend = before.map(|before| before.trend.clone()).unwrap_or_default();
+        if self.left_out.is_empty() {
+            let day = |at: Timestamp| at.0 / Span::days(1).0;
+            trend.retain(|(at, _)| day(*at) < day(self.counted_at));
+            trend.push((self.counted_at, self.served()));
+            trend.drain(..trend.len().saturating_sub(Self::MOST_DAYS));
+        }
+        Self { trend, ..self }
+    }
 }
 
 /// The users of one policy.

@@ -8,6 +8,7 @@ pub mod helpdesk;
 pub mod mail;
 pub mod password;
 pub mod policy;
+pub mod reports;
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -284,6 +285,7 @@ pub const ALL: &[Described] = &[
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),
     described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
+    described("ReportSettings", "Reports", "general.toml, [reports]", &[reports::MAILED, reports::ALLOWANCE]),
     described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
     described("Mail", "Mail", "mail.toml", &[mail::MAIL]),

@@ -47,7 +47,9 @@ fn rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
     match task {
         DailyTask::Registration(_) => policy.enforcement.registration.as_ref(),
         DailyTask::PasswordExpiry(_) => policy.enforcement.password_expiry.as_ref(),
-        DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) => None,
+        DailyTask::Statistics | DailyTask::Leavers(_) | DailyTask::PasswordAge(_) | DailyTask::Reports => {
+            None
+        }
     }
 }
 
@@ -179,7 +181,8 @@ async fn judged(
         DailyTask::PasswordExpiry(_)
         | DailyTask::Statistics
         | DailyTask::Leavers(_)
-        | DailyTask::PasswordAge(_) => None,
+        | DailyTask::PasswordAge(_)
+        | DailyTask::Reports => None,
     };
     let Some(template) = template else { return Ok(Seen::Nothing) };
     if !notify::wants_reminders(ports, policy, person.subject) {

@@ -1,14 +1,20 @@
-//! The daily count of users. It stores numbers, no names.
+//! The daily count of users. The state gets numbers, and the history gets the census.
 
 use crate::failure::Failure;
 use crate::ports::Ports;
 use crate::profiles::user_count::{self, PolicyCount, UserCount};
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
+use passquorum_domain::types::feature_level::FeatureLevel;
 
 pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
     let config = ports.current_config().await?;
-    let UserCount { users, unserved, policies, left_out, .. } = user_count::whole(ports, &config).await?;
+    let (UserCount { users, unserved, policies, left_out, .. }, census) =
+        user_count::with_users(ports, &config).await?;
+    if let Err(error) = ports.history.keep_users(census).await {
+        tracing::warn!(%error, "the history did not take the census; the next report takes another one");
+    }
+    let with_questions = policies.iter().map(|policy| policy.with_profile).sum();
     let of_policy = |PolicyCount { id, users, registered, must_update, locked, .. }| PolicyStatistics {
         policy: id,
         users,
@@ -18,11 +24,17 @@ pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
     };
     let is_left_out =
         |connection: &&DomainConnection| left_out.iter().any(|out| out.domain == connection.alias);
-    Ok(UserStatistics {
+    let counted = UserStatistics {
         counted_at: ports.now(),
         users,
         unserved,
         policies: policies.into_iter().map(of_policy).collect(),
         left_out: config.connections.iter().filter(is_left_out).map(|connection| connection.id).collect(),
-    })
+        ..UserStatistics::default()
+    };
+    let state = ports.current().await?;
+    if state.level() < FeatureLevel::SEVENTH {
+        return Ok(counted);
+    }
+    Ok(UserStatistics { with_questions: Some(with_questions), ..counted.following(state.statistics()) })
 }

@@ -193,6 +193,7 @@ fn daily(task: DailyTask) -> &'static str {
         DailyTask::Statistics => "count of users",
         DailyTask::Leavers(_) => "profiles of users who have left",
         DailyTask::PasswordAge(_) => "passwords that are too old",
+        DailyTask::Reports => "reports by mail",
     }
 }
 

@@ -26,6 +26,8 @@ pub struct Shared {
     pub discoveries: Discoveries,
     pub script_runs: ScriptRuns,
     pub radius_health: ServerHealth,
+    /// Held while this node takes a census for a page.
+    pub census: Arc<tokio::sync::Mutex<()>>,
 }
 
 impl Deref for App {
@@ -40,8 +42,17 @@ impl App {
     pub fn new(ports: Ports, sources: SourceLimits) -> Self {
         let settings = Arc::clone(sources.settings());
         let hasher = Hasher::new(settings.hashing);
-        let (discoveries, script_runs, radius_health) = Default::default();
-        Self(Arc::new(Shared { ports, settings, sources, hasher, discoveries, script_runs, radius_health }))
+        let (discoveries, script_runs, radius_health, census) = Default::default();
+        Self(Arc::new(Shared {
+            ports,
+            settings,
+            sources,
+            hasher,
+            discoveries,
+            script_runs,
+            radius_health,
+            census,
+        }))
     }
 
     /// The same, but with an empty list of script runs.

@@ -58,6 +58,9 @@ pub struct PolicyCount {
     /// Those of them with a profile and no usable credential. Only the Admin site shows it.
     #[serde(skip)]
     pub profile_only: u64,
+    /// Those of them with a profile.
+    #[serde(skip)]
+    pub with_profile: u64,
     /// Those of them whose profile was created under other requirements than the present ones.
     pub must_update: u64,
     /// Those of them who are locked after wrong answers.
@@ -96,6 +99,7 @@ pub enum Naming {
 struct UserStatus {
     registered: bool,
     profile_only: bool,
+    has_profile: bool,
     must_update: bool,
     locked: bool,
 }
@@ -143,14 +147,7 @@ pub async fn within(
     }
 }
 
-/// Counts the users of all policies, however long that takes.
-pub async fn whole(ports: &Ports, config: &RealmConfig) -> Result<UserCount, Failure> {
-    let mut last = None;
-    gather(ports, config, None, Naming::Nobody, |counted| last = Some(counted)).await?;
-    last.ok_or_else(|| Failure::internal(NO_RESULT))
-}
-
-/// The same, and returns each user too.
+/// Counts the users of all policies, however long that takes. Also returns each user of the domains that answered to the end.
 pub async fn with_users(
     ports: &Ports,
     config: &RealmConfig,
@@ -162,10 +159,14 @@ pub async fn with_users(
         last = Some(counted);
     };
     gather(ports, config, None, Naming::Everybody, take).await?;
-    Ok((last.ok_or_else(|| Failure::internal(NO_RESULT))?, users.into_values().collect()))
+    let counted = last.ok_or_else(|| Failure::internal("a count of users ended without a result"))?;
+    let is_whole = |user: &CountedUser| {
+        let alias = config.connection(user.connection).map(|connection| &connection.alias);
+        counted.left_out.iter().all(|out| Some(&out.domain) != alias)
+    };
+    let users = users.into_values().filter(is_whole).collect();
+    Ok((counted, users))
 }
-
-const NO_RESULT: &str = "a count of users ended without a result";
 
 /// Counts, and passes each report to `take`.
 async fn gather(
@@ -202,6 +203,7 @@ pub async fn count(
         users: 0,
         registered: 0,
         profile_only: 0,
+        with_profile: 0,
         must_update: 0,
         locked: 0,
         gone: BTreeSet::new(),
@@ -304,6 +306,7 @@ impl UserCount {
                     add(&mut policy.users, 1);
                     add(&mut policy.registered, u64::from(status.registered));
                     add(&mut policy.profile_only, u64::from(status.profile_only));
+                    add(&mut policy.with_profile, u64::from(status.has_profile));
                     add(&mut policy.must_update, u64::from(status.must_update));
                     add(&mut policy.locked, u64::from(status.locked));
                 }
@@ -373,6 +376,7 @@ async fn count_in(
             let has_profile = registered.contains(&guid);
             let status = UserStatus {
                 registered: has_profile || has_enough,
+                has_profile,
                 profile_only: has_profile && !user_methods::has_any(&state, subject),
                 must_update: !has_enough
                     && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),

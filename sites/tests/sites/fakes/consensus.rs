@@ -32,7 +32,7 @@ pub(crate) enum Quorum {
 }
 
 pub(crate) struct FakeConsensus {
-    pub(super) state: Mutex<State>,
+    pub(crate) state: Mutex<State>,
     pub(super) quorum: Mutex<Quorum>,
     /// The stale state that this node sees while it lags.
     pub(super) behind: Mutex<Option<State>>,

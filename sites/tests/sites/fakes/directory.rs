@@ -111,6 +111,10 @@ impl FakeDirectory {
         lock(&self.users).insert(user.record.user.guid.0, user);
     }
 
+    pub(crate) fn remove(&self, account: &str) {
+        lock(&self.users).retain(|_, user| user.record.account != account);
+    }
+
     pub(crate) fn set_controller(&self, controller: Controller) {
         *lock(&self.controller) = controller;
     }

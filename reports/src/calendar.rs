@@ -1,0 +1,109 @@
+//! Days and periods on the realm's clock, which has the offset from UTC of the daily tasks' time.
+
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc;
+use std::fmt;
+use std::str::FromStr;
+
+const DAY: u64 = Span::days(1).0;
+
+/// A date, as the number of days since 1970 began.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Day(u64);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("write a date as year, month and day, such as 2026-03-31")]
+pub struct NotADay;
+
+impl Day {
+    #[must_use]
+    pub fn plus(self, days: i64) -> Self {
+        Self(self.0.saturating_add_signed(days))
+    }
+}
+
+impl FromStr for Day {
+    type Err = NotADay;
+
+    fn from_str(text: &str) -> Result<Self, NotADay> {
+        utc::parse(&format!("{}T00:00:00Z", text.trim())).map(|at| Self(at.0 / DAY)).ok_or(NotADay)
+    }
+}
+
+impl fmt::Display for Day {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&utc::Moment::from(Timestamp(self.0.saturating_mul(DAY))).date)
+    }
+}
+
+/// Whole days, both ends included.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Period {
+    pub first: Day,
+    pub last: Day,
+}
+
+impl Period {
+    #[must_use]
+    pub fn ending(last: Day, days: u16) -> Self {
+        Self { first: last.plus(1 - i64::from(days)), last }
+    }
+
+    #[must_use]
+    pub fn beginning(first: Day, days: u16) -> Self {
+        Self { first, last: first.plus(i64::from(days) - 1) }
+    }
+
+    pub(crate) fn days(self) -> impl Iterator<Item = Day> {
+        (self.first.0..=self.last.0).map(Day)
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Calendar {
+    /// The offset from UTC, in minutes.
+    ahead: i64,
+}
+
+impl Calendar {
+    #[must_use]
+    pub fn of(config: &RealmConfig) -> Self {
+        Self { ahead: config.general.daily_tasks.ahead() }
+    }
+
+    /// The instant at which a clock on UTC shows what the realm's clock shows at `at`.
+    pub(crate) fn local(self, at: Timestamp) -> Timestamp {
+        Timestamp(at.0.saturating_add_signed(self.ahead * 60_000))
+    }
+
+    #[must_use]
+    pub fn day(self, at: Timestamp) -> Day {
+        Day(self.local(at).0 / DAY)
+    }
+
+    /// The first instant of a period, and the first after it.
+    pub(crate) fn bounds(self, period: Period) -> std::ops::Range<Timestamp> {
+        let start =
+            |day: Day| Timestamp(day.0.saturating_mul(DAY).saturating_add_signed(-self.ahead * 60_000));
+        start(period.first)..start(period.last.plus(1))
+    }
+
+    /// Such as `2026-03-31 14:05:09`.
+    #[must_use]
+    pub fn time(self, at: Timestamp) -> String {
+        utc::format(self.local(at)).replace('T', " ").replace('Z', "")
+    }
+}
+
+/// The name of the clock, such as `UTC+01:00`.
+impl fmt::Display for Calendar {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (sign, minutes) = (if self.ahead < 0 { '-' } else { '+' }, self.ahead.abs());
+        if minutes == 0 {
+            f.write_str("UTC")
+        } else {
+            write!(f, "UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60)
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! The numbers of the dashboard. They name no user.
+
+use crate::calendar::{Calendar, Day, Period};
+use crate::scan::scan;
+use passquorum_domain::ports::history::{Entry, History, HistoryError, Selection};
+use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
+use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct DayCount {
+    /// Passwords that were reset or changed.
+    pub passwords: u64,
+    pub unlocks: u64,
+    /// Wrong attempts, and changes that the directory refused or did not confirm.
+    pub failures: u64,
+    pub failed_mails: u64,
+}
+
+impl DayCount {
+    fn add(&mut self, entry: &Entry) {
+        match (entry.event.as_str(), entry.outcome) {
+            ("password.reset" | "password.change", Success) => self.passwords += 1,
+            ("account.unlock" | "attempt.unlock", Success) => self.unlocks += 1,
+            ("mail.send", Failure) => self.failed_mails += 1,
+            (_, Failure | Unknown) => self.failures += 1,
+            _ => {}
+        }
+    }
+}
+
+/// The numbers of each day of a period, also of days without any.
+pub async fn by_day(
+    history: &dyn History,
+    calendar: Calendar,
+    period: Period,
+) -> Result<BTreeMap<Day, DayCount>, HistoryError> {
+    let events = vec![
+        "password.reset",
+        "password.change",
+        "account.unlock",
+        "attempt.unlock",
+        "attempt.check",
+        "attempt.last",
+        "mail.send",
+    ];
+    let bounds = calendar.bounds(period);
+    let selection = Selection { from: bounds.start, until: bounds.end, events, person: None };
+    let mut days: BTreeMap<_, _> = period.days().map(|day| (day, DayCount::default())).collect();
+    let visit = |entry: &Entry| {
+        days.entry(calendar.day(entry.at)).or_default().add(entry);
+        ControlFlow::Continue(())
+    };
+    scan(history, &selection, visit).await?;
+    Ok(days)
+}
+
+/// When the latest backup of a period was started.
+pub async fn last_backup(
+    history: &dyn History,
+    calendar: Calendar,
+    period: Period,
+) -> Result<Option<Timestamp>, HistoryError> {
+    let bounds = calendar.bounds(period);
+    let selection =
+        Selection { from: bounds.start, until: bounds.end, events: vec!["realm.backup"], person: None };
+    Ok(history.read(&selection, None, 1).await?.first().map(|(_, entry)| entry.at))
+}

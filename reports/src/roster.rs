@@ -1,0 +1,95 @@
+//! The census as one report sees it: the users that its query selects, and their names as the realm lets pages show them.
+
+use crate::calendar::Calendar;
+use crate::query::Query;
+use crate::table::Cell;
+use passquorum_domain::config::{PersonalData, RealmConfig};
+use passquorum_domain::ports::history::{CountedUser, Entry, Selection};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::time::Timestamp;
+use std::collections::{BTreeMap, HashMap};
+
+pub(crate) struct Roster<'a> {
+    pub(crate) config: &'a RealmConfig,
+    pub(crate) query: &'a Query,
+    /// Each user, and whether the query selects them.
+    users: HashMap<KeyedHash, (CountedUser, bool)>,
+    /// The latest census of each domain. A user whom it did not find has left.
+    counted: BTreeMap<ConnectionId, Timestamp>,
+}
+
+impl<'a> Roster<'a> {
+    pub(crate) fn new(config: &'a RealmConfig, query: &'a Query, users: Vec<CountedUser>) -> Self {
+        let mut counted = BTreeMap::new();
+        for user in users.iter().filter(|user| config.connection(user.connection).is_some()) {
+            let latest = counted.entry(user.connection).or_insert(user.seen);
+            *latest = user.seen.max(*latest);
+        }
+        let selected = |user: CountedUser| {
+            let is_in = |unit| user.unit.as_ref().is_some_and(|own| own.is_within(unit));
+            let is_selected = query.policy.is_none_or(|policy| user.policy == Some(policy))
+                && query.connection.is_none_or(|connection| user.connection == connection)
+                && query.unit.as_ref().is_none_or(is_in);
+            (user.subject, (user, is_selected))
+        };
+        Self { config, query, users: users.into_iter().map(selected).collect(), counted }
+    }
+
+    pub(crate) fn counted(&self) -> Vec<(String, Timestamp)> {
+        let named =
+            |(id, at): (&ConnectionId, &Timestamp)| Some((self.config.connection(*id)?.alias.clone(), *at));
+        self.counted.iter().filter_map(named).collect()
+    }
+
+    /// The selected users who are still in the directory, by name.
+    pub(crate) fn present(&self) -> Vec<&CountedUser> {
+        let is_meant = |user: &&CountedUser| {
+            self.counted.get(&user.connection) == Some(&user.seen)
+                && self.query.person.is_none_or(|person| user.subject == person)
+        };
+        let selected = self.users.values().filter_map(|(user, is_selected)| is_selected.then_some(user));
+        let mut users: Vec<_> = selected.filter(is_meant).collect();
+        users.sort_by_cached_key(|user| (user.name.to_lowercase(), user.subject));
+        users
+    }
+
+    pub(crate) fn selection(&self, events: &[&'static str]) -> Selection {
+        let bounds = Calendar::of(self.config).bounds(self.query.period);
+        Selection {
+            from: bounds.start,
+            until: bounds.end,
+            events: events.to_vec(),
+            person: self.query.person,
+        }
+    }
+
+    /// The user whom an entry concerns, if the query selects them. A user without a census has no policy, domain or OU.
+    pub(crate) fn subject_of(&self, entry: &Entry) -> Option<KeyedHash> {
+        let is_selected =
+            |subject: &KeyedHash| self.users.get(subject).is_some_and(|(_, selected)| *selected);
+        entry.subject.filter(|subject| !self.query.selects_users() || is_selected(subject))
+    }
+
+    pub(crate) fn name(&self, subject: KeyedHash) -> Cell {
+        match self.users.get(&subject) {
+            Some((user, _)) => Cell::text(self.config.general.personal_data.account(&user.name)),
+            None => Cell::Text(format!("Unknown user {subject}")),
+        }
+    }
+
+    pub(crate) fn policy(&self, subject: KeyedHash) -> Cell {
+        let policy = self.users.get(&subject).and_then(|(user, _)| self.config.policy(user.policy?));
+        Cell::text(policy.map_or("", |policy| &policy.name))
+    }
+
+    pub(crate) fn unit(&self, subject: KeyedHash) -> Cell {
+        let unit = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
+        Cell::text(unit.map_or("", |unit| unit.as_str()))
+    }
+
+    /// An entry's note. It is free text with names, so it cannot be masked.
+    pub(crate) fn note(&self, entry: &Entry) -> Cell {
+        let is_shown = self.config.general.personal_data == PersonalData::Shown;
+        Cell::text(entry.note.as_deref().filter(|_| is_shown).unwrap_or_default())
+    }
+}

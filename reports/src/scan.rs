@@ -1,0 +1,25 @@
+//! Reads the history page by page, latest first.
+
+use passquorum_domain::ports::history::{Entry, History, HistoryError, Selection};
+use passquorum_domain::state::audit::EventOutcome;
+use std::ops::ControlFlow;
+
+const PAGE: usize = 5_000;
+
+/// Passes each entry that has a result to `visit`, until that breaks.
+pub(crate) async fn scan(
+    history: &dyn History,
+    selection: &Selection,
+    mut visit: impl FnMut(&Entry) -> ControlFlow<()>,
+) -> Result<(), HistoryError> {
+    let mut before = None;
+    loop {
+        let page = history.read(selection, before, PAGE).await?;
+        let mut ended =
+            page.iter().map(|(_, entry)| entry).filter(|entry| entry.outcome != EventOutcome::Begun);
+        if ended.try_for_each(&mut visit).is_break() || page.len() < PAGE {
+            return Ok(());
+        }
+        before = page.last().map(|(place, _)| *place);
+    }
+}

@@ -1,0 +1,94 @@
+//! A report's result: columns, and the rows that the reader asked for.
+
+use crate::calendar::Calendar;
+use passquorum_domain::config::ReportKind;
+use passquorum_domain::types::time::Timestamp;
+use std::borrow::Cow;
+use std::ops::ControlFlow;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Cell {
+    Text(String),
+    Number(u64),
+    Time(Timestamp),
+}
+
+impl Cell {
+    pub(crate) fn text(text: impl Into<String>) -> Self {
+        Self::Text(text.into())
+    }
+}
+
+/// Which rows of a report are wanted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Rows {
+    pub skip: usize,
+    pub most: usize,
+}
+
+impl Rows {
+    /// As many as a file may have. A node builds a file in memory.
+    pub const FILE: Self = Self { skip: 0, most: 200_000 };
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Table {
+    pub kind: ReportKind,
+    pub columns: Vec<String>,
+    pub rows: Vec<Vec<Cell>>,
+    /// Whether the report has rows after these.
+    pub has_more: bool,
+    pub calendar: Calendar,
+    /// Each domain with the time of its latest census.
+    pub counted: Vec<(String, Timestamp)>,
+    /// The rows that are still to be skipped, and the most that are kept.
+    wanted: Rows,
+}
+
+impl Table {
+    pub(crate) fn new(
+        kind: ReportKind,
+        wanted: Rows,
+        calendar: Calendar,
+        counted: Vec<(String, Timestamp)>,
+    ) -> Self {
+        Self { kind, columns: Vec::new(), rows: Vec::new(), has_more: false, calendar, counted, wanted }
+    }
+
+    pub(crate) fn name_columns(&mut self, names: &[&str]) {
+        self.columns.extend(names.iter().map(|name| (*name).to_owned()));
+    }
+
+    /// Adds a column of times, whose name says which clock they are on.
+    pub(crate) fn name_time_column(&mut self, name: &str) {
+        self.columns.push(format!("{name} ({})", self.calendar));
+    }
+
+    /// Offers the report's next row. Breaks once the table is full.
+    pub(crate) fn offer(&mut self, row: impl FnOnce() -> Vec<Cell>) -> ControlFlow<()> {
+        if let Some(left) = self.wanted.skip.checked_sub(1) {
+            self.wanted.skip = left;
+        } else if self.rows.len() < self.wanted.most {
+            self.rows.push(row());
+        } else {
+            self.has_more = true;
+            return ControlFlow::Break(());
+        }
+        ControlFlow::Continue(())
+    }
+
+    pub(crate) fn fill<T>(&mut self, items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Vec<Cell>) {
+        // A break only says that the table is full.
+        let _ = items.into_iter().try_for_each(|item| self.offer(|| row(item)));
+    }
+
+    /// A cell as a reader sees it.
+    #[must_use]
+    pub fn shown<'c>(&self, cell: &'c Cell) -> Cow<'c, str> {
+        match cell {
+            Cell::Text(text) => text.into(),
+            Cell::Number(number) => number.to_string().into(),
+            Cell::Time(at) => self.calendar.time(*at).into(),
+        }
+    }
+}

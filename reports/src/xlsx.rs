@@ -1,0 +1,43 @@
+//! A table as an Excel workbook. Each cell has its type, so no text is ever a formula.
+
+use crate::table::{Cell, Table};
+use rust_xlsxwriter::{Format, Workbook};
+
+/// The most characters in a cell of Excel.
+const LONGEST: usize = 32_767;
+/// Excel's number for the first day of 1970.
+const EPOCH: f64 = 25_569.0;
+
+#[derive(Debug, thiserror::Error)]
+#[error("the workbook cannot be written: {0}")]
+pub struct XlsxError(#[from] rust_xlsxwriter::XlsxError);
+
+impl Table {
+    pub fn to_xlsx(&self) -> Result<Vec<u8>, XlsxError> {
+        let (bold, time) = (Format::new().set_bold(), Format::new().set_num_format("yyyy-mm-dd hh:mm:ss"));
+        let mut book = Workbook::new();
+        let sheet = book.add_worksheet().set_name(self.kind.name())?.set_freeze_panes(1, 0)?;
+        let mut last = (0, 0);
+        for (column, name) in (0..).zip(&self.columns) {
+            sheet.set_column_width(column, 24)?.write_string_with_format(0, column, name, &bold)?;
+            last = (0, column);
+        }
+        for (row, cells) in (1..).zip(&self.rows) {
+            for (column, cell) in (0..).zip(cells) {
+                match cell {
+                    Cell::Text(text) => {
+                        sheet.write_string(row, column, text.chars().take(LONGEST).collect::<String>())
+                    }
+                    Cell::Number(number) => sheet.write_number(row, column, *number as f64),
+                    Cell::Time(at) => {
+                        let days = (self.calendar.local(*at).0 / 1000) as f64 / 86_400.0;
+                        sheet.write_number_with_format(row, column, EPOCH + days, &time)
+                    }
+                }?;
+                last = (row, column);
+            }
+        }
+        sheet.autofilter(0, 0, last.0, last.1)?;
+        Ok(book.save_to_buffer()?)
+    }
+}

@@ -1,0 +1,47 @@
+//! The settings of reports.
+
+use super::{Entry, Named, Setting, named, setting};
+use passquorum_domain::config::ReportKind;
+
+const fn report(kind: ReportKind) -> Named {
+    named(kind.name(), kind.title())
+}
+
+pub const MAILED: &[Setting] = &[
+    setting(
+        "mailed",
+        "Reports to mail",
+        "A mail has the first 50 rows of its report at most, and a link to the rest.",
+        Entry::Several(&[
+            report(ReportKind::Policies),
+            report(ReportKind::ServedUsers),
+            report(ReportKind::MustRegister),
+            report(ReportKind::Registrations),
+            report(ReportKind::UserActions),
+            report(ReportKind::HelpdeskActions),
+            report(ReportKind::Operators),
+            report(ReportKind::MostLocked),
+            report(ReportKind::MostHelped),
+            report(ReportKind::ExpiringPasswords),
+        ]),
+    ),
+    setting(
+        "recipients",
+        "Recipients of reports",
+        "At most 10 mail addresses. They get names of users without signing in.",
+        Entry::Lines,
+    ),
+    setting(
+        "days",
+        "Days that a mailed report covers",
+        "The days before the day of the mail. For expiring passwords, the days from that day on.",
+        Entry::Number,
+    ),
+];
+
+pub const ALLOWANCE: &[Setting] = &[setting(
+    "allowance",
+    "Allowance of managed users",
+    "The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.",
+    Entry::NumberOrNone,
+)];

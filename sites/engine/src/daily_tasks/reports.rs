@@ -1,0 +1,116 @@
+//! Mails the chosen reports. A mail has the first rows of its report, and a link to the rest.
+
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::profiles::census;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::mail::{Mail, MailAddress, MailSettings, escaped};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskRun};
+use passquorum_domain::types::ids::MailId;
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Span;
+use passquorum_reports::{Calendar, Direction, Query, Rows, Table, direction};
+use zeroize::Zeroizing;
+
+const ROWS: Rows = Rows { skip: 0, most: 50 };
+/// The most bytes of rows in a mail, as text and as HTML. JSON can double them, and the outbox takes 32 KiB.
+const ROOM: usize = 14_000;
+const LIFE: Span = Span::days(1);
+
+/// Queues each report for each recipient. The ids of the mails follow from the run, so a new leader queues only those that are missing.
+pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Failure> {
+    let config = ports.current_config().await?;
+    let (wanted, Some(settings)) = (&config.general.reports, &config.general.mail) else {
+        return Ok(TaskCount::default());
+    };
+    census::refresh(ports, census::FRESH).await?;
+    let today = Calendar::of(&config).day(run.begun_at);
+    for kind in &wanted.mailed {
+        let day = if direction(*kind) == Some(Direction::Past) { today.plus(-1) } else { today };
+        let query = Query::around(*kind, day, wanted.days);
+        let table = passquorum_reports::report(&*ports.history, &config, &query, ROWS).await?;
+        for to in &wanted.recipients {
+            let of =
+                ports.vault.keyed_hash(Purpose::History, format!("mail {} {to}", kind.name()).as_bytes())?;
+            let id = DailyTask::Reports.mail(run.plan.number, of);
+            if ports.current().await?.mail(id).is_some() {
+                continue;
+            }
+            let mail = written(ports, (&config, settings), (id, to), &query, &table);
+            let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(Failure::internal)?);
+            let content = ports.vault.seal(Purpose::Mail, id.0.as_bytes(), &clear)?;
+            ports
+                .record(
+                    Actor::Realm,
+                    AuditEvent::ReportRead,
+                    None,
+                    &format!("{}, mailed to {to}", mail.subject),
+                )
+                .await?;
+            let not_after = ports.now().plus(LIFE);
+            ports.commit(Actor::Realm, Action::QueueMail { id, subject: None, content, not_after }).await?;
+        }
+    }
+    Ok(TaskCount { people: wanted.recipients.len() as u64, ..TaskCount::default() })
+}
+
+fn written(
+    ports: &Ports,
+    (config, settings): (&RealmConfig, &MailSettings),
+    (id, to): (MailId, &MailAddress),
+    query: &Query,
+    table: &Table,
+) -> Mail {
+    let state = ports.consensus.local();
+    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.trim_end_matches('/'));
+    let link = format!(
+        "{site}/admin/reports/show?report={}&from={}&to={}",
+        query.kind.name(),
+        query.period.first,
+        query.period.last
+    );
+    let subject = format!("{}: {query}", config.general.organisation);
+    let (mut text, mut html) = row("th", &table.columns);
+    let mut shown = 0;
+    for cells in &table.rows {
+        let (line, markup) = row("td", &cells.iter().map(|cell| table.shown(cell)).collect::<Vec<_>>());
+        if text.len() + html.len() + line.len() + markup.len() > ROOM {
+            break;
+        }
+        text.push_str(&line);
+        html.push_str(&markup);
+        shown += 1;
+    }
+    let end = match shown {
+        _ if table.rows.is_empty() => "The report has no rows. It is on the Admin site:".to_owned(),
+        shown if table.has_more || shown < table.rows.len() => {
+            format!(
+                "These are the first {shown} rows. The whole report is on the Admin site, also as CSV and XLSX:"
+            )
+        }
+        _ => "The report is on the Admin site too, also as CSV and XLSX:".to_owned(),
+    };
+    Mail {
+        to: to.clone(),
+        message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
+        written_at: ports.now(),
+        language: Language::english(),
+        text: format!("{subject}\n\n{text}\n{end}\n{link}\n"),
+        html: format!(
+            "<!DOCTYPE html>\n<html lang=\"en\"><body>\n<p>{}</p>\n<table cellpadding=\"4\">\n{html}</table>\n<p>{end} <a href=\"{link}\">{link}</a></p>\n</body></html>\n",
+            escaped(&subject),
+            link = escaped(&link),
+        ),
+        subject,
+    }
+}
+
+/// A row as a line of text and as HTML.
+fn row(tag: &str, cells: &[impl AsRef<str>]) -> (String, String) {
+    let cells: Vec<_> = cells.iter().map(|cell| cell.as_ref().replace(char::is_control, " ")).collect();
+    let markup: Vec<_> = cells.iter().map(|cell| format!("<{tag}>{}</{tag}>", escaped(cell))).collect();
+    (cells.join(" | ") + "\n", format!("<tr align=\"left\">{}</tr>\n", markup.concat()))
+}

@@ -1,0 +1,140 @@
+//! The first page: what to do next, who has registered, what users did, and the cluster. It reads only this node's state and history,
+//! so it works without a quorum.
+
+mod advice;
+mod chart;
+mod jobs;
+
+use super::cluster;
+use super::edit::Desk;
+use crate::page_error::PageError;
+use crate::view::{Page, render};
+use advice::Advice;
+use askama::Template;
+use axum::response::Response;
+use chart::{Chart, Share};
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::state::State;
+use passquorum_domain::state::daily_task::UserStatistics;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_reports::{Calendar, Day, DayCount, Period};
+use passquorum_sites_engine::people::permission::Permission;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+const DAYS: u16 = 30;
+/// How long the page waits for the history. Operators need the rest of it most when something is broken.
+const PATIENCE: Duration = Duration::from_secs(3);
+
+#[derive(Template)]
+#[template(path = "admin/dashboard.html")]
+struct DashboardPage {
+    page: Page,
+    part: &'static str,
+    /// The served users and the allowance, if there are more users than it covers.
+    beyond: Option<(u64, u64)>,
+    advice: Vec<Advice>,
+    jobs: Vec<(String, &'static str)>,
+    view: cluster::View,
+    /// None for an administrator who may see only some policies.
+    numbers: Option<Numbers>,
+}
+
+struct Numbers {
+    users: Option<Users>,
+    activity: Result<Activity, HistoryError>,
+}
+
+struct Users {
+    counted_at: String,
+    served: u64,
+    registered: Share,
+    methods: Vec<Share>,
+    allowance: Option<u64>,
+    trend: Option<Chart>,
+}
+
+struct Activity {
+    days: BTreeMap<Day, DayCount>,
+    charts: [Chart; 4],
+    last_backup: Option<Timestamp>,
+}
+
+pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
+    let (ports, page) = (&desk.app.ports, desk.page("Dashboard")?);
+    let state = ports.consensus.local();
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let (mut numbers, mut advice) = (None, Vec::new());
+    if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| desk.rights.permit(one, None)) {
+        let late = || HistoryError("the history does not answer in time".to_owned());
+        let activity =
+            tokio::time::timeout(PATIENCE, activity(&desk, config)).await.unwrap_or_else(|_| Err(late()));
+        let last_backup = activity.as_ref().ok().map(|activity| activity.last_backup);
+        advice = advice::of(&state, config, ports.now(), last_backup);
+        advice.retain(|advice| page.opens(advice.link));
+        numbers = Some(Numbers {
+            users: state.statistics().map(|counted| users(&state, config, counted)),
+            activity,
+        });
+    }
+    let served = state.statistics().map(UserStatistics::served);
+    let beyond =
+        served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
+    let jobs = jobs::of(config, &page);
+    render(&DashboardPage {
+        page,
+        part: "/admin/",
+        beyond,
+        advice,
+        jobs,
+        view: cluster::present(&desk),
+        numbers,
+    })
+}
+
+async fn activity(desk: &Desk, config: &RealmConfig) -> Result<Activity, HistoryError> {
+    let (history, calendar) = (&*desk.app.ports.history, Calendar::of(config));
+    let period = Period::ending(calendar.day(desk.app.ports.now()), DAYS);
+    let days = passquorum_reports::by_day(history, calendar, period).await?;
+    let chart = |title, number: fn(&DayCount) -> u64| {
+        Chart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
+    };
+    let charts = [
+        chart("Passwords reset or changed", |count| count.passwords),
+        chart("Unlocks", |count| count.unlocks),
+        chart("Wrong attempts and failures", |count| count.failures),
+        chart("Failed mails", |count| count.failed_mails),
+    ];
+    Ok(Activity {
+        days,
+        charts,
+        last_backup: passquorum_reports::last_backup(history, calendar, period).await?,
+    })
+}
+
+fn users(state: &State, config: &RealmConfig, counted: &UserStatistics) -> Users {
+    let (calendar, served) = (Calendar::of(config), counted.served());
+    let having = |kind| {
+        let usable = state.all_credentials().filter(|(_, one)| one.kind == kind && one.is_usable());
+        usable.map(|(subject, _)| subject).collect::<BTreeSet<_>>().len() as u64
+    };
+    let questions = counted.with_questions.map(|users| Share::new("Security questions", users, served));
+    let credentials = CredentialKind::ALL.map(|kind| Share::new(kind, having(kind), served));
+    let allowance = config.general.reports.allowance;
+    let trend: Vec<_> = counted.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
+    Users {
+        counted_at: format!("{} {calendar}", calendar.time(counted.counted_at)),
+        served,
+        registered: Share::new(
+            "Registered",
+            counted.policies.iter().map(|policy| policy.registered).sum(),
+            served,
+        ),
+        methods: questions.into_iter().chain(credentials).collect(),
+        allowance,
+        trend: (trend.len() > 1).then(|| Chart::new("Managed users", trend, allowance)),
+    }
+}

@@ -1,0 +1,71 @@
+//! What an administrator should do next. The cluster's own findings, such as a controller that does not enforce, stand beside it.
+
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::state::State;
+use passquorum_domain::types::time::{Span, Timestamp};
+
+const BACKUP_AGE: Span = Span::days(7);
+
+pub(super) struct Advice {
+    pub(super) what: String,
+    /// What to do, as the text of the link.
+    pub(super) remedy: &'static str,
+    pub(super) link: &'static str,
+}
+
+/// The most urgent first. `last_backup` is `None` if the history does not answer.
+pub(super) fn of(
+    state: &State,
+    config: &RealmConfig,
+    now: Timestamp,
+    last_backup: Option<Option<Timestamp>>,
+) -> Vec<Advice> {
+    let mut found = Vec::new();
+    let mut add = |what: String, remedy, link| found.push(Advice { what, remedy, link });
+    if let Some(trouble) =
+        state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)
+    {
+        add(format!("Mails are waiting: {trouble}."), "Look at the queue", "/admin/mail/queue");
+    }
+    for status in state.webhooks() {
+        if let Some(failure) = status.progress.trouble() {
+            add(
+                format!("{} gets no records: {}.", status.webhook.name, failure.fault),
+                "Look at the webhooks",
+                "/admin/webhooks",
+            );
+        }
+    }
+    if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > BACKUP_AGE)) {
+        let what = "No backup was made in the last 7 days. Run passquorum backup FILE on a voter.";
+        add(what.to_owned(), "See the voters", "/admin/nodes");
+    }
+    for policy in config.idle_policies(state.statistics()) {
+        add(format!("The policy {} serves nobody.", policy.name), "Look at the policies", "/admin/policies");
+    }
+    match config.general.mail.as_ref().map_or(0, |mail| mail.servers.len()) {
+        0 => add(
+            "Without a mail server, users are not told when their password is reset.".to_owned(),
+            "Add a mail server",
+            "/admin/mail",
+        ),
+        1 => add(
+            "Mail stops when the only mail server does.".to_owned(),
+            "Add a second mail server",
+            "/admin/mail",
+        ),
+        _ => {}
+    }
+    let counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
+    let lagging = counted.filter(|counted| counted.registered.saturating_mul(2) < counted.users);
+    for policy in lagging.filter_map(|counted| config.policy(counted.policy)) {
+        if policy.enforcement.registration.is_none() {
+            let what = format!(
+                "Most users of the policy {} have not registered, and it does not invite them.",
+                policy.name
+            );
+            add(what, "Turn on invitations in the policy", "/admin/policies");
+        }
+    }
+    found
+}

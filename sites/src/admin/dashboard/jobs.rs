@@ -1,0 +1,29 @@
+//! Links to the commonest jobs of an administrator.
+
+use crate::view::Page;
+use passquorum_domain::config::RealmConfig;
+
+/// The address and the label of each job that this administrator may do.
+pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str)> {
+    // With several policies the administrator has to choose one first.
+    let in_policy = |rest: &str| match config.policies.as_slice() {
+        [only] => format!("/admin/policies/{}{rest}", only.id),
+        _ => "/admin/policies".to_owned(),
+    };
+    let changes = [
+        (in_policy("#f-password-rules-length-min"), "Set the minimum password length"),
+        (in_policy("/questions"), "Add a security question"),
+        (in_policy("#f-helpdesk-tasks-reset-password"), "Let the helpdesk reset passwords"),
+        ("/admin/policies/new".to_owned(), "Add a policy for one group"),
+        ("/admin/roles".to_owned(), "Give a group a role"),
+        ("/admin/mail".to_owned(), "Set up and test mail"),
+        ("/admin/looks".to_owned(), "Change the logo"),
+        ("/admin/history".to_owned(), "Take back a change"),
+    ];
+    let questions = [
+        ("/admin/reports/show?report=must-register".to_owned(), "See who has not registered"),
+        ("/admin/reports/show?report=user-actions#name".to_owned(), "See what a user did"),
+    ];
+    let changes = changes.into_iter().filter(|_| page.rights.are_full());
+    changes.chain(questions).filter(|(address, _)| page.opens(address)).collect()
+}

@@ -1,0 +1,50 @@
+//! The form for mailed reports and for the allowance of users.
+
+use crate::admin::described;
+use crate::admin::edit::{Desk, Edit, Editor, Notice};
+use crate::admin::fields::Fields;
+use crate::admin::inputs::Section;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::response::Response;
+use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
+use passquorum_sites_engine::configuration::settings::reports::{ALLOWANCE, MAILED};
+
+pub(in crate::admin) const PATH: &str = "/admin/reports/settings";
+const AT: &str = "general.reports";
+
+pub(in crate::admin) fn editor(config: &RealmConfig) -> Editor {
+    let reports = &config.general.reports;
+    let when =
+        "The daily task Reports by mail sends them, every day unless you give it other days under General.";
+    Editor {
+        title: "Mailed reports and allowance".to_owned(),
+        part: super::PART,
+        action: PATH.to_owned(),
+        sections: vec![
+            Section::new("Reports by mail", when, described::inputs(AT, MAILED, reports)),
+            Section::new("Managed users", "", described::inputs(AT, ALLOWANCE, reports)),
+        ],
+        related: vec![(
+            "/admin/general#f-general-schedules-reports".to_owned(),
+            "Choose the days and the time".to_owned(),
+        )],
+        buttons: Vec::new(),
+    }
+}
+
+pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
+}
+
+pub(in crate::admin) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let config = desk.config().await?;
+    let mut fields = Fields::new(form);
+    let reports = described::read(&mut fields, AT, &[MAILED, ALLOWANCE].concat(), &config.general.reports);
+    let edit = Edit::new(
+        &mut fields,
+        ConfigChange::SetGeneral(GeneralSettings { reports, ..config.general.clone() }),
+    )?;
+    editor(&config).save(&desk, &fields, edit, |problems| problems).await
+}

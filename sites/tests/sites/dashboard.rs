@@ -1,0 +1,94 @@
+//! The first page of the Admin site: its numbers, its advice, and the allowance of users.
+
+use crate::daily_tasks::leader;
+use crate::fakes::World;
+use crate::notify::with_mail;
+use crate::reports::{busy_day, configure, reset_at};
+use crate::roles::{realm, signed_in};
+use crate::staff::administrator;
+use passquorum_domain::mail::Notices;
+use passquorum_domain::ports::Clock;
+use passquorum_domain::ports::history::Entry;
+use passquorum_domain::types::time::Span;
+use std::sync::atomic::Ordering;
+
+async fn count_next_day(world: &World) {
+    world.clock.forward(Span::days(1));
+    leader(world, 1).0.look().await;
+}
+
+async fn first_page(world: &World) -> String {
+    administrator(world).await.get("/admin/").await.html
+}
+
+#[tokio::test]
+async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table_for_its_charts() {
+    let world = busy_day().await;
+    assert!(first_page(&world).await.contains("Count the users now"));
+    count_next_day(&world).await;
+    let page = first_page(&world).await;
+    let cells = ["1", "1", "5", "0"].map(|count| format!("<td class=\"count\">{count}</td>")).concat();
+    for text in [
+        "66%</strong> 2 of 3 users have registered",
+        "Security questions</th><td class=\"count\">2</td>",
+        &format!("2026-09-21</th>{cells}"),
+        "Wrong attempts and failures by day, 2026-08-24 to 2026-09-22. The highest is 5.",
+    ] {
+        assert!(page.contains(text), "{text} is missing in {page}");
+    }
+    assert!(!page.to_lowercase().contains("alice"), "the dashboard names no user");
+}
+
+#[tokio::test]
+async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_its_charts() {
+    let world = World::raised();
+    let page = first_page(&world).await;
+    assert!(page.contains("No backup was made") && page.contains("Add a mail server"), "{page}");
+    with_mail(&world, Notices::default());
+    let backup = Entry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
+    world.history.older.lock().unwrap().push(backup);
+    let page = first_page(&world).await;
+    assert!(!page.contains("No backup was made") && page.contains("Add a second mail server"), "{page}");
+    world.clock.forward(Span::days(8));
+    assert!(first_page(&world).await.contains("No backup was made"));
+    world.history.is_down.store(true, Ordering::SeqCst);
+    let page = first_page(&world).await;
+    assert!(
+        page.contains("its disk is full") && page.contains("Watch the nodes") && !page.contains("No backup")
+    );
+}
+
+#[tokio::test]
+async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_one_count_a_day() {
+    const WARNING: &str = "The policies serve 4 users, and the allowance is 3. Nothing is blocked.";
+    let world = realm();
+    configure(&world, |general| general.reports.allowance = Some(3));
+    count_next_day(&world).await;
+    let page = first_page(&world).await;
+    assert!(
+        page.contains("of an allowance of 3") && !page.contains("Nothing is blocked"),
+        "two policies share them: {page}"
+    );
+    let staff = world.directory.user("bob").groups.first().unwrap().clone();
+    world.directory.edit("hilda", |user| user.groups.push(staff));
+    count_next_day(&world).await;
+    let mut root = administrator(&world).await;
+    root.get("/admin/").await;
+    root.submit("/admin/tasks/run", &[("task", "statistics")]).await;
+    leader(&world, 1).0.look().await;
+    let served: Vec<_> =
+        world.consensus.state().statistics().unwrap().trend.iter().map(|(_, served)| *served).collect();
+    assert_eq!(served, [3, 4]);
+    let page = first_page(&world).await;
+    assert!(page.contains(WARNING) && page.contains("Managed users by day"), "{page}");
+    let hers = signed_in(&world, "olga").await.get("/admin/").await.html;
+    assert!(hers.contains(WARNING) && !hers.contains("have registered"), "she sees only her own policy");
+}
+
+#[tokio::test]
+async fn a_realm_that_has_not_finished_its_upgrade_stores_the_count_as_the_release_before_does() {
+    let world = World::new();
+    count_next_day(&world).await;
+    let counted = serde_json::to_value(world.consensus.state().statistics().unwrap()).unwrap();
+    assert_eq!(counted.as_object().unwrap().len(), 5, "{counted}");
+}

@@ -1,0 +1,198 @@
+//! The reports: their rows, their filters, and who may read names.
+
+#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
+
+mod files;
+mod mailed;
+
+use crate::browser::{ANSWERS, Browser, Page, STEP, encode, register, start};
+use crate::fakes::{POLICY, World};
+use crate::helpdesk::{lock_out, operator};
+use crate::staff::{administrator, location};
+use http::StatusCode;
+use passquorum_domain::config::{ConfigChange, GeneralSettings, PersonalData};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::history::Entry;
+use passquorum_domain::ports::{Clock, Vault};
+use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc;
+
+const SHOW: &str = "/admin/reports/show";
+
+/// Alice resets her password. Bob locks himself out, and Hilda unlocks him.
+pub(crate) async fn busy_day() -> World {
+    let world = World::raised();
+    let sales = DistinguishedName::parse("CN=Burns\\, Bob,OU=North,OU=Sales,DC=example,DC=com").unwrap();
+    world.directory.edit("bob", |user| user.record.dn = sales);
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let mut alice = Browser::new(world.node("n1"));
+    start(&mut alice, "forgot-password", "alice").await;
+    alice.post(STEP, &ANSWERS).await;
+    alice.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
+    lock_out(&world, "bob", "Bob-0ld-Secret").await;
+    let mut hilda = operator(&world).await;
+    let page = hilda.post("/helpdesk/find", &[("name", "bob")]).await;
+    let (name, guid) = (page.hidden("name").unwrap(), page.hidden("guid").unwrap());
+    hilda.submit("/helpdesk/unlock", &[("name", &name), ("guid", &guid)]).await;
+    world
+}
+
+pub(crate) fn configure(world: &World, edit: impl FnOnce(&mut GeneralSettings)) {
+    let mut general = world.consensus.state().config().unwrap().general.clone();
+    edit(&mut general);
+    world.consensus.configure(ConfigChange::SetGeneral(general));
+}
+
+/// A reset of Alice from before the window.
+pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> Entry {
+    let alice = world.vault.keyed_hash(Purpose::Subject, &[1; 16]).unwrap();
+    Entry {
+        seq: 0,
+        at,
+        event: "password.reset".to_owned(),
+        outcome: EventOutcome::Success,
+        actor: Actor::User(alice),
+        subject: Some(alice),
+        text: "Password reset: Done".to_owned(),
+        note: Some(note.to_owned()),
+        previous: [0; 32],
+        hash: [0; 32],
+    }
+}
+
+/// The cells of a report's rows.
+fn rows(page: &Page) -> Vec<Vec<String>> {
+    assert_eq!(page.status, StatusCode::OK, "{}", page.html);
+    let cell = |rest: &str| rest.split_once('>').unwrap().1.split("</td>").next().unwrap().to_owned();
+    let cells = |row: &str| row.split("<td").skip(1).map(cell).collect::<Vec<_>>();
+    page.html.split("<tr>").map(cells).filter(|cells| !cells.is_empty()).collect()
+}
+
+async fn column(browser: &mut Browser, query: &str, place: usize) -> Vec<String> {
+    rows(&browser.get(&format!("{SHOW}?report={query}")).await)
+        .into_iter()
+        .map(|row| row[place].clone())
+        .collect()
+}
+
+#[tokio::test]
+async fn each_report_names_the_users_that_it_is_about() {
+    let world = busy_day().await;
+    let soon = world.clock.now().plus(Span::days(3));
+    world.directory.edit("bob", |user| user.password_expires = Some(soon));
+    world.directory.edit("root", |user| user.password_expires = Some(soon.plus(Span::days(40))));
+    world.directory.edit("olga", |user| user.password_expires = Some(soon));
+    let mut root = administrator(&world).await;
+    let mut report = async |name: &str| rows(&root.get(&format!("{SHOW}?report={name}")).await);
+    assert_eq!(report("policies").await, [["Everyone", "3", "2", "0", "1"]]);
+    assert_eq!(
+        report("must-register").await,
+        [["EXAMPLE\\root", "Everyone", "Must register", "OU=Users,DC=example,DC=com"]]
+    );
+    assert_eq!(report("served-users").await[3][..3], ["EXAMPLE\\olga", "", "No policy serves the user"]);
+    let registered: Vec<_> = report("registrations").await.into_iter().map(|row| row[1].clone()).collect();
+    assert_eq!(registered, ["EXAMPLE\\bob", "EXAMPLE\\alice"]);
+    let helped = report("helpdesk-actions").await;
+    assert_eq!(helped[0][1..5], ["EXAMPLE\\bob", "Self-service unlocked", "success", "EXAMPLE\\hilda"]);
+    assert_eq!(report("operators").await[0][..5], ["EXAMPLE\\hilda", "1", "0", "1", "0"]);
+    assert_eq!(report("most-helped").await[0][..5], ["EXAMPLE\\bob", "1", "0", "1", "0"]);
+    let locked = report("most-locked").await;
+    assert_eq!((locked.len(), &locked[0][..3]), (1, &["EXAMPLE\\bob", "1", "5"].map(str::to_owned)[..]));
+    let expiring: Vec<_> = report("expiring-passwords").await.into_iter().map(|row| row[1].clone()).collect();
+    assert_eq!(expiring, ["EXAMPLE\\bob"], "Rita's expires later, and no policy serves Olga");
+    let actions = report("user-actions").await;
+    let reset = actions.iter().find(|row| row[2] == "Password reset: Done").unwrap();
+    assert!(
+        reset[1] == "EXAMPLE\\alice" && reset[5].contains("alice"),
+        "the note comes from the ticket's opening: {reset:?}"
+    );
+    assert!(actions.iter().all(|row| row[3] != "begun"), "one row for each thing that happened");
+    let read =
+        world.consensus.state().audit().filter(|record| record.event == AuditEvent::ReportRead).count();
+    assert_eq!(read, 10);
+}
+
+#[tokio::test]
+async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_address() {
+    let world = busy_day().await;
+    let mut root = administrator(&world).await;
+    let in_sales = format!("registrations&unit={}", encode("ou=sales, dc=example, dc=com"));
+    assert_eq!(column(&mut root, &in_sales, 1).await, ["EXAMPLE\\bob"]);
+    assert_eq!(column(&mut root, &format!("served-users&policy={POLICY}"), 0).await.len(), 3);
+    assert!(column(&mut root, &format!("registrations&domain={POLICY}"), 0).await.is_empty());
+    let sent = root.submit(SHOW, &[("report", "user-actions"), ("name", "Alice@example.com")]).await;
+    assert!(location(&sent).contains("person=") && !location(&sent).to_lowercase().contains("alice"));
+    let hers = rows(&root.get(location(&sent)).await);
+    assert!(hers.len() > 2 && hers.iter().all(|row| row[1] == "EXAMPLE\\alice"), "{hers:?}");
+    for (field, value, says) in [
+        ("name", "nobody", "No user has this name"),
+        ("from", "31.03.2026", "From: write a date as year, month and day"),
+        ("to", "2001-01-01", "The period ends before it begins"),
+        ("unit", "Sales", "OU: write the whole distinguished name"),
+        ("person", "é0", "the address names no user"),
+    ] {
+        let page = root.submit(SHOW, &[("report", "user-actions"), (field, value)]).await;
+        assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{field}");
+        assert!(page.html.contains(says), "{field}: {}", page.html);
+    }
+}
+
+#[tokio::test]
+async fn days_are_those_of_the_realms_clock_and_a_long_history_is_read_to_its_end() {
+    let world = World::raised();
+    configure(&world, |general| general.daily_tasks = "03:00+02:00".parse().unwrap());
+    let at = |text| utc::parse(text).unwrap();
+    let mut older = vec![
+        reset_at(&world, at("2026-03-01T21:59:59Z"), "before"),
+        reset_at(&world, at("2026-03-01T22:00:00Z"), "first"),
+    ];
+    older.extend(vec![reset_at(&world, at("2026-03-02T21:59:59Z"), "later"); 5_200]);
+    older.push(reset_at(&world, at("2026-03-02T22:00:00Z"), "after"));
+    *world.history.older.lock().unwrap() = older;
+    let mut root = administrator(&world).await;
+    let day = format!("{SHOW}?report=user-actions&from=2026-03-02&to=2026-03-02");
+    let first = root.get(&day).await;
+    assert!(first.html.contains("Time (UTC+02:00)") && first.html.contains("Next page"), "{}", first.html);
+    assert_eq!((rows(&first).len(), rows(&first)[0][0].as_str()), (200, "2026-03-02 23:59:59"));
+    let last = root.get(&format!("{day}&page=26")).await;
+    assert!(last.html.contains("Rows 5201 to 5201") && !last.html.contains("Next page"));
+    assert_eq!((rows(&last)[0][0].as_str(), rows(&last)[0][5].as_str()), ("2026-03-02 00:00:00", "first"));
+}
+
+#[tokio::test]
+async fn a_user_who_has_left_keeps_a_name_in_the_history_and_is_no_longer_listed() {
+    let world = busy_day().await;
+    let mut root = administrator(&world).await;
+    assert_eq!(column(&mut root, "served-users", 0).await.len(), 5);
+    world.directory.remove("bob");
+    world.clock.forward(Span::minutes(1));
+    assert_eq!(column(&mut root, "served-users", 0).await.len(), 5, "the census is young");
+    let page = root.post(SHOW, &[("report", "served-users"), ("as", "fresh")]).await;
+    assert_eq!(rows(&page).len(), 4);
+    let page = root.post(SHOW, &[("report", "most-locked"), ("name", "BOB")]).await;
+    assert_eq!(rows(&page)[0][0], "EXAMPLE\\bob");
+}
+
+#[tokio::test]
+async fn names_are_masked_and_notes_left_out_as_the_realm_says() {
+    let world = busy_day().await;
+    configure(&world, |general| general.personal_data = PersonalData::Hidden);
+    let mut root = administrator(&world).await;
+    let helped = rows(&root.get(&format!("{SHOW}?report=helpdesk-actions")).await);
+    assert_eq!(helped[0][1..], ["EXAMPLE\\b**", "Self-service unlocked", "success", "EXAMPLE\\h****", ""]);
+}
+
+#[tokio::test]
+async fn a_history_that_fails_is_named_and_shows_no_empty_report() {
+    let world = World::raised();
+    let mut root = administrator(&world).await;
+    world.history.is_down.store(true, std::sync::atomic::Ordering::SeqCst);
+    let page = root.get(&format!("{SHOW}?report=must-register")).await;
+    assert!(
+        page.status == StatusCode::BAD_GATEWAY && page.html.contains("PQ-HISTORY-UNAVAILABLE"),
+        "{}",
+        page.html
+    );
+}
