@@ -13,4 +13,3 @@ pub(crate) mod documents;
 
 mod discover;
 mod join_client;
-mod starter;

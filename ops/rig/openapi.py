@@ -755,6 +755,8 @@ class Recipes:
     def rebuildMirror(self):
         self.get("rebuildMirror", [204, 404])
 
+    def makeSetupLink(self): self.get("makeSetupLink", [404])
+
     def runDailyTask(self):
         self.get("runDailyTask", [202], body={"task": "statistics"})
         self.get("runDailyTask", [404], body={"task": "registration", "domain": "NOWHERE"})

@@ -46,6 +46,7 @@ mod roles;
 mod scope_form;
 mod scripts;
 mod search;
+mod setup;
 mod tasks;
 pub(crate) mod token_register;
 mod tokens;
@@ -62,6 +63,7 @@ use axum::extract::State;
 use axum::routing;
 use http::Method;
 use passquorum_domain::state::audit::Site;
+use passquorum_sites_engine::configuration::setup::PATH as SETUP;
 use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
@@ -108,6 +110,10 @@ pub const ROUTES: &[Route] = &[
     Route::open(Method::GET, "/admin/sign-in/openid/{issuer}", || routing::get(staff::openid::leave)),
     Route::open(Method::POST, "/admin/sign-in/openid", || routing::post(staff::openid::arrive)),
     Route::open(Method::GET, "/admin/sign-in/kerberos", || routing::get(staff::kerberos::sign_in)),
+    Route::open(Method::GET, SETUP, || routing::get(setup::show)),
+    Route::open(Method::POST, SETUP, || routing::post(setup::submit)),
+    Route::get(setup::finish::PATH, || routing::get(setup::finish::show)).takes(Permission::Administer),
+    Route::post(setup::finish::PATH, || routing::post(setup::finish::check)).takes(Permission::Administer),
     Route::post("/admin/sign-out", || {
         routing::post(|State(app): State<App>, visit: Visit, Checked(form): Checked| {
             staff::sign_out(app, visit, form, Site::Admin)

@@ -37,6 +37,7 @@ mod request;
 mod rights;
 mod runs;
 mod scripts;
+mod setup;
 mod sign_out;
 mod status;
 mod tasks;
@@ -171,6 +172,7 @@ pub const ROUTES: &[Route] = &[
     route(Method::GET, "/api/v1/tasks", READ, SMALL, || routing::get(tasks::show)),
     route(Method::POST, "/api/v1/tasks/run", CONFIGURE, SMALL, || routing::post(tasks::run)),
     route(Method::GET, "/api/v1/scripts/runs", CONFIGURE, SMALL, || routing::get(scripts::runs)),
+    route(Method::POST, "/api/v1/setup-link", CONFIGURE, SMALL, || routing::post(setup::link)),
     route(Method::POST, "/api/v1/drills", NODES, SMALL, || routing::post(drills::record)),
     route(Method::POST, "/api/v1/users/explain", PROFILES, SMALL, || routing::post(users::why)),
     route(Method::GET, "/api/v1/users/count", PROFILES, SMALL, || routing::get(profiles::count_users)),

@@ -40,7 +40,7 @@ use watch::Watch;
 /// Who may call a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Access {
-    /// Anyone: the sign-in itself.
+    /// Anyone: the sign-in itself, and the set-up, which has a guard of its own.
     Open,
     /// Users who are signed in on the site.
     SignedIn,

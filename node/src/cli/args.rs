@@ -27,8 +27,8 @@ pub use backup::{
 };
 pub use breaches::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
 pub use directory::{
-    AccountArgs, AccountName, CheckArgs, DelegateArgs, DelegationForm, DirectoryCommand, MirrorCommand,
-    PointsCommand, PushTo, RemovePointArgs,
+    AccountArgs, CheckArgs, DelegateArgs, DelegationForm, DirectoryCommand, MirrorCommand, PointsCommand,
+    PushTo, RemovePointArgs,
 };
 pub use drill::{DrillArgs, DrillName};
 pub use factors::{FactorsCommand, SetSecretArgs};

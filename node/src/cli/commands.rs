@@ -166,7 +166,7 @@ async fn dispatch(cli: Cli) -> Exit {
         Command::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         Command::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
         Command::Workflows(command) => return ended(workflows::run(command).await),
-        Command::Access(command) => first_steps::set_access(command).await,
+        Command::Access(command) => first_steps::access(command).await,
         Command::Backup(args) => backup::run(args).await,
         Command::Restore(args) => restore::run(args).await,
         Command::Recover(args) => recover::run(&args).await,

@@ -3,10 +3,10 @@
 //! An example of settings names its file in the first line: `[cluster]    # node.toml`.
 
 use crate::cli::args::Cli;
-use crate::cli::starter;
 use crate::config::{NodeConfig, file};
 use crate::config_tree::{self, Tree};
 use crate::host::data_dir::DataDir;
+use crate::host::env::SystemEntropy;
 use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
@@ -15,6 +15,7 @@ use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
+use passquorum_sites_engine::configuration::starter;
 use std::fs;
 use std::path::Path;
 use toml::Value;
@@ -116,7 +117,7 @@ fn realm() -> RealmConfig {
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,
     });
-    realm.policies.push(starter::policy("Everyone", scope));
+    realm.policies.push(starter::policy("Everyone", scope), &SystemEntropy);
     realm
 }
 

@@ -1,6 +1,7 @@
 //! Changes to the configuration, the checks before them, and their history.
 
 pub mod bundles;
+pub mod delegation;
 pub mod editing;
 pub mod history;
 pub mod legacy;
@@ -9,3 +10,5 @@ pub mod scripts;
 pub mod sealed_passwords;
 pub mod service_secrets;
 pub mod settings;
+pub mod setup;
+pub mod starter;

@@ -17,7 +17,7 @@ pub(crate) const DRAIN_LIMIT: usize = 8 * 1024 * 1024;
 /// The maximum size of a form that is sent to this URL, in bytes.
 pub(crate) fn form_limit(address: &Uri) -> usize {
     let path = address.path();
-    let is_signed_in = path.starts_with("/admin/") && path != "/admin/sign-in";
+    let is_signed_in = path.starts_with("/admin/") && !["/admin/sign-in", "/admin/setup"].contains(&path);
     if is_signed_in { ADMIN_FORM_LIMIT } else { FORM_LIMIT }
 }
 

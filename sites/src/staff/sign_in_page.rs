@@ -11,6 +11,7 @@ use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::configuration::setup;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::{Problems, Wrong};
 use passquorum_sites_engine::locale::{Key, text};
@@ -32,6 +33,8 @@ pub(super) struct SignInPage {
     is_single_sign_on_only: bool,
     /// Whether a signed-in user was sent here for a fresh proof.
     is_again: bool,
+    /// Whether the realm has no administrators yet.
+    needs_setup: bool,
 }
 
 impl SignInPage {
@@ -60,6 +63,7 @@ impl SignInPage {
             has_passkeys: settings.staff.passkeys,
             is_single_sign_on_only: settings.staff.single_sign_on_only,
             is_again: page.signed_in.is_some() && return_path(visit, site).is_some(),
+            needs_setup: site == Site::Admin && config.as_deref().is_some_and(setup::is_open),
             page,
         })
     }

@@ -37,7 +37,7 @@ pub(crate) use services::FakeServices;
 use bundles::FakeBundles;
 use directory::OneDomain;
 use host::{NoVault, RealEntropy};
-use passquorum_domain::config::ConfigChange;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
@@ -79,6 +79,10 @@ pub(crate) struct World {
 
 impl World {
     pub(crate) fn new() -> Self {
+        Self::with(config())
+    }
+
+    pub(crate) fn with(config: RealmConfig) -> Self {
         let at = Timestamp(1_790_000_000_000);
         let mut state = State::default();
         let create = CreateRealm {
@@ -92,7 +96,7 @@ impl World {
                 wrap_key: [0; 32],
             },
             wrap: KeyWrap { generation: 1, wrapped: Blob::from(&b""[..]) },
-            config: config(),
+            config,
         };
         let request = RequestId::Internal(Uuid::from_u128(1));
         let action = Action::CreateRealm(Box::new(create));

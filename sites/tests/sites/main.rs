@@ -50,6 +50,7 @@ mod roles;
 mod script_runs;
 mod services;
 mod settings_search;
+mod setup;
 mod shared_activities;
 mod sign_in;
 mod staff;

@@ -8,6 +8,8 @@ use clap::{Args, Subcommand};
 pub enum AccessCommand {
     /// Replace the groups whose members may use a site.
     Set(AccessArgs),
+    /// Print a one-time link to the set-up in the browser, for a realm that has no administrators yet.
+    Link(Local),
 }
 
 /// `access set`.

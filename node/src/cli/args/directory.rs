@@ -3,6 +3,7 @@
 use super::{Local, Output};
 use clap::{Args, Subcommand, ValueEnum};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_sites_engine::configuration::delegation::AccountName;
 
 /// `directory`.
 #[derive(Debug, Subcommand)]
@@ -49,7 +50,7 @@ pub struct DelegateArgs {
     #[arg(long)]
     pub form: DelegationForm,
     /// The access account, by its sAMAccountName; for dsacls with the domain, such as CORP\svc-sspr.
-    #[arg(long, value_parser = account)]
+    #[arg(long)]
     pub account: AccountName,
     /// An OU whose users the realm serves; may be given again.
     #[arg(long, value_name = "DN", value_parser = dn, required = true)]
@@ -81,30 +82,6 @@ pub enum DelegationForm {
     SambaTool,
     /// A batch file for Windows.
     Dsacls,
-}
-
-/// An account's name, with or without its domain. It has only characters that no shell, filter or list reads as more.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AccountName {
-    /// The domain's short name.
-    pub domain: Option<String>,
-    /// The sAMAccountName.
-    pub name: String,
-}
-
-fn account(text: &str) -> Result<AccountName, String> {
-    let (domain, name) = match text.split_once('\\') {
-        Some((domain, name)) => (Some(domain), name),
-        None => (None, text),
-    };
-    let is_plain = |part: &str| {
-        let plain = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.' | '$');
-        !part.is_empty() && !part.starts_with('-') && part.chars().all(plain)
-    };
-    if !is_plain(name) || !domain.is_none_or(is_plain) {
-        return Err("use NAME or DOMAIN\\NAME, of letters, digits and - _ . $".to_owned());
-    }
-    Ok(AccountName { domain: domain.map(str::to_owned), name: name.to_owned() })
 }
 
 fn attribute(text: &str) -> Result<String, String> {

@@ -4,16 +4,16 @@
 //! `set-account` changes the account in one step. The node tries the new account at a domain controller before it
 //! proposes the change, and keeps serving meanwhile.
 
-mod delegation;
 mod legacy;
 mod rights;
 
 use super::connection::read_password;
 use super::{Failure, answer, connection_of, data_dir};
-use crate::cli::args::{AccountArgs, DirectoryCommand};
+use crate::cli::args::{AccountArgs, DelegateArgs, DelegationForm, DirectoryCommand, PushTo};
 use crate::cli::client::Client;
 use http::{Method, header};
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
+use passquorum_sites_engine::configuration::delegation::{Delegation, Push};
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
@@ -22,12 +22,24 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), Failure> {
     match command {
         DirectoryCommand::SetAccount(args) => set_account(args).await,
         DirectoryCommand::Check(args) => rights::check(args).await,
-        DirectoryCommand::Delegate(args) => {
-            answer(delegation::script(&args).map_err(Failure::usage)?.trim_end())
-        }
+        DirectoryCommand::Delegate(args) => delegate(args),
         DirectoryCommand::Points(command) => legacy::points(command).await,
         DirectoryCommand::Mirror(command) => legacy::mirror(command).await,
     }
+}
+
+fn delegate(args: DelegateArgs) -> Result<(), Failure> {
+    let DelegateArgs { form, account, ou, attribute, container, push } = args;
+    let push = push.map(|to| match to {
+        PushTo::Controllers => Push::Changes,
+        PushTo::ReadOnlyToo => Push::Passwords,
+    });
+    let delegation = Delegation { account, ous: ou, attribute, containers: container, push };
+    let script = match form {
+        DelegationForm::SambaTool => delegation.samba_tool(),
+        DelegationForm::Dsacls => delegation.dsacls().map_err(Failure::usage)?,
+    };
+    answer(script.trim_end())
 }
 
 async fn set_account(args: AccountArgs) -> Result<(), Failure> {

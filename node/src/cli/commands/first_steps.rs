@@ -4,10 +4,11 @@
 use super::{Failure, answer, connection_of, data_dir};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::Client;
-use crate::cli::starter;
+use crate::host::env::SystemEntropy;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_sites_engine::configuration::starter;
 
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use serde_json::{Value, json};
@@ -27,13 +28,24 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let mut policy = starter::policy(&name, scope);
+    let mut policy = starter::policy(&name, scope, &SystemEntropy);
     let helpers = names("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpers.map(|group| RoleScope { connection, group }).collect();
     change(&client, &config, ConfigChange::PutPolicy(Box::new(policy))).await
 }
 
-pub(super) async fn set_access(AccessCommand::Set(args): AccessCommand) -> Result<(), Failure> {
+pub(super) async fn access(command: AccessCommand) -> Result<(), Failure> {
+    match command {
+        AccessCommand::Set(args) => set_access(args).await,
+        AccessCommand::Link(local) => {
+            let made: Value =
+                Client::of(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
+            answer(made.get("link").and_then(Value::as_str).unwrap_or_default())
+        }
+    }
+}
+
+async fn set_access(args: AccessArgs) -> Result<(), Failure> {
     let AccessArgs { local, site, alias, groups, role, policies } = args;
     if site == SiteRole::Helpdesk && role != AdminRoleName::Full {
         return Err(Failure::usage("--role applies to the Admin site only"));

@@ -15,6 +15,7 @@ use passquorum_domain::ports::{Clock as _, Consensus as _, Upgrades as _, fresh_
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::RequestId;
+use passquorum_sites_engine::configuration::setup;
 use std::path::Path;
 use zeroize::Zeroizing;
 
@@ -22,9 +23,14 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
     let config = join::settings(&args.node)?;
     let authority = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
     let authority = authority.map(|(certificate, key)| bring(certificate, key)).transpose()?;
-    found(&config, RealmConfig::empty(), authority).await?;
+    let keyring = found(&config, RealmConfig::empty(), authority).await?;
+    let link =
+        setup::link(&keyring, config.site_url.as_str(), RealmConfig::empty().revision, SystemClock.now())?;
     let start = config.data.start_command();
     answer(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
+    answer(&format!(
+        "then set the realm up in a browser, with this link that works once and for a day: {link}"
+    ))?;
     answer("then create a token for each further node: passquorum token create --role voter")
 }
 

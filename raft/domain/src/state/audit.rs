@@ -267,6 +267,8 @@ pub enum AuditEvent {
     },
     /// An administrator made this record to test a webhook.
     WebhookTested(WebhookId),
+    /// An operator made another link to the set-up in the browser.
+    SetupLinkMade,
 }
 
 /// What is done to many profiles.
@@ -306,6 +308,7 @@ impl AuditEvent {
             | Self::ChallengeAnswered
             | Self::ChallengeRefused
             | Self::ReportRead
+            | Self::SetupLinkMade
             | Self::PersonErased
             | Self::HistoryMoved
             | Self::HistoryImported { .. }

@@ -169,6 +169,7 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::ComputerReinstated => "Computer reinstated for offline reset".to_owned(),
         AuditEvent::ChallengeAnswered => "Response for an offline reset given".to_owned(),
         AuditEvent::ChallengeRefused => "Response for an offline reset refused".to_owned(),
+        AuditEvent::SetupLinkMade => "Link to the set-up created".to_owned(),
         AuditEvent::ReportRead => "Report read".to_owned(),
         AuditEvent::PersonErased => "Personal data erased from the history".to_owned(),
         AuditEvent::HistoryMoved => "History copied to another database".to_owned(),

@@ -88,6 +88,8 @@ pub enum SealedCookie {
     Operator,
     /// The user in the address of a page of the Helpdesk site. Never a cookie.
     Bookmark,
+    /// The browser that has used the link of the set-up.
+    Setup,
 }
 
 impl SealedCookie {
@@ -105,6 +107,7 @@ impl SealedCookie {
             Self::Found => "__Host-pq-found",
             Self::Operator => "__Host-pq-operator",
             Self::Bookmark => "__Host-pq-bookmark",
+            Self::Setup => "__Host-pq-setup",
         }
     }
 
@@ -114,7 +117,7 @@ impl SealedCookie {
             Self::Progress => PADDED,
             Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => 2_800,
             Self::SignIn => 2_200,
-            Self::Bookmark => 140,
+            Self::Bookmark | Self::Setup => 140,
             Self::Verified => 600,
             Self::Shown | Self::Asking | Self::Found => 1_100,
         }

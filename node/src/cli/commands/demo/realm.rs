@@ -2,7 +2,6 @@
 //! Password works at once.
 
 use crate::cli::commands::Failure;
-use crate::cli::starter;
 use crate::host::env::SystemEntropy;
 use crate::keys::keyring::Keyring;
 use passquorum_ad_sync::demo::{self, DemoDirectory, Seed};
@@ -17,6 +16,7 @@ use passquorum_domain::ports::{Directory as _, Entropy as _, Found, fresh_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites::Registered;
+use passquorum_sites_engine::configuration::starter;
 use secrecy::ExposeSecret as _;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -80,7 +80,7 @@ pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), Failure> {
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let policy = starter::policy("Everyone", everyone);
+    let policy = starter::policy("Everyone", everyone, &SystemEntropy);
     let group = |dn: &str| {
         Ok::<_, Failure>(RoleScope { connection: connection.id, group: DistinguishedName::parse(dn)? })
     };

@@ -147,6 +147,7 @@ impl AuditEvent {
             Self::PointRemoved => "mirror.remove-point",
             Self::MirrorRebuilt => "mirror.rebuild",
             Self::RealmCreated => "realm.create",
+            Self::SetupLinkMade => "realm.setup-link",
             Self::RealmRestored { .. } => "realm.restore",
             Self::RealmRecovered { .. } => "realm.recover",
             Self::LevelRaised(_) => "realm.upgrade",

@@ -54,6 +54,7 @@ impl AuditEvent {
             | Self::ComputerRevoked
             | Self::ComputerReinstated
             | Self::ReportRead
+            | Self::SetupLinkMade
             | Self::PersonErased
             | Self::HistoryMoved
             | Self::HistoryImported { .. }

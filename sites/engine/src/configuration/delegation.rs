@@ -1,4 +1,4 @@
-//! `directory delegate`: a script that grants the access account the rights that it needs, and no more. This file
+//! A script that grants the access account the rights that it needs, and no more. This file
 //! only writes text; it contacts no server and runs nothing.
 //!
 //! On users below each OU: the extended right *Reset Password*, read and write of four attributes, and read of four
@@ -6,7 +6,6 @@
 //! service connection points, and write existing ones. To push changes: the extended rights for that on the domain.
 //! Running the script twice changes nothing more. The script looks up the ids of the attributes.
 
-use crate::cli::args::{DelegateArgs, DelegationForm, PushTo};
 use passquorum_domain::directory::DistinguishedName;
 
 const RESET_PASSWORD: &str = "00299570-246d-11d0-a768-00aa006e0529";
@@ -24,14 +23,69 @@ const SYNCHRONIZE: (&str, &str) = ("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2", "Repl
 const SYNCHRONIZE_SECRETS: (&str, &str) =
     ("1131f6ae-9c07-11d1-f79f-00c04fc2dcd2", "Read Only Replication Secret Synchronization");
 
-pub(super) fn script(args: &DelegateArgs) -> Result<String, String> {
-    let mut attributes = vec!["lockoutTime", "pwdLastSet", "userAccountControl"];
-    if !attributes.contains(&args.attribute.as_str()) {
-        attributes.push(&args.attribute);
+/// An account's name, with or without its domain. It has only characters that no shell, filter or list reads as more.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AccountName {
+    /// The domain's short name.
+    domain: Option<String>,
+    /// The sAMAccountName.
+    name: String,
+}
+
+impl std::str::FromStr for AccountName {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let (domain, name) = match text.split_once('\\') {
+            Some((domain, name)) => (Some(domain), name),
+            None => (None, text),
+        };
+        let is_plain = |part: &str| {
+            let plain = |c: char| c.is_alphanumeric() || matches!(c, '-' | '_' | '.' | '$');
+            !part.is_empty() && !part.starts_with('-') && part.chars().all(plain)
+        };
+        if !is_plain(name) || !domain.is_none_or(is_plain) {
+            return Err("use NAME or DOMAIN\\NAME, of letters, digits and - _ . $".to_owned());
+        }
+        Ok(Self { domain: domain.map(str::to_owned), name: name.to_owned() })
     }
-    match args.form {
-        DelegationForm::SambaTool => Ok(samba_tool(args, &attributes)),
-        DelegationForm::Dsacls => dsacls(args, &attributes),
+}
+
+/// What the access account may push to other domain controllers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Push {
+    Changes,
+    /// Also passwords, to read-only controllers.
+    Passwords,
+}
+
+pub struct Delegation {
+    pub account: AccountName,
+    pub ous: Vec<DistinguishedName>,
+    /// The attribute for profiles. The caller has checked that it is an LDAP name.
+    pub attribute: String,
+    /// Where service connection points are made.
+    pub containers: Vec<DistinguishedName>,
+    pub push: Option<Push>,
+}
+
+impl Delegation {
+    /// The shell script for Samba.
+    pub fn samba_tool(&self) -> String {
+        samba_tool(self, &self.attributes())
+    }
+
+    /// The batch file for Windows.
+    pub fn dsacls(&self) -> Result<String, String> {
+        dsacls(self, &self.attributes())
+    }
+
+    fn attributes(&self) -> Vec<&str> {
+        let mut attributes = vec!["lockoutTime", "pwdLastSet", "userAccountControl"];
+        if !attributes.contains(&self.attribute.as_str()) {
+            attributes.push(&self.attribute);
+        }
+        attributes
     }
 }
 
@@ -40,9 +94,9 @@ fn domain(dn: &DistinguishedName) -> Result<String, String> {
 }
 
 /// The domains of all OUs, without duplicates.
-fn domains(args: &DelegateArgs) -> Result<Vec<String>, String> {
+fn domains(wanted: &Delegation) -> Result<Vec<String>, String> {
     let mut found: Vec<String> = Vec::new();
-    for ou in &args.ou {
+    for ou in &wanted.ous {
         let domain = domain(ou)?;
         if !found.iter().any(|known| known.eq_ignore_ascii_case(&domain)) {
             found.push(domain);
@@ -53,7 +107,7 @@ fn domains(args: &DelegateArgs) -> Result<Vec<String>, String> {
 
 /// The script asks the domain controller for the names that belong to the domain: its base and the schema of its
 /// forest.
-fn samba_tool(args: &DelegateArgs, attributes: &[&str]) -> String {
+fn samba_tool(wanted: &Delegation, attributes: &[&str]) -> String {
     let mut out = format!(
         "#!/bin/sh\n\
          # Delegates to {account} what passquorum needs, and no more. Run it as an administrator of the domain:\n\
@@ -84,7 +138,7 @@ fn samba_tool(args: &DelegateArgs, attributes: &[&str]) -> String {
          }}\n\
          sid=$(find '(sAMAccountName={account})' objectSid \"$@\" -b \"$base\")\n\
          users=\"(OA;CIIO;CR;{RESET_PASSWORD};{USER};$sid)\"\n",
-        account = args.account.name,
+        account = wanted.account.name,
     );
     let read = READ.map(|name| (name, "RP"));
     for (attribute, rights) in attributes.iter().map(|name| (*name, "RPWP")).chain(read) {
@@ -92,27 +146,27 @@ fn samba_tool(args: &DelegateArgs, attributes: &[&str]) -> String {
             "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER};$sid)\"\n"
         ));
     }
-    for ou in &args.ou {
+    for ou in &wanted.ous {
         out.push_str(&format!("allow {} \"$users\" \"$@\"\n", shell(&ou.tidy())));
     }
     let settings = "CN=Password Settings Container,CN=System";
     out.push_str(&format!("allow \"{settings},$base\" \"(A;CI;LCRPLORC;;;$sid)\" \"$@\"\n"));
-    for container in &args.container {
+    for container in &wanted.containers {
         let place = shell(&container.tidy());
         out.push_str(&format!(
             "allow {place} \"(OA;;CCDC;{CONNECTION_POINT};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT};$sid)\" \"$@\"\n"
         ));
     }
-    for (right, _) in pushing(args) {
+    for (right, _) in pushing(wanted) {
         out.push_str(&format!("allow \"$base\" \"(OA;;CR;{right};;$sid)\" \"$@\"\n"));
     }
     out
 }
 
 /// The extended rights to push changes, by id and by name.
-fn pushing(args: &DelegateArgs) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let changes = args.push.is_some().then_some(SYNCHRONIZE);
-    changes.into_iter().chain((args.push == Some(PushTo::ReadOnlyToo)).then_some(SYNCHRONIZE_SECRETS))
+fn pushing(wanted: &Delegation) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let changes = wanted.push.is_some().then_some(SYNCHRONIZE);
+    changes.into_iter().chain((wanted.push == Some(Push::Passwords)).then_some(SYNCHRONIZE_SECRETS))
 }
 
 /// Quotes a text as one word for a POSIX shell.
@@ -120,11 +174,11 @@ fn shell(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-fn dsacls(args: &DelegateArgs, attributes: &[&str]) -> Result<String, String> {
-    let Some(domain) = &args.account.domain else {
+fn dsacls(wanted: &Delegation, attributes: &[&str]) -> Result<String, String> {
+    let Some(domain) = &wanted.account.domain else {
         return Err("dsacls needs the account with its domain, such as CORP\\svc-sspr".to_owned());
     };
-    let whom = format!("{domain}\\{}", args.account.name);
+    let whom = format!("{domain}\\{}", wanted.account.name);
     // `cmd.exe` reads the following lines in the active code page, and this text is UTF-8.
     let mut out = format!(
         "@echo off\r\nchcp 65001 >nul\r\nrem Delegates to {whom} what passquorum needs, and no more. Run it as an administrator of the domain.\r\n"
@@ -137,17 +191,17 @@ fn dsacls(args: &DelegateArgs, attributes: &[&str]) -> Result<String, String> {
     let mut users = vec!["CA;Reset Password;user".to_owned()];
     users.extend(attributes.iter().map(|attribute| format!("RPWP;{attribute};user")));
     users.extend(READ.map(|attribute| format!("RP;{attribute};user")));
-    for ou in &args.ou {
+    for ou in &wanted.ous {
         line(&ou.tidy(), "/I:S ", &users)?;
     }
-    for domain in domains(args)? {
+    for domain in domains(wanted)? {
         let settings = format!("CN=Password Settings Container,CN=System,{domain}");
         line(&settings, "/I:T ", &["LCRPLORC".to_owned()])?;
-        for (_, right) in pushing(args) {
+        for (_, right) in pushing(wanted) {
             line(&domain, "", &[format!("CA;{right}")])?;
         }
     }
-    for container in &args.container {
+    for container in &wanted.containers {
         line(&container.tidy(), "", &["CCDC;serviceConnectionPoint".to_owned()])?;
         line(&container.tidy(), "/I:S ", &["RPWPSDLCLORC;;serviceConnectionPoint".to_owned()])?;
     }
@@ -166,18 +220,16 @@ fn batch(text: &str) -> Result<String, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::args::AccountName;
     use proptest::prelude::*;
     use std::process::Command;
 
-    fn args(form: DelegationForm, ou: &str) -> DelegateArgs {
+    fn wanted(ou: &str) -> Delegation {
         let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        DelegateArgs {
-            form,
+        Delegation {
             account: AccountName { domain: Some("CORP".to_owned()), name: "svc".to_owned() },
-            ou: vec![dn(ou)],
+            ous: vec![dn(ou)],
             attribute: "comment".to_owned(),
-            container: vec![dn("CN=One Identity,CN=System,DC=a,DC=b")],
+            containers: vec![dn("CN=One Identity,CN=System,DC=a,DC=b")],
             push: None,
         }
     }
@@ -186,21 +238,18 @@ mod tests {
     #[test]
     fn the_script_is_the_one_that_was_run_on_samba() {
         let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        let mut args = args(DelegationForm::SambaTool, "OU=People,DC=corp,DC=example,DC=test");
-        args.account = AccountName { domain: None, name: "svc-fresh".to_owned() };
-        args.ou.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
-        args.container = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
-        assert!(!script(&args).unwrap().contains(SYNCHRONIZE.0), "only pushing changes needs it");
-        args.push = Some(PushTo::Controllers);
-        assert_eq!(
-            script(&args).unwrap(),
-            include_str!("../../../../../ad-sync/tests/ad_sync/delegation.sh")
-        );
+        let mut wanted = wanted("OU=People,DC=corp,DC=example,DC=test");
+        wanted.account = AccountName { domain: None, name: "svc-fresh".to_owned() };
+        wanted.ous.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
+        wanted.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
+        assert!(!wanted.samba_tool().contains(SYNCHRONIZE.0), "only pushing changes needs it");
+        wanted.push = Some(Push::Changes);
+        assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/ad_sync/delegation.sh"));
     }
 
     #[test]
     fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
-        let text = script(&args(DelegationForm::Dsacls, "OU=100% us,DC=a,DC=b")).unwrap();
+        let text = wanted("OU=100% us,DC=a,DC=b").dsacls().unwrap();
         let lines: Vec<_> = text.split("\r\n").collect();
         let users = "dsacls \"OU=100%% us,DC=a,DC=b\" /I:S /G \"CORP\\svc:CA;Reset Password;user\" \
                      \"CORP\\svc:RPWP;lockoutTime;user\" \"CORP\\svc:RPWP;pwdLastSet;user\" \
@@ -217,10 +266,9 @@ mod tests {
             "{}",
             lines[5]
         );
-        assert!(script(&args(DelegationForm::Dsacls, "OU=a\"b,DC=a")).is_err());
-        let pushing =
-            DelegateArgs { push: Some(PushTo::ReadOnlyToo), ..args(DelegationForm::Dsacls, "DC=a,DC=b") };
-        let text = script(&pushing).unwrap();
+        assert!(wanted("OU=a\"b,DC=a").dsacls().is_err());
+        let pushing = Delegation { push: Some(Push::Passwords), ..wanted("DC=a,DC=b") };
+        let text = pushing.dsacls().unwrap();
         for right in ["Replication Synchronization", "Read Only Replication Secret Synchronization"] {
             assert!(
                 text.contains(&format!("dsacls \"DC=a,DC=b\" /G \"CORP\\svc:CA;{right}\" || exit /b 1")),
@@ -231,14 +279,14 @@ mod tests {
 
     #[test]
     fn an_ou_is_named_as_it_is_however_it_was_typed() {
-        let text = script(&args(DelegationForm::Dsacls, "OU=Größe, DC=corp , DC=example")).unwrap();
+        let text = wanted("OU=Größe, DC=corp , DC=example").dsacls().unwrap();
         assert!(text.contains("dsacls \"OU=Größe,DC=corp,DC=example\" /I:S"), "{text}");
         assert!(text.contains("CN=System,DC=corp,DC=example\" /I:T"), "{text}");
     }
 
     #[test]
     fn a_name_without_its_domain_is_refused() {
-        assert!(script(&args(DelegationForm::Dsacls, "OU=People")).is_err());
+        assert!(wanted("OU=People").dsacls().is_err());
         let dn = |text: &str| DistinguishedName::parse(text).unwrap();
         assert_eq!(domain(&dn("OU=x\\,dc=y,DC=Corp,dc=example")).unwrap(), "DC=Corp,dc=example");
     }

@@ -1,0 +1,80 @@
+//! Who may set a realm up in the browser, before it has administrators.
+//!
+//! Invariants: a link is valid only at the revision of the configuration for which it was made, and its use makes the next revision. So
+//! it lets one browser in, once, over all nodes. That browser may change the configuration only while no group has a role on the Admin
+//! site. The address of a visitor counts for nothing: behind a load balancer anyone may seem to come from the node's own host.
+
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::visitor::session::{BrowserId, SealedCookie};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::{Vault, VaultError};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{KeyedHash, Revision};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::{Span, Timestamp};
+
+/// The address of the set-up on a node's site.
+pub const PATH: &str = "/admin/setup";
+const LINK_LIFE: Span = Span::hours(24);
+/// Long enough to wait for an administrator of the domain who runs the script.
+const SESSION: Span = Span::hours(8);
+
+pub fn is_open(config: &RealmConfig) -> bool {
+    config.administrators.is_empty()
+}
+
+fn proof(vault: &dyn Vault, revision: Revision, until: Timestamp) -> Result<KeyedHash, VaultError> {
+    vault.keyed_hash(Purpose::Session, format!("set-up link at {revision} until {}", until.0).as_bytes())
+}
+
+/// A link for the present revision of the configuration.
+pub fn link(
+    vault: &dyn Vault,
+    site_url: &str,
+    revision: Revision,
+    now: Timestamp,
+) -> Result<String, VaultError> {
+    let until = now.plus(LINK_LIFE);
+    let key = [until.0.to_be_bytes().as_slice(), &proof(vault, revision, until)?.0].concat();
+    Ok(format!("{}{PATH}?key={}", site_url.trim_end_matches('/'), URL_SAFE_NO_PAD.encode(key)))
+}
+
+/// Makes another link on a running node, and records that.
+pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, Failure> {
+    let config = ports.current_config().await?;
+    if !is_open(&config) {
+        let why =
+            "the realm has administrators, so its set-up is over; passquorum access set changes their groups";
+        return Err(Failure::new(ErrorCode::NotFound).because(why));
+    }
+    ports.commit(actor, Action::Record { event: AuditEvent::SetupLinkMade, subject: None }).await?;
+    let state = ports.consensus.local();
+    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
+    Ok(link(&*ports.vault, site, config.revision, ports.now())?)
+}
+
+/// Whether the key of a link is valid for this configuration.
+pub fn admits(ports: &Ports, config: &RealmConfig, key: &str) -> bool {
+    let is_proved = || {
+        let key = URL_SAFE_NO_PAD.decode(key).ok()?;
+        let (until, given) = key.split_first_chunk()?;
+        let (until, given) = (Timestamp(u64::from_be_bytes(*until)), KeyedHash(given.try_into().ok()?));
+        Some(ports.now() < until && proof(&*ports.vault, config.revision, until).ok()?.matches(&given))
+    };
+    is_open(config) && is_proved() == Some(true)
+}
+
+/// The value of the cookie for the browser that has used a link.
+pub fn session(ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
+    SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION), &())
+}
+
+/// Whether a browser with this cookie may change this configuration.
+pub fn continues(ports: &Ports, config: &RealmConfig, browser: BrowserId, held: &str) -> bool {
+    is_open(config) && SealedCookie::Setup.open::<()>(ports, browser, held).is_some()
+}

@@ -1,0 +1,213 @@
+//! The first day: leads the holder of a one-time link from an empty realm to its first administrator. The configuration says how far
+//! the set-up has come, so any node can continue it.
+
+mod changes;
+mod findings;
+pub(super) mod finish;
+mod forms;
+
+use super::fields::Fields;
+use super::inputs::{Control, Section, element_id, mark, refill};
+use crate::extract::{Checked, Visit, cookies};
+use crate::page_error::PageError;
+use crate::view::{Page, go_to, render_as};
+use askama::Template;
+use axum::extract::{OriginalUri, State};
+use axum::response::{IntoResponse, Response};
+use findings::Found;
+use http::{StatusCode, header};
+use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::state::audit::{Actor, Site};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, Refusal};
+use passquorum_sites_engine::configuration::setup::{self, PATH};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::session::SealedCookie;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    Organisation,
+    Domain,
+    Users,
+    Rights,
+    Administrators,
+    /// It comes after the first sign-in.
+    Finish,
+}
+
+impl Step {
+    const ALL: [Self; 6] =
+        [Self::Organisation, Self::Domain, Self::Users, Self::Rights, Self::Administrators, Self::Finish];
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Organisation => "Name",
+            Self::Domain => "Domain",
+            Self::Users => "Users",
+            Self::Rights => "Rights",
+            Self::Administrators => "Administrators",
+            Self::Finish => "Test",
+        }
+    }
+
+    fn address(self) -> String {
+        format!("{PATH}?step={}", self.name())
+    }
+
+    fn before(self) -> Option<Self> {
+        Self::ALL.into_iter().rfind(|step| *step < self)
+    }
+
+    fn after(self) -> Self {
+        Self::ALL.into_iter().find(|step| *step > self).unwrap_or(self)
+    }
+
+    /// The step that a form or an address names, if the steps before it are done. Otherwise the first that is not.
+    fn wanted(form: &Form, config: &RealmConfig) -> Self {
+        let (next, furthest) = match (config.connections.is_empty(), config.policies.is_empty()) {
+            (true, _) => (Self::Domain, Self::Domain),
+            (_, true) => (Self::Users, Self::Users),
+            _ => (Self::Rights, Self::Administrators),
+        };
+        let named = Self::ALL.into_iter().find(|step| Some(step.name()) == form.text("step"));
+        named.filter(|step| *step <= furthest).unwrap_or(next)
+    }
+}
+
+#[derive(Template)]
+#[template(path = "admin/setup.html")]
+struct SetupPage {
+    page: Page,
+    step: Step,
+    /// The key of the link, until its form is sent.
+    key: Option<String>,
+    found: Vec<Found>,
+    sections: Vec<Section>,
+    /// Problems with the ids of their inputs.
+    problems: Vec<(String, String)>,
+}
+
+/// A request that may set the realm up.
+struct Admitted {
+    app: App,
+    visit: Visit,
+    config: std::sync::Arc<RealmConfig>,
+    step: Step,
+    key: Option<String>,
+}
+
+impl Admitted {
+    async fn of(app: App, visit: Visit, form: &Form) -> Result<Self, Failure> {
+        let config = app.ports.current_config().await?;
+        let held = cookies::value(&visit.cookies, SealedCookie::Setup.name());
+        if held.is_some_and(|held| setup::continues(&app.ports, &config, visit.browser, held)) {
+            return Ok(Self { step: Step::wanted(form, &config), key: None, app, visit, config });
+        }
+        let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &config, key)) else {
+            let why = if setup::is_open(&config) {
+                "The set-up needs a link that is not used yet and at most a day old. On a node's host, passquorum access link prints one."
+            } else {
+                "The set-up is over. Administrators sign in on the Admin site."
+            };
+            return Err(Failure::new(ErrorCode::NotFound).saying(why));
+        };
+        Ok(Self { step: Step::Organisation, key: Some(key.to_owned()), app, visit, config })
+    }
+
+    async fn page(self, sent: Option<(&Fields, Vec<Problem>)>) -> Result<Response, PageError> {
+        let Self { app, visit, config, step, key } = self;
+        let mut sections = forms::sections(step, &config);
+        let (status, problems) = match sent {
+            None => (StatusCode::OK, Vec::new()),
+            Some((fields, problems)) => {
+                refill(&mut sections, fields);
+                mark(&mut sections, &problems);
+                (StatusCode::UNPROCESSABLE_ENTITY, problems)
+            }
+        };
+        let inputs = || sections.iter().flat_map(|section| &section.inputs);
+        let listed = |problem: Problem| match inputs().find(|input| input.name == problem.field) {
+            Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
+            None => (String::new(), problem.message),
+        };
+        let problems = problems.into_iter().map(listed).collect();
+        let (page, found) = (
+            Page::new(&app, &visit, Site::Admin, "Set up")?,
+            findings::before(step, &app.ports, &config).await,
+        );
+        render_as(status, &SetupPage { page, step, key, found, sections, problems })
+    }
+}
+
+/// Opening the link uses nothing up, since mail scanners and chat programs open links too.
+pub(super) async fn show(
+    State(app): State<App>,
+    visit: Visit,
+    OriginalUri(uri): OriginalUri,
+) -> Result<Response, PageError> {
+    let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
+    Admitted::of(app, visit, &asked).await?.page(None).await
+}
+
+pub(super) async fn submit(
+    State(app): State<App>,
+    visit: Visit,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let admitted = Admitted::of(app, visit, &form).await?;
+    let Admitted { app, visit, config, step, key } = &admitted;
+    let mut fields = Fields::new(form);
+    if *step == Step::Rights {
+        return match changes::script(config, &mut fields) {
+            Some((name, script)) => {
+                let name = format!("attachment; filename=\"{name}\"");
+                Ok((
+                    [
+                        (header::CONTENT_TYPE, "text/plain; charset=utf-8"),
+                        (header::CONTENT_DISPOSITION, &name),
+                    ],
+                    script,
+                )
+                    .into_response())
+            }
+            None => refused(admitted, fields, Vec::new()).await,
+        };
+    }
+    let change = changes::of(*step, &app.ports, config, &mut fields).await?;
+    let Some(change) = change.filter(|_| fields.is_readable()) else {
+        return refused(admitted, fields, Vec::new()).await;
+    };
+    let note = format!("Set-up, {}, from {}", step.name(), visit.source);
+    match commit(&app.ports, Edit::new(config.revision, change, Passwords::SealedHere), &note).await {
+        Ok(()) if *step == Step::Administrators => {
+            let mut response = go_to("/admin/sign-in", cookies::set_return(finish::PATH));
+            response.headers_mut().append(header::SET_COOKIE, cookies::cleared(SealedCookie::Setup.name()));
+            Ok(response)
+        }
+        Ok(()) => {
+            let session = key.as_ref().map(|_| setup::session(&app.ports, visit.browser)).transpose()?;
+            Ok(go_to(
+                &step.after().address(),
+                session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),
+            ))
+        }
+        Err(Refusal::Invalid(problems)) => refused(admitted, fields, forms::located(problems)).await,
+        Err(Refusal::Stale(_)) => Err(Failure::new(ErrorCode::StaleRevision).again(PATH).into()),
+        Err(Refusal::Level { .. }) => Err(Failure::new(ErrorCode::UpgradeUnfinished).into()),
+        Err(Refusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
+        Err(Refusal::Failed(failure)) => Err(failure.into()),
+    }
+}
+
+async fn refused(admitted: Admitted, mut fields: Fields, more: Vec<Problem>) -> Result<Response, PageError> {
+    let problems = [fields.take_problems(), more].concat();
+    admitted.page(Some((&fields, problems))).await
+}
+
+/// The edit names the revision that admitted the visitor, so it fails if the set-up has ended meanwhile.
+async fn commit(ports: &Ports, edit: Edit, note: &str) -> Result<(), Refusal> {
+    Draft::of(ports, edit).await?.judge(ports).await?.commit(ports, Actor::Anonymous, note).await.map(drop)
+}

@@ -1,0 +1,176 @@
+//! Reads the form of a step into a change of the configuration. Each step asks the directory first, so that nothing is saved that
+//! cannot work.
+
+use super::Step;
+use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION, OUS, YOU};
+use crate::admin::connection_form;
+use crate::admin::fields::Fields;
+use passquorum_domain::config::{
+    ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
+};
+use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::scope::{RoleScope, UserScope};
+use passquorum_domain::ports::{Directory, Found, fresh_uuid};
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::configuration::delegation::{AccountName, Delegation};
+use passquorum_sites_engine::configuration::starter;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
+
+/// Records what is wrong in `fields`.
+pub(super) async fn of(
+    step: Step,
+    ports: &Ports,
+    config: &RealmConfig,
+    fields: &mut Fields,
+) -> Result<Option<ConfigChange>, Failure> {
+    Ok(match (step, config.connections.first()) {
+        (Step::Organisation, _) => {
+            let organisation = fields.text(ORGANISATION);
+            Some(ConfigChange::SetGeneral(GeneralSettings { organisation, ..config.general.clone() }))
+        }
+        (Step::Domain, _) => Some(domain(ports, config, fields).await?),
+        (Step::Users, Some(connection)) => Some(users(ports, config, connection.id, fields).await?),
+        (Step::Administrators, Some(connection)) => {
+            administrators(ports, config, connection.id, fields).await?
+        }
+        _ => None,
+    })
+}
+
+async fn domain(ports: &Ports, config: &RealmConfig, fields: &mut Fields) -> Result<ConfigChange, Failure> {
+    let present = config.connections.first();
+    let id = present.map_or_else(|| ConnectionId(fresh_uuid(&*ports.entropy)), |connection| connection.id);
+    if present.is_some() && fields.raw("bind_password").is_empty() {
+        // A stored password must not go to a server that this form names.
+        fields.refuse("bind_password", "enter the password of the access account again");
+    }
+    let connection = connection_form::read(ports, fields, id, present)?;
+    let change = ConfigChange::PutConnection(Box::new(connection.clone()));
+    if let Err(problems) = config.with(change.clone()) {
+        forms::located(problems).iter().for_each(|problem| fields.refuse(&problem.field, &problem.message));
+    }
+    if fields.is_readable()
+        && let Err(error) = ports.directories.try_out(&connection).await
+    {
+        fields.refuse("", &format!("The domain controller {} cannot be used: {}.", error.dc, error.reason));
+    }
+    Ok(change)
+}
+
+/// The names in a field. Refuses those that the directory does not have.
+async fn existing(
+    directory: &dyn Directory,
+    fields: &mut Fields,
+    field: &str,
+) -> Result<Vec<DistinguishedName>, Failure> {
+    let names = fields.distinguished_names(field);
+    if names.len() > 100 {
+        fields.refuse(field, "name at most 100");
+    } else if let Some(gone) = directory.missing(&names).await?.first() {
+        fields.refuse(field, &format!("the domain has no {gone}"));
+    }
+    Ok(names)
+}
+
+async fn users(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: ConnectionId,
+    fields: &mut Fields,
+) -> Result<ConfigChange, Failure> {
+    let directory = ports.directories.open(connection).await?;
+    let allowed_ous = existing(&*directory, fields, OUS).await?;
+    let allowed_groups = existing(&*directory, fields, GROUPS).await?;
+    if allowed_ous.is_empty() && allowed_groups.is_empty() && fields.is_readable() {
+        fields.refuse(OUS, "name an OU or a group");
+    }
+    let scope = UserScope {
+        connection,
+        allowed_groups,
+        allowed_ous,
+        denied_groups: Vec::new(),
+        denied_ous: Vec::new(),
+    };
+    let policy = match config.policies.first() {
+        Some(present) => ManagementPolicy { scope: vec![scope], ..present.clone() },
+        None => starter::policy("Everyone", scope, &*ports.entropy),
+    };
+    Ok(ConfigChange::PutPolicy(Box::new(policy)))
+}
+
+async fn administrators(
+    ports: &Ports,
+    config: &RealmConfig,
+    connection: ConnectionId,
+    fields: &mut Fields,
+) -> Result<Option<ConfigChange>, Failure> {
+    let directory = ports.directories.open(connection).await?;
+    let groups = existing(&*directory, fields, ADMINISTRATORS).await?;
+    let helpers = existing(&*directory, fields, HELPDESK).await?;
+    if groups.is_empty() && fields.is_readable() {
+        fields.refuse(ADMINISTRATORS, "name a group");
+    }
+    if !fields.is_readable() {
+        return Ok(None);
+    }
+    let you = match LoginName::parse(fields.raw(YOU)) {
+        Ok(name) => directory.find(&name).await?,
+        Err(_) => Found::Nobody,
+    };
+    match you {
+        Found::One(you) if !directory.belonging(&you, &groups, &[]).await?.to.is_empty() => {}
+        Found::One(_) => {
+            fields.refuse(YOU, "this user is not in the group of the administrators, and could not sign in")
+        }
+        Found::Nobody | Found::Several => {
+            fields.refuse(YOU, "no single user below the search base of the domain has this name")
+        }
+    }
+    let role = |group: &DistinguishedName| RoleScope { connection, group: group.clone() };
+    let mut next = config.clone();
+    next.administrators = groups.iter().map(|group| role(group).into()).collect();
+    next.helpdesk.extend(helpers.iter().map(role).filter(|scope| !config.helpdesk.contains(scope)));
+    let scopes = next.policies.iter_mut().take(1).flat_map(|policy| &mut policy.scope);
+    for scope in scopes.filter(|scope| scope.connection == connection) {
+        for group in groups.iter().chain(&helpers) {
+            if !scope.denied_groups.contains(group) {
+                scope.denied_groups.push(group.clone());
+            }
+        }
+    }
+    Ok(Some(ConfigChange::Replace(Box::new(next))))
+}
+
+/// Where the access account needs its rights: in the OUs of the policy, or in the whole search base if groups choose users too.
+pub(super) fn places(config: &RealmConfig, connection: &DomainConnection) -> Vec<DistinguishedName> {
+    let scopes = || {
+        config
+            .policies
+            .iter()
+            .flat_map(|policy| &policy.scope)
+            .filter(|scope| scope.connection == connection.id)
+    };
+    match &connection.endpoint {
+        DirectoryEndpoint::Ldaps(ldaps) if scopes().any(|scope| !scope.allowed_groups.is_empty()) => {
+            vec![ldaps.base.clone()]
+        }
+        _ => scopes().flat_map(|scope| scope.allowed_ous.clone()).collect(),
+    }
+}
+
+/// The file name and the text of the script that the form asks for.
+pub(super) fn script(config: &RealmConfig, fields: &mut Fields) -> Option<(&'static str, String)> {
+    let connection = config.connections.first()?;
+    let written = fields.text(ACCOUNT).parse::<AccountName>().and_then(|account| {
+        let (ous, attribute) = (places(config, connection), connection.profile_attribute.clone());
+        let delegation = Delegation { account, ous, attribute, containers: Vec::new(), push: None };
+        Ok(if fields.raw("for") == "samba" {
+            ("delegate.sh", delegation.samba_tool())
+        } else {
+            ("delegate.cmd", delegation.dsacls()?)
+        })
+    });
+    written.map_err(|why| fields.refuse(ACCOUNT, &why)).ok()
+}

@@ -1,0 +1,74 @@
+//! The last step of the set-up, for an administrator who is signed in: mail, and a test with one user.
+
+use super::Step;
+use super::findings::{self, Found};
+use crate::admin::edit::Desk;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render};
+use askama::Template;
+use axum::response::Response;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::ports::RightsAsked;
+use passquorum_domain::state::audit::EventOutcome;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::{self, Person};
+use passquorum_sites_engine::ports::Ports;
+
+pub(in crate::admin) const PATH: &str = "/admin/setup/finish";
+
+#[derive(Template)]
+#[template(path = "admin/setup_finish.html")]
+struct FinishPage {
+    page: Page,
+    part: &'static str,
+    step: Step,
+    mail_servers: usize,
+    name: String,
+    found: Vec<Found>,
+}
+
+fn page(desk: &Desk, config: &RealmConfig, name: &str, found: Vec<Found>) -> Result<Response, PageError> {
+    let mail_servers = config.general.mail.as_ref().map_or(0, |mail| mail.servers.len());
+    let (page, name) = (desk.page("Set up")?, name.chars().take(LoginName::MAX).collect());
+    render(&FinishPage { page, part: "/admin/", step: Step::Finish, mail_servers, name, found })
+}
+
+pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
+    page(&desk, &*desk.config().await?, "", Vec::new())
+}
+
+pub(in crate::admin) async fn check(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let (config, name) = (desk.config().await?, form.text("name").unwrap_or("").trim());
+    let found = of_user(&desk.app.ports, &config, name).await.unwrap_or_else(Found::failure);
+    page(&desk, &config, name, found)
+}
+
+async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec<Found>, Failure> {
+    let unknown = || Ok(vec![Found::bad("No single user has this name.")]);
+    let Ok(name) = LoginName::parse(typed) else { return unknown() };
+    let Person::One(matches) = people::find(ports, config, &name).await? else { return unknown() };
+    let Some((policy, user)) = people::serving(config, &matches).await? else {
+        return Ok(vec![Found::bad(
+            "No policy serves this user. Choose one who is neither an administrator nor an operator.",
+        )]);
+    };
+    let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
+    let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
+    found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
+    let (state, subject) = (ports.current().await?, people::subject(ports, matches.guid())?);
+    for (event, done, open) in [
+        ("profile.write", "The user has registered.", "The user has not registered lately."),
+        (
+            "password.reset",
+            "The user has reset their password: the service works.",
+            "The user has not reset their password lately.",
+        ),
+    ] {
+        let mut records = state.audit_of(subject).map(|record| state.flat(record));
+        let is_done = records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success);
+        found.push(if is_done { Found::good(done) } else { Found::bad(open) });
+    }
+    Ok(found)
+}

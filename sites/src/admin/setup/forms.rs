@@ -1,0 +1,110 @@
+//! The form of each step of the set-up. The set-up knows one domain and one policy: the first of each.
+
+use super::Step;
+use crate::admin::connection_form;
+use crate::admin::inputs::{Input, Section};
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+
+pub(super) const ORGANISATION: &str = "general.organisation";
+pub(super) const OUS: &str = "ous";
+pub(super) const GROUPS: &str = "groups";
+pub(super) const ACCOUNT: &str = "account";
+pub(super) const ADMINISTRATORS: &str = "administrators";
+pub(super) const YOU: &str = "you";
+pub(super) const HELPDESK: &str = "helpdesk";
+
+pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
+    let connection = config.connections.first();
+    let base = match connection.map(|connection| &connection.endpoint) {
+        Some(DirectoryEndpoint::Ldaps(ldaps)) => ldaps.base.as_str(),
+        Some(DirectoryEndpoint::Embedded) | None => "DC=corp,DC=example",
+    };
+    let one = |title: &str, note: &str, inputs| vec![Section::new(title, note, inputs)];
+    match step {
+        Step::Organisation => one(
+            "Welcome",
+            "You need an ordinary user of the domain as the access account, a group for the administrators, and the certificate of the authority that signs the domain controllers' certificates. After this page the link is used up, and only this browser can continue.",
+            vec![Input::line(
+                ORGANISATION,
+                "Name of your organisation",
+                "Every page shows it.",
+                &config.general.organisation,
+            )],
+        ),
+        Step::Domain => connection_form::sections(connection),
+        Step::Users => {
+            let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
+            let hint = |example: &str| format!("One distinguished name per line, such as {example},{base}.");
+            let inputs = vec![
+                Input::lines(
+                    OUS,
+                    "Users in these OUs",
+                    &hint("OU=People"),
+                    scopes().flat_map(|scope| &scope.allowed_ous),
+                ),
+                Input::lines(
+                    GROUPS,
+                    "Members of these groups",
+                    &hint("CN=Staff,CN=Users"),
+                    scopes().flat_map(|scope| &scope.allowed_groups),
+                ),
+            ];
+            one(
+                "Who may use self-service?",
+                "They get one policy with security questions. You can change all of it later.",
+                inputs,
+            )
+        }
+        Step::Rights => one(
+            "Give the access account its rights",
+            "The script grants what the service needs, and no more. An administrator of the domain runs it once.",
+            vec![Input::line(
+                ACCOUNT,
+                "Access account",
+                "As DOMAIN\\name, with the short name of the domain.",
+                &connection.map(account).unwrap_or_default(),
+            )],
+        ),
+        Step::Administrators | Step::Finish => one(
+            "Who administers the service?",
+            "This ends the set-up by link. The policy will not serve the members of these groups, so that security questions cannot open their accounts.",
+            vec![
+                Input::line(
+                    ADMINISTRATORS,
+                    "Group of the administrators",
+                    &format!("Such as CN=SSPR-Admins,CN=Users,{base}."),
+                    "",
+                ),
+                Input::line(YOU, "Your own logon name", "The service checks that you are in that group.", ""),
+                Input::line(HELPDESK, "Group of the helpdesk", "Optional.", ""),
+            ],
+        ),
+    }
+}
+
+/// A guess at the access account's name in the form that the scripts need.
+fn account(connection: &DomainConnection) -> String {
+    let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return String::new() };
+    match ldaps.bind_name.split_once('@') {
+        Some((name, _)) => format!("{}\\{name}", connection.alias),
+        None => ldaps.bind_name.clone(),
+    }
+}
+
+/// Maps the configuration's problems to the inputs of these forms.
+pub(super) fn located(problems: Vec<Problem>) -> Vec<Problem> {
+    let input = |problem: Problem| {
+        let parts = [
+            ("allowed_ous", OUS),
+            ("allowed_groups", GROUPS),
+            ("administrators", ADMINISTRATORS),
+            ("helpdesk", HELPDESK),
+        ];
+        let input = parts.into_iter().find(|(part, _)| problem.field.contains(part));
+        Problem {
+            field: input.map_or(problem.field, |(_, input)| input.to_owned()),
+            message: problem.message,
+        }
+    };
+    connection_form::located(problems).into_iter().map(input).collect()
+}

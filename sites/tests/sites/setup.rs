@@ -1,0 +1,178 @@
+//! The set-up in the browser: who gets in, and the way from an empty realm to its first reset.
+
+#![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
+
+use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
+use crate::fakes::{World, config};
+use crate::staff::{fields_of, location, look, set, sign_in};
+use http::StatusCode;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::setup::{self, PATH};
+
+const STAFF: &str = "CN=Staff,DC=example,DC=com";
+const ADMINS: &str = "CN=PQ Admins,DC=example,DC=com";
+
+fn realm(config: RealmConfig) -> World {
+    let world = World::with(config);
+    world.raise();
+    world
+}
+
+fn present(world: &World) -> RealmConfig {
+    RealmConfig::clone(world.consensus.state().config().unwrap())
+}
+
+async fn link(world: &World) -> String {
+    let link = setup::another_link(&world.ports(), Actor::Realm).await.unwrap();
+    link.strip_prefix("https://node-1.example.com").unwrap().to_owned()
+}
+
+/// Sends the form of a page with these entries, and follows the redirect.
+async fn fill(browser: &mut Browser, page: &Page, entries: &[(&str, &str)]) -> Page {
+    let mut fields = fields_of(page);
+    entries.iter().for_each(|(name, value)| set(&mut fields, name, value));
+    let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    browser.post(PATH, &fields).await
+}
+
+/// A browser that has used a link, and the page that it sees then.
+async fn admitted(world: &World) -> (Browser, Page) {
+    let mut browser = Browser::new(world.node("n1"));
+    let welcome = browser.get(&link(world).await).await;
+    let page = fill(&mut browser, &welcome, &[]).await;
+    (browser, page)
+}
+
+#[tokio::test]
+async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
+    let world = realm(RealmConfig::empty());
+    let (first, mut stranger) = (link(&world).await, Browser::new(world.node("n2")));
+    assert!(stranger.get("/admin/").await.html.contains("This service is not set up yet"));
+    let of_another_day = first.replacen("key=A", "key=B", 1);
+    for address in
+        [PATH, "/admin/setup?step=Domain", "/admin/setup?key=", &of_another_day, &first[..first.len() - 4]]
+    {
+        assert_eq!(stranger.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
+    }
+    let before = present(&world);
+    let sent = stranger.submit(PATH, &[("general.organisation", "Mine")]).await;
+    assert_eq!((sent.status, present(&world)), (StatusCode::NOT_FOUND, before));
+
+    let seen_by_stranger = stranger.get(&first).await;
+    let mut owner = Browser::new(world.node("n1"));
+    let welcome = owner.get(&first).await;
+    let page = fill(&mut owner, &welcome, &[("general.organisation", "Corp")]).await;
+    assert!(page.html.contains("Access account"), "{}", page.html);
+    let late = fill(&mut stranger, &seen_by_stranger, &[("general.organisation", "Mine")]).await;
+    assert!(late.html.contains("passquorum access link"), "{}", late.html);
+    assert_eq!(present(&world).general.organisation, "Corp");
+    stranger.cookies.insert("__Host-pq-setup".to_owned(), owner.cookies["__Host-pq-setup"].clone());
+    assert_eq!(stranger.get(PATH).await.status, StatusCode::NOT_FOUND, "the cookie belongs to its browser");
+
+    let second = link(&world).await;
+    world.clock.forward(Span::hours(24));
+    assert_eq!(stranger.get(&second).await.status, StatusCode::NOT_FOUND);
+    assert_eq!(owner.get(PATH).await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn a_link_is_used_up_even_if_its_form_changes_nothing() {
+    let world = realm(RealmConfig::empty());
+    let first = link(&world).await;
+    admitted(&world).await;
+    assert_eq!(Browser::new(world.node("n1")).get(&first).await.status, StatusCode::NOT_FOUND);
+}
+
+#[tokio::test]
+async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
+    let world = realm(RealmConfig::empty());
+    let (mut browser, page) = admitted(&world).await;
+    assert!(
+        browser.get("/admin/setup?step=Administrators").await.html.contains("Access account"),
+        "no step is skipped"
+    );
+    let domain = |account| {
+        [
+            ("alias", "CORP"),
+            ("servers", "ldaps://dc1.corp.example"),
+            ("base", "DC=corp,DC=example"),
+            ("authorities", include_str!("authorities/one.pem")),
+            ("bind_name", account),
+            ("bind_password", "Planted-Secret-1"),
+        ]
+    };
+    let refused = fill(&mut browser, &page, &domain("wrong")).await;
+    assert!(refused.html.contains("it does not accept the access account"), "{}", refused.html);
+    assert!(!refused.html.contains("Planted") && present(&world).connections.is_empty());
+    let page = fill(&mut browser, &refused, &domain("svc@corp.example")).await;
+    assert!(page.html.contains("Who may use self-service?"), "{}", page.html);
+    let again = browser.get("/admin/setup?step=Domain").await;
+    let moved = fill(&mut browser, &again, &[("servers", "ldaps://other.example")]).await;
+    assert!(moved.html.contains("enter the password of the access account again"), "{}", moved.html);
+}
+
+#[tokio::test]
+async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_over() {
+    let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+    let (mut browser, _) = admitted(&world).await;
+    let page = browser.get(PATH).await;
+    assert!(page.html.contains("answers and accepts the access account"), "{}", page.html);
+    world.directory.lose("OU=Typo,DC=example,DC=com");
+    let page = fill(&mut browser, &page, &[("ous", "OU=Typo,DC=example,DC=com")]).await;
+    assert!(page.html.contains("the domain has no OU=Typo"), "{}", page.html);
+    browser.node = world.node("n2");
+    let page = fill(&mut browser, &page, &[("ous", "OU=Users,DC=example,DC=com"), ("groups", STAFF)]).await;
+    assert!(page.html.contains("Users whom the policy serves: 5."), "{}", page.html);
+    let hostile = fill(&mut browser, &page, &[("account", "CORP\\svc & del")]).await;
+    assert_eq!(hostile.status, StatusCode::UNPROCESSABLE_ENTITY);
+    let script = fill(&mut browser, &page, &[("account", "CORP\\svc")]).await;
+    assert!(
+        script
+            .html
+            .contains("dsacls \"OU=Users,DC=example,DC=com\" /I:S /G \"CORP\\svc:CA;Reset Password;user\"")
+    );
+
+    let page = browser.get("/admin/setup?step=Administrators").await;
+    let page = fill(&mut browser, &page, &[("administrators", ADMINS), ("you", "alice")]).await;
+    assert!(
+        page.html.contains("could not sign in") && present(&world).administrators.is_empty(),
+        "{}",
+        page.html
+    );
+    let mut copy = browser.clone();
+    let page = fill(&mut browser, &page, &[("you", "root")]).await;
+    assert!(!page.html.contains("not set up"));
+    assert!(look(&mut copy, PATH).await.html.contains("The set-up is over"));
+    assert!(setup::another_link(&world.ports(), Actor::Realm).await.is_err());
+    assert_eq!(
+        location(&sign_in(&mut browser, "admin", "root", "Rita-0ld-Secret").await),
+        "/admin/setup/finish"
+    );
+    let rita = browser.submit("/admin/setup/finish", &[("name", "root")]).await;
+    assert!(
+        rita.html.contains("No policy serves this user"),
+        "questions must not open an administrator's account"
+    );
+}
+
+#[tokio::test]
+async fn the_last_step_says_how_far_the_test_user_has_come() {
+    let world = World::raised();
+    let mut root = crate::staff::administrator(&world).await;
+    root.get("/admin/setup/finish").await;
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let page = root.submit("/admin/setup/finish", &[("name", "alice")]).await.html;
+    assert!(
+        page.contains("The user has registered.") && page.contains("has not reset their password"),
+        "{page}"
+    );
+    let mut alice = Browser::new(world.node("n1"));
+    start(&mut alice, "forgot-password", "alice").await;
+    alice.post(STEP, &ANSWERS).await;
+    alice.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
+    assert!(
+        root.submit("/admin/setup/finish", &[("name", "alice")]).await.html.contains("the service works")
+    );
+}
