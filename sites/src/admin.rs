@@ -11,6 +11,7 @@ mod cluster;
 mod confirm;
 mod connection_form;
 mod connections;
+mod dashboard;
 mod described;
 mod designer;
 mod directory;
@@ -40,10 +41,12 @@ mod policies;
 mod policy_form;
 mod policy_list;
 mod questions;
+mod reports;
 mod roles;
 mod scope_form;
 mod scripts;
 mod search;
+mod setup;
 mod tasks;
 pub(crate) mod token_register;
 mod tokens;
@@ -60,12 +63,15 @@ use axum::extract::State;
 use axum::routing;
 use http::Method;
 use passquorum_domain::state::audit::Site;
+use passquorum_sites_engine::configuration::setup::PATH as SETUP;
 use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
 /// The path and label of each entry in the navigation.
-const NAVIGATION: [(&str, &str); 16] = [
-    ("/admin/", "Cluster"),
+const NAVIGATION: [(&str, &str); 18] = [
+    ("/admin/", "Dashboard"),
+    (reports::PART, "Reports"),
+    (cluster::PART, "Cluster"),
     ("/admin/instances", "Realm Instances"),
     ("/admin/policies", "Policies"),
     (passwords::PART, "Passwords"),
@@ -104,13 +110,25 @@ pub const ROUTES: &[Route] = &[
     Route::open(Method::GET, "/admin/sign-in/openid/{issuer}", || routing::get(staff::openid::leave)),
     Route::open(Method::POST, "/admin/sign-in/openid", || routing::post(staff::openid::arrive)),
     Route::open(Method::GET, "/admin/sign-in/kerberos", || routing::get(staff::kerberos::sign_in)),
+    Route::open(Method::GET, SETUP, || routing::get(setup::show)),
+    Route::open(Method::POST, SETUP, || routing::post(setup::submit)),
+    Route::get(setup::finish::PATH, || routing::get(setup::finish::show)).takes(Permission::Administer),
+    Route::post(setup::finish::PATH, || routing::post(setup::finish::check)).takes(Permission::Administer),
     Route::post("/admin/sign-out", || {
         routing::post(|State(app): State<App>, visit: Visit, Checked(form): Checked| {
             staff::sign_out(app, visit, form, Site::Admin)
         })
     })
     .takes(Permission::Enter),
-    Route::get("/admin/", || routing::get(cluster::page)).takes(Permission::Enter),
+    Route::get("/admin/", || routing::get(dashboard::page)).takes(Permission::Enter),
+    Route::get(reports::PART, || routing::get(reports::list)).takes(Permission::SeeAudit),
+    Route::get(reports::SHOW, || routing::get(reports::show)).takes(Permission::SeeAudit),
+    Route::post(reports::SHOW, || routing::post(reports::send)).takes(Permission::SeeAudit),
+    Route::get(reports::settings::PATH, || routing::get(reports::settings::show))
+        .takes(Permission::SeeSettings),
+    Route::post(reports::settings::PATH, || routing::post(reports::settings::save))
+        .takes(Permission::Administer),
+    Route::get(cluster::PART, || routing::get(cluster::page)).takes(Permission::Enter),
     Route::get("/admin/cluster", || routing::get(cluster::fragment)).takes(Permission::Enter),
     Route::get("/admin/instances", || routing::get(instances::list)).takes(Permission::Enter),
     Route::post("/admin/instances/{id}", || routing::post(instances::change))

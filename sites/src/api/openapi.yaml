@@ -1549,6 +1549,24 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/setup-link:
+    post:
+      operationId: makeSetupLink
+      tags: [config]
+      summary: Makes a link to the set-up in the browser. It works once, for a day, and until the configuration changes. A realm with administrators has none.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The link., content: {application/json: {schema: {type: object, additionalProperties: false, required: [link], properties: {link: {type: string}}}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+
   /api/v1/scripts/runs:
     get:
       operationId: scriptRuns
@@ -1914,7 +1932,7 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, PersonErased, HistoryMoved]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved]
         - type: object
           minProperties: 1
           maxProperties: 1
@@ -2667,8 +2685,17 @@ components:
         factors: {$ref: '#/components/schemas/Factors'}
         passwords: {$ref: '#/components/schemas/Passwords'}
         offline: {$ref: '#/components/schemas/OfflineSettings'}
+        reports: {$ref: '#/components/schemas/ReportSettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
+    ReportSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords]}, title: 'Reports to mail', description: 'A mail has the first 50 rows of its report at most, and a link to the rest.'}
+        recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 mail addresses. They get names of users without signing in.'}
+        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that a mailed report covers', description: 'The days before the day of the mail. For expiring passwords, the days from that day on.'}
+        allowance: {type: [integer, 'null'], minimum: 0, title: 'Allowance of managed users', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
       additionalProperties: false
@@ -3163,7 +3190,7 @@ components:
     # Mail.
     TestMail: {type: object, additionalProperties: false, required: [to], properties: {to: {$ref: '#/components/schemas/MailAddress'}}}
     QueuedMail: {type: object, additionalProperties: false, required: [mail], properties: {mail: {$ref: '#/components/schemas/Id'}}}
-    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age]}
+    DailyTaskName: {enum: [registration, password-expiry, statistics, leavers, password-age, reports]}
     AskedTask:
       type: object
       additionalProperties: false

@@ -41,7 +41,9 @@ async fn only_the_sign_in_answers_who_is_not_signed_in() {
         browser.get("/admin/sign-in").await;
         let path = concrete(route.path);
         match (route.access, route.method == Method::GET) {
-            (Access::Open, _) => assert!(path.starts_with("/admin/sign-in"), "{path}"),
+            (Access::Open, _) => {
+                assert!(path.starts_with("/admin/sign-in") || path == "/admin/setup", "{path}")
+            }
             (Access::SignedIn, true) => {
                 assert_eq!(location(&look(&mut browser, &path).await), "/admin/sign-in", "{path}")
             }
@@ -83,6 +85,9 @@ async fn every_page_has_the_safe_headers_and_a_heading() {
     let new_workflow = format!("{workflows}/new");
     for path in [
         "/admin/",
+        "/admin/nodes",
+        "/admin/reports",
+        "/admin/reports/settings",
         "/admin/instances",
         "/admin/policies",
         "/admin/policies/new",
@@ -181,7 +186,13 @@ async fn the_cluster_page_shows_each_member_and_needs_no_quorum() {
     let world = World::new();
     let mut browser = administrator(&world).await;
     world.consensus.set_quorum(Quorum::Lost);
-    let page = browser.get("/admin/").await;
+    let first = browser.get("/admin/").await;
+    assert!(
+        first.html.contains("No quorum") && first.html.contains("The leader has no majority"),
+        "{}",
+        first.html
+    );
+    let page = browser.get("/admin/nodes").await;
     for text in [
         "node-1 (node 1)",
         "Voter",

@@ -12,6 +12,8 @@ mod consensus;
 mod directory;
 #[path = "fakes/extensions.rs"]
 mod extensions;
+#[path = "fakes/history.rs"]
+mod history;
 #[path = "fakes/host.rs"]
 mod host;
 #[path = "fakes/legacy_objects.rs"]
@@ -27,6 +29,7 @@ pub(crate) use bundles::signed;
 pub(crate) use consensus::{FakeConsensus, Quorum};
 pub(crate) use directory::{Controller, FakeDirectory, FakeUser};
 pub(crate) use extensions::FakeExtensions;
+pub(crate) use history::FakeHistory;
 pub(crate) use host::{FakeBreaches, FakeClock, FakeVault};
 pub(crate) use realm::{config, policy};
 pub(crate) use services::FakeServices;
@@ -34,7 +37,7 @@ pub(crate) use services::FakeServices;
 use bundles::FakeBundles;
 use directory::OneDomain;
 use host::{NoVault, RealEntropy};
-use passquorum_domain::config::ConfigChange;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
@@ -71,10 +74,15 @@ pub(crate) struct World {
     pub(crate) breaches: Arc<FakeBreaches>,
     pub(crate) extensions: Arc<FakeExtensions>,
     pub(crate) services: Arc<FakeServices>,
+    pub(crate) history: Arc<FakeHistory>,
 }
 
 impl World {
     pub(crate) fn new() -> Self {
+        Self::with(config())
+    }
+
+    pub(crate) fn with(config: RealmConfig) -> Self {
         let at = Timestamp(1_790_000_000_000);
         let mut state = State::default();
         let create = CreateRealm {
@@ -88,7 +96,7 @@ impl World {
                 wrap_key: [0; 32],
             },
             wrap: KeyWrap { generation: 1, wrapped: Blob::from(&b""[..]) },
-            config: config(),
+            config,
         };
         let request = RequestId::Internal(Uuid::from_u128(1));
         let action = Action::CreateRealm(Box::new(create));
@@ -107,17 +115,20 @@ impl World {
             ),
             user(5, "hilda", "Hilda Help", "Hilda-0ld-Secret", &["CN=PQ Helpdesk,DC=example,DC=com"]),
         ];
+        let consensus = Arc::new(FakeConsensus {
+            state: Mutex::new(state),
+            quorum: Mutex::new(Quorum::Whole),
+            behind: Mutex::default(),
+            term: Mutex::new(1),
+        });
+        let vault = Arc::new(FakeVault(AtomicU64::new(0)));
         Self {
-            consensus: Arc::new(FakeConsensus {
-                state: Mutex::new(state),
-                quorum: Mutex::new(Quorum::Whole),
-                behind: Mutex::default(),
-                term: Mutex::new(1),
-            }),
+            history: Arc::new(FakeHistory::of(consensus.clone(), vault.clone())),
+            consensus,
             directory: Arc::new(FakeDirectory::of(users)),
             second: Arc::new(FakeDirectory::of([])),
             clock: Arc::new(FakeClock(AtomicU64::new(at.0))),
-            vault: Arc::new(FakeVault(AtomicU64::new(0))),
+            vault,
             breaches: Arc::default(),
             extensions: Arc::default(),
             services: Arc::default(),
@@ -171,7 +182,7 @@ impl World {
             extensions: self.extensions.clone(),
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
-            history: Arc::new(passquorum_domain::ports::history::NoHistory),
+            history: self.history.clone(),
         }
     }
 
