@@ -5,6 +5,7 @@ use crate::http::connection::{Answer, AskError, begin};
 use bytes::Bytes;
 use http::{Method, Request, Response, StatusCode};
 use http_body_util::Full;
+use passquorum_domain::types::error_code::ErrorCode;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::fmt;
@@ -14,6 +15,22 @@ use std::time::Duration;
 use tokio::net::UnixStream;
 
 const DEADLINE: Duration = Duration::from_secs(60);
+
+const NODES: &str = "See the nodes' numbers with: passquorum node list";
+const REVISIONS: &str = "See the stored revisions with: passquorum config history";
+
+/// The remedies of `PQ-NOT-FOUND` on the command line, by the start of the path. The first match counts.
+const IF_NOT_FOUND: [(&str, &str); 9] = [
+    ("nodes/", NODES),
+    ("leader/", NODES),
+    ("join-tokens/", "See the tokens' ids with: passquorum token list"),
+    ("join-tokens", NODES),
+    ("config/revisions/", REVISIONS),
+    ("config/rollback", REVISIONS),
+    ("keys/", "See the keys with: passquorum keys status"),
+    ("mail/test", "Set one with: passquorum mail set --server HOST --sender ADDRESS"),
+    ("mail/queue/", "See the mails' ids with: passquorum mail queue"),
+];
 
 /// An error answer of the API (`application/problem+json`, RFC 9457).
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
@@ -40,6 +57,17 @@ impl Problem {
             remedy: String::new(),
             problems: Vec::new(),
         })
+    }
+
+    /// Names the command that shows what there is, if the request to this path found nothing.
+    fn at(self, path: &str) -> Self {
+        let path = path.trim_start_matches("/api/v1/");
+        match IF_NOT_FOUND.iter().find(|(start, _)| path.starts_with(start)) {
+            Some((_, remedy)) if self.code == ErrorCode::NotFound.as_str() => {
+                Self { remedy: (*remedy).to_owned(), ..self }
+            }
+            _ => self,
+        }
     }
 
     /// Whether the request itself is fine, so that it can be tried again later.
@@ -89,11 +117,22 @@ pub enum ClientError {
     Refused(Problem),
     #[error(transparent)]
     Ask(#[from] AskError),
-    #[error("the node did not answer within {} seconds", DEADLINE.as_secs())]
+    #[error("the node did not answer within {} seconds; read its log, and run: passquorum doctor --check", DEADLINE.as_secs())]
     NoAnswer,
     /// The request cannot be written, or the answer cannot be read.
     #[error("the node's answer does not match this program ({0}); use the release that the node runs")]
     Mismatch(String),
+}
+
+impl ClientError {
+    /// Whether a node is there and fails. Otherwise this command cannot find out how the node is.
+    #[must_use]
+    pub fn is_outage(&self) -> bool {
+        match self {
+            Self::NoNode { .. } | Self::NotAllowed { .. } | Self::Mismatch(_) => false,
+            Self::NotRunning { .. } | Self::Refused(_) | Self::Ask(_) | Self::NoAnswer => true,
+        }
+    }
 }
 
 /// The client of the node in one data directory.
@@ -129,13 +168,24 @@ impl Client {
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
     ) -> Result<Response<Bytes>, ClientError> {
-        let answer = timely(self.begin(method, path, headers, body)).await?;
-        let answer = timely(async { Ok(answer.whole().await?) }).await?;
+        let answer = self.exchange(method, path, headers, body).await?;
         if answer.status().is_success() {
             Ok(answer)
         } else {
-            Err(ClientError::Refused(Problem::read(answer.status(), answer.body())))
+            Err(ClientError::Refused(Problem::read(answer.status(), answer.body()).at(path)))
         }
+    }
+
+    /// Sends a request and returns the answer, whatever its status is.
+    pub async fn exchange(
+        &self,
+        method: Method,
+        path: &str,
+        headers: &[(http::HeaderName, &str)],
+        body: Vec<u8>,
+    ) -> Result<Response<Bytes>, ClientError> {
+        let answer = timely(self.begin(method, path, headers, body)).await?;
+        timely(async { Ok(answer.whole().await?) }).await
     }
 
     /// Sends a request with a JSON body and returns the answer as a stream, for answers of any length. An error

@@ -3,7 +3,7 @@
 
 mod place;
 
-use super::{Failure, answer, brought, data_dir, secret_input};
+use super::{Failure, answer, brought, data_dir, doctor, first_steps, secret_input, tell};
 use crate::cli::args::{ConnectionArgs, ConnectionCommand};
 use crate::cli::client::Client;
 use crate::host::env::SystemEntropy;
@@ -11,6 +11,7 @@ use http::{HeaderName, Method, header};
 use passquorum_domain::config::WRITE_A_BASE;
 use passquorum_domain::directory::{AdSite, DistinguishedName, Server};
 use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::types::ids::ConnectionId;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
@@ -18,8 +19,10 @@ use zeroize::Zeroizing;
 pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), Failure> {
     let authorities = brought::authorities(&args.authorities)?;
     check(&args)?;
-    let password = read_password()?;
     let client = Client::of(data_dir(&args.output.local.dir)?);
+    // The operator learns of a missing node before typing a password.
+    client.send(Method::GET, "/live", &[], Vec::new()).await?;
+    let password = read_password()?;
     let present: Value = client.get("/api/v1/config").await?;
     let revision = format!("\"{}\"", present.get("revision").and_then(Value::as_u64).unwrap_or_default());
     let (id, args) = place::of(args, &serde_json::from_value(present)?, || fresh_uuid(&SystemEntropy));
@@ -36,7 +39,13 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
     if args.output.json {
         return answer(&json!({ "connection": id, "revision": revision }).to_string());
     }
-    answer(&format!("connection {id} is set; the configuration is at revision {revision} now"))
+    answer(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
+    // The connection stays as it is set: its controllers may be reachable later.
+    for check in doctor::directory::connection(&client, ConnectionId(id), &args.alias).await {
+        tell(&check.in_words());
+    }
+    first_steps::tell_next(&client).await;
+    Ok(())
 }
 
 /// Checks the options before it asks for a password, so that errors name the option. The node checks the rest, and

@@ -1,10 +1,26 @@
-//! `doctor`: explains error codes and what to do about them.
+//! `doctor`: explains error codes and what to do about them. With `--check` it looks for what is wrong.
 
-use super::{Failure, answer, tell};
+mod backup;
+mod check;
+pub(super) mod directory;
+mod host;
+mod mail;
+mod report;
+
+use super::{Exit, Failure, answer, data_dir, tell};
 use crate::cli::args::DoctorArgs;
 use passquorum_domain::types::error_code::ErrorCode;
 
-pub(super) fn run(args: &DoctorArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: &DoctorArgs) -> Result<Exit, Failure> {
+    if !args.check {
+        return explain(args).map(|()| Exit::Done);
+    }
+    let report = check::run(&data_dir(&args.local.dir)?).await;
+    answer(&if args.json { report.in_json().to_string() } else { report.in_words() })?;
+    Ok(report.exit())
+}
+
+fn explain(args: &DoctorArgs) -> Result<(), Failure> {
     let Some(wanted) = &args.explain else {
         ErrorCode::ALL.iter().try_for_each(|code| answer(&format!("{code}: {}", code.meaning())))?;
         tell(

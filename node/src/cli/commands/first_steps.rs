@@ -1,16 +1,61 @@
 //! `policy add` and `access set`: what a new realm needs before an administrator can sign in to the Admin site.
-//! Everything else is done there.
+//! Everything else is done there. Other commands ask here which of these steps is next.
 
-use super::{Failure, answer, connection_of, data_dir};
+use super::{Failure, answer, connection_of, data_dir, plain, tell};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::Client;
 use crate::cli::starter;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use serde_json::{Value, json};
+use std::fmt;
+
+/// The configuration as this host's node has it. Reading it needs no majority.
+pub(super) const LOCAL_CONFIG: &str = "/api/v1/config?consistency=local";
+
+/// What a realm still lacks, and the command that adds it.
+pub(super) struct NextStep {
+    pub(super) what: &'static str,
+    pub(super) command: String,
+}
+
+impl fmt::Display for NextStep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "NEXT: {}\n    {}", self.what, self.command)
+    }
+}
+
+/// The next step of a realm that is not set up.
+pub(super) fn next(config: &RealmConfig) -> Option<NextStep> {
+    let Some(connection) = config.connections.first() else {
+        let command = "passquorum connection set --alias NAME --server ldaps://HOST --base DN --authorities FILE \
+                       --bind-name ACCOUNT";
+        return Some(NextStep {
+            what: "The realm is not connected to a domain yet.",
+            command: command.to_owned(),
+        });
+    };
+    let alias = plain(&connection.alias);
+    let alias = if alias.contains(' ') { format!("'{alias}'") } else { alias };
+    if config.policies.is_empty() {
+        let command = format!("passquorum policy add --name Everyone --alias {alias} --ou DN");
+        return Some(NextStep { what: "The realm has no policy yet, so it serves no user.", command });
+    }
+    config.administrators.is_empty().then(|| NextStep {
+        what: "No group may sign in to the Admin site yet.",
+        command: format!("passquorum access set --site admin --alias {alias} --group DN"),
+    })
+}
+
+/// Names the next step after a change, if one is left. The change is made, so a failure here is not reported.
+pub(super) async fn tell_next(client: &Client) {
+    let config = client.get("/api/v1/config").await.ok();
+    if let Some(step) = config.as_ref().and_then(next) {
+        tell(&step.to_string());
+    }
+}
 
 pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
     let PolicyArgs { local, name, alias, ous, groups, helpdesk_groups } = args;
@@ -60,9 +105,15 @@ pub(super) async fn set_access(AccessCommand::Set(args): AccessCommand) -> Resul
 fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, Failure> {
     let id = |name: &String| {
         let found = config.policies.iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
-        found
-            .map(|policy| policy.id)
-            .ok_or_else(|| Failure::usage(format!("--policy {name}: there is no such policy")))
+        found.map(|policy| policy.id).ok_or_else(|| {
+            let known: Vec<_> = config.policies.iter().map(|policy| plain(&policy.name)).collect();
+            let known = if known.is_empty() {
+                "the realm has none yet; add one with passquorum policy add".to_owned()
+            } else {
+                format!("there are: {}", known.join(", "))
+            };
+            Failure::usage(format!("--policy {name}: there is no such policy; {known}"))
+        })
     };
     Ok(match role {
         AdminRoleName::Full => AdminRole::Full,
@@ -86,5 +137,7 @@ async fn change(client: &Client, config: &RealmConfig, change: ConfigChange) -> 
     let changed: Value = client.post("/api/v1/config/changes", &body).await?;
     super::tell_warnings(&changed);
     let revision = changed.get("revision").unwrap_or(&Value::Null);
-    answer(&format!("the configuration is at revision {revision} now"))
+    answer(&format!("the configuration is at revision {revision} now"))?;
+    tell_next(client).await;
+    Ok(())
 }

@@ -25,7 +25,8 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
     found(&config, RealmConfig::empty(), authority).await?;
     let start = config.data.start_command();
     answer(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
-    answer("then create a token for each further node: passquorum token create --role voter")
+    answer("then create a token for each further node: passquorum token create --role voter")?;
+    answer("at any time, this names the next step: passquorum status")
 }
 
 /// Reads the files of the operator's own authority.

@@ -18,8 +18,14 @@ use std::net::{IpAddr, ToSocketAddrs as _};
 use zeroize::Zeroizing;
 
 pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
+    let token = args.token.ok_or_else(|| {
+        Failure::usage(
+            "--token is missing; make one on a voter with: passquorum token create --role voter. Then add --token - here, \
+             which asks for it",
+        )
+    })?;
     let config = settings(&args.node)?;
-    let text = match args.token.expose_secret() {
+    let text = match token.expose_secret() {
         "-" => Zeroizing::new(
             secret_input::line("The token, then Enter (it is not shown):")?.expose_secret().to_owned(),
         ),
@@ -41,6 +47,7 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
 pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, Failure> {
     let data = own_data_dir(&args.local.dir)?;
     refuse_existing(&data)?;
+    refuse_unwritable(&data)?;
     let name = args.name.trim();
     if !(1..=100).contains(&name.chars().count()) || name.chars().any(char::is_control) {
         return Err(Failure::usage("--name: use 1 to 100 characters, none of them control characters"));
@@ -68,12 +75,23 @@ fn listen(cluster: &HostPort, find: impl Fn(&str) -> Vec<IpAddr>) -> Option<Host
 
 pub(super) fn refuse_existing(data: &DataDir) -> Result<(), Failure> {
     if data.settings().exists() || data.keys().join("node.key").exists() || data.store().exists() {
-        let dir = data.path().display();
+        let (dir, start) = (data.path().display(), data.start_command());
         return Err(Failure::usage(format!(
-            "{dir} already contains a node; start it, or choose another --dir"
+            "{dir} already contains a node; choose another --dir, or start it with: {start}"
         )));
     }
     Ok(())
+}
+
+/// `join` would otherwise notice this only after it has used up its token.
+fn refuse_unwritable(data: &DataDir) -> Result<(), Failure> {
+    let Some(nearest) = data.path().ancestors().find(|folder| folder.exists()) else { return Ok(()) };
+    rustix::fs::access(nearest, rustix::fs::Access::WRITE_OK).map_err(|error| {
+        Failure::failed(format!(
+            "cannot write to {}: {error}; nothing was changed. Choose a directory of this user with --dir",
+            nearest.display()
+        ))
+    })
 }
 
 pub(super) fn introduce(config: &NodeConfig, keys: &NewKeys) -> NewNode {
@@ -116,7 +134,10 @@ pub(super) async fn join(
                 refusals.push(Failure { exit: Exit::Failed, message: format!("{server}: {problem}") });
                 break;
             }
-            Err(error @ JoinError::Unreachable { .. }) => Failure::not_now(error.to_string()),
+            Err(error @ JoinError::Unreachable { .. }) => Failure::not_now(format!(
+                "{error}; the token is not used up. --server takes the site address of a running voter, such as \
+                 https://HOST:8443; see there: passquorum status"
+            )),
             Err(error @ JoinError::Untrusted { .. }) => error.into(),
             Err(error) => {
                 refusals.push(error.into());

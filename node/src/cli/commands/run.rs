@@ -5,8 +5,9 @@ use super::ownership::data_dir_to_run;
 use crate::cli::args::Local;
 use crate::config::{NodeConfig, file};
 use crate::host::env::Env;
+use crate::host::pid_file::ClaimError;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
-use crate::server::compose::Node;
+use crate::server::compose::{Node, StartError};
 use crate::server::supervise;
 use crate::telemetry::log;
 use crate::telemetry::log::LogControl;
@@ -28,9 +29,20 @@ async fn serve(config: NodeConfig, env: Env, log: LogControl) -> Result<(), Fail
     let signal = supervise::stop_signal()?;
     let mut node = Node::start(config, env)
         .await
-        .inspect_err(|error| tracing::error!(%error, "the node could not start"))?;
+        .inspect_err(|error| tracing::error!(%error, "the node could not start"))
+        .map_err(with_remedy)?;
     node.log_with(log);
     node.tell_systemd()?;
     node.run_until(signal).await?;
     Ok(())
+}
+
+fn with_remedy(error: StartError) -> Failure {
+    let remedy = match &error {
+        StartError::Claim(ClaimError::Running(_)) => "; see how it is with: passquorum status",
+        StartError::Listen(_) => "; free the address, or change site.address in node.toml",
+        _ => "",
+    };
+    let failure = Failure::from(error);
+    Failure { message: failure.message + remedy, ..failure }
 }

@@ -2,11 +2,12 @@
 
 mod watch;
 
-use super::{Exit, Failure, answer, data_dir, day, plain};
+use super::{Exit, Failure, answer, data_dir, day, first_steps, plain};
 use crate::cli::args::StatusArgs;
 use crate::cli::client::{Client, ClientError};
 use crate::host::env::SystemClock;
 use crate::telemetry::health::{BreachStatus, NodeStatus};
+use http::Method;
 use passquorum_domain::ports::{Clock as _, MemberRole, MemberStatus};
 use passquorum_domain::projections::findings::{
     Finding, MemberStanding, Severity, findings, has_shared_names,
@@ -16,6 +17,7 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_raft::PeerIdentity;
+use serde::Deserialize;
 use serde_json::json;
 use std::fmt::Write as _;
 
@@ -24,10 +26,40 @@ pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
     if args.watch {
         return watch::run(&client, args.output.json).await.map(|()| Exit::Done);
     }
+    if args.ready {
+        return ready(&client, args.output.json).await;
+    }
     let asked = client.get::<NodeStatus>("/status").await;
     let status = asked.map_err(|error| if args.check { unchecked(error) } else { error.into() })?;
     answer(&if args.output.json { in_json(&status)? } else { render(&status) })?;
+    if !args.output.json {
+        // A node in the perimeter, or one that has just joined, has no configuration to show.
+        let config = client.get(first_steps::LOCAL_CONFIG).await.ok();
+        if let Some(step) = config.as_ref().and_then(first_steps::next) {
+            answer(&step.to_string())?;
+        }
+    }
     Ok(if args.check { checked(&all_findings(&status)) } else { Exit::Done })
+}
+
+/// `--ready`. It fails with 1 only, since Docker reserves the exit code 2 of a health check.
+async fn ready(client: &Client, in_json: bool) -> Result<Exit, Failure> {
+    #[derive(Deserialize)]
+    struct Answer {
+        reasons: Vec<String>,
+    }
+    let asked = client.exchange(Method::GET, "/ready", &[], Vec::new()).await;
+    let answered = asked.map_err(|error| Failure::failed(error.to_string()))?;
+    let is_ready = answered.status().is_success();
+    answer(&if in_json {
+        String::from_utf8_lossy(answered.body()).into_owned()
+    } else if is_ready {
+        "ready".to_owned()
+    } else {
+        let Answer { reasons } = serde_json::from_slice(answered.body())?;
+        format!("not ready: {}; for what to do, run: passquorum status", reasons.join("; "))
+    })?;
+    Ok(if is_ready { Exit::Done } else { Exit::Failed })
 }
 
 /// The exit code of `--check`, as monitoring plugins define it (Nagios, Icinga, Checkmk).
@@ -41,15 +73,7 @@ fn checked(findings: &[Finding]) -> Exit {
 
 /// The exit code when no status can be read: critical if the node does not run, unknown if the host has no node.
 fn unchecked(error: ClientError) -> Failure {
-    let exit = match error {
-        ClientError::NoNode { .. } | ClientError::NotAllowed { .. } | ClientError::Mismatch(_) => {
-            Exit::NotKnown
-        }
-        ClientError::NotRunning { .. }
-        | ClientError::Refused(_)
-        | ClientError::Ask(_)
-        | ClientError::NoAnswer => Exit::Wrong,
-    };
+    let exit = if error.is_outage() { Exit::Wrong } else { Exit::NotKnown };
     Failure { exit, message: error.to_string() }
 }
 
@@ -69,12 +93,18 @@ fn all_findings(told: &NodeStatus) -> Vec<Finding> {
     let mut all = findings(&told.cluster);
     all.extend(early_certificates(told, SystemClock.now()));
     all.extend(told.controllers.iter().flat_map(|domain| domain.findings()));
-    all.extend(told.idle_policies.iter().map(|policy| idle(policy)));
+    all.extend(of_policies(told));
+    all.sort_by_key(|finding| finding.severity);
+    all
+}
+
+/// Policies that serve nobody, or that this node cannot apply.
+pub(super) fn of_policies(told: &NodeStatus) -> Vec<Finding> {
+    let mut all: Vec<_> = told.idle_policies.iter().map(|policy| idle(policy)).collect();
     if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
         const WHAT: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
         all.push(Finding { severity: Severity::Bad, what: WHAT.to_owned(), remedy: why.clone() });
     }
-    all.sort_by_key(|finding| finding.severity);
     all
 }
 
@@ -88,7 +118,7 @@ fn idle(policy: &str) -> Finding {
 }
 
 /// Certificates that are not valid yet.
-fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iterator<Item = Finding> {
+pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iterator<Item = Finding> {
     const OWN: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
     const AUTHORITY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same authority and is already valid.";
     let certificates = [

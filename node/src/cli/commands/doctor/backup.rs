@@ -1,0 +1,86 @@
+//! The check of the last backup's age. The audit records when a backup began, but not whether its file was kept.
+
+use super::check::{timely, unanswered};
+use super::report::{Area, Check, Verdict};
+use crate::cli::client::{Client, ClientError};
+use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc;
+use serde::Deserialize;
+
+const OLDEST: Span = Span::days(7);
+/// The most records that the API returns at a time.
+const PAGE: u64 = 1000;
+
+#[derive(Deserialize)]
+struct Page {
+    records: Vec<AuditRecord>,
+    last: u64,
+}
+
+/// What the audit says about backups.
+#[derive(Clone, Copy)]
+enum LastBackup {
+    At(Timestamp),
+    Never,
+    /// There was none since this time, and older records are gone.
+    NotSince(Timestamp),
+}
+
+pub(super) async fn age(client: &Client, now: Timestamp) -> Check {
+    match timely(last(client, now)).await {
+        Ok(last) => judge(last, now),
+        Err(error) => unanswered(Area::Backup, Verdict::Unknown, &error),
+    }
+}
+
+/// Reads the audit from its end.
+async fn last(client: &Client, now: Timestamp) -> Result<LastBackup, ClientError> {
+    let mut end = client.get::<Page>("/api/v1/audit?limit=1").await?.last;
+    while end > 0 {
+        let after = end.saturating_sub(PAGE);
+        let Page { records, .. } = client.get(&format!("/api/v1/audit?after={after}&limit={PAGE}")).await?;
+        if let Some(backup) = records.iter().rfind(|record| record.event == AuditEvent::BackupBegun) {
+            return Ok(LastBackup::At(backup.at));
+        }
+        let first = records.first();
+        if first.is_none_or(|first| first.seq > after + 1) {
+            return Ok(LastBackup::NotSince(first.map_or(now, |first| first.at)));
+        }
+        end = after;
+    }
+    Ok(LastBackup::Never)
+}
+
+fn judge(last: LastBackup, now: Timestamp) -> Check {
+    let found = |verdict, what| {
+        Area::Backup.found(verdict, what, "Make one, and keep it off this host: passquorum backup FILE")
+    };
+    match last {
+        LastBackup::At(at) => {
+            let what = format!("The last backup began at {}.", utc::format(at));
+            if now.since(at) > OLDEST { found(Verdict::Warning, what) } else { Area::Backup.ok(what) }
+        }
+        LastBackup::Never => found(Verdict::Warning, "This realm has no backup.".to_owned()),
+        LastBackup::NotSince(since) => found(
+            if now.since(since) > OLDEST { Verdict::Warning } else { Verdict::Unknown },
+            format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_backup_is_old_after_a_week_and_a_short_audit_proves_nothing() {
+        let then = Timestamp(1000);
+        let after = |days, last| judge(last, then.plus(Span::days(days))).verdict;
+        assert_eq!([7, 8].map(|days| after(days, LastBackup::At(then))), [Verdict::Ok, Verdict::Warning]);
+        assert_eq!(
+            [7, 8].map(|days| after(days, LastBackup::NotSince(then))),
+            [Verdict::Unknown, Verdict::Warning]
+        );
+    }
+}

@@ -1,0 +1,130 @@
+//! `doctor --check`: runs all checks that apply to this host's node, side by side and each within a time limit.
+
+use super::report::{Area, Check, Report, Verdict};
+use super::{backup, directory, host, mail};
+use crate::cli::client::{Client, ClientError};
+use crate::cli::commands::{first_steps, status};
+use crate::host::data_dir::DataDir;
+use crate::host::env::SystemClock;
+use crate::telemetry::health::NodeStatus;
+use futures::future::join_all;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::{Clock as _, ClusterStatus};
+use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::projections::findings::findings;
+use passquorum_domain::state::instance::Role;
+use passquorum_domain::types::time::Timestamp;
+use std::time::Duration;
+
+/// The limit of one question to the node. It may itself need 24 s to give up on a connection's controllers.
+const LIMIT: Duration = Duration::from_secs(30);
+
+pub(super) async fn run(data: &DataDir) -> Report {
+    let (client, now) = (Client::of(data.clone()), SystemClock.now());
+    let told = match timely(client.get::<NodeStatus>("/status")).await {
+        Ok(told) => told,
+        // A full disk may be why the node does not run.
+        Err(error) if error.is_outage() => {
+            return Report::of(vec![unanswered(Area::Realm, Verdict::Wrong, &error), host::disk(data)]);
+        }
+        Err(error) => return Report::of(vec![unanswered(Area::Realm, Verdict::Unknown, &error)]),
+    };
+    let mut checks = realm(&told);
+    checks.extend([host::clock(&told.cluster), host::disk(data)]);
+    checks.extend(host::certificates(data, &told, now));
+    // A node in the perimeter uses no directory and no mail server, and makes no backup.
+    if told.lenders.is_none() {
+        checks.extend(told.controllers.iter().flat_map(controllers));
+        let (services, backup) =
+            tokio::join!(services(&client, &told.cluster, now), backup::age(&client, now));
+        checks.extend(services.into_iter().chain([backup]));
+    }
+    Report::of(checks)
+}
+
+/// The servers that the configuration names. The node's own copy of it is read, which needs no majority.
+async fn services(client: &Client, cluster: &ClusterStatus, now: Timestamp) -> Vec<Check> {
+    let config: RealmConfig = match timely(client.get(first_steps::LOCAL_CONFIG)).await {
+        Ok(config) => config,
+        Err(error) => {
+            return [Area::Directory, Area::Mail]
+                .map(|area| unanswered(area, Verdict::Unknown, &error))
+                .into();
+        }
+    };
+    let own = cluster.members.iter().find(|member| member.id == cluster.node);
+    // Only a voter can become the leader, which sends the mails.
+    let sender = own.filter(|own| own.joined_as.is_none_or(|role| role == Role::Voter));
+    let domains = config.connections.iter().map(|it| directory::connection(client, it.id, &it.alias));
+    let (domains, mail) = tokio::join!(join_all(domains), mail::check(client, &config, sender, now));
+    let unfinished =
+        first_steps::next(&config).map(|step| Area::Realm.found(Verdict::Warning, step.what, step.command));
+    unfinished.into_iter().chain(domains.into_iter().flatten()).chain(mail).collect()
+}
+
+fn realm(told: &NodeStatus) -> Vec<Check> {
+    // The clock has a check of its own.
+    let cluster = ClusterStatus { clock_fit: true, ..told.cluster.clone() };
+    let found = findings(&cluster).into_iter().chain(status::of_policies(told));
+    let mut checks: Vec<_> = found.map(|finding| Area::Realm.adopt(finding)).collect();
+    if told.lenders.as_ref().is_some_and(|voters| voters.is_empty()) {
+        let remedy = "Let the voters reach this node's cluster port, then run: passquorum status";
+        checks.push(Area::Realm.found(Verdict::Wrong, "No voter is connected to this node.", remedy));
+    }
+    if let Some(leader) = cluster.leader.filter(|_| cluster.quorum) {
+        checks.insert(0, Area::Realm.ok(format!("Node {leader} leads and has a majority.")));
+    }
+    checks
+}
+
+fn controllers(domain: &DomainControllers) -> Vec<Check> {
+    let mut checks: Vec<_> = domain.findings().map(|finding| Area::Controllers.adopt(finding)).collect();
+    if checks.is_empty() {
+        let (alias, count) = (&domain.domain, domain.status.controllers.len());
+        checks.push(Area::Controllers.ok(format!("{alias}: {count} of {count} enforce the password rules.")));
+    }
+    checks
+}
+
+pub(super) async fn timely<T>(asked: impl Future<Output = Result<T, ClientError>>) -> Result<T, Unanswered> {
+    tokio::time::timeout(LIMIT, asked).await.map_err(|_| Unanswered::Late)?.map_err(Unanswered::Failed)
+}
+
+/// Why a check got no answer from the node.
+pub(super) enum Unanswered {
+    Late,
+    Failed(ClientError),
+}
+
+impl Unanswered {
+    fn is_outage(&self) -> bool {
+        match self {
+            Self::Late => true,
+            Self::Failed(error) => error.is_outage(),
+        }
+    }
+}
+
+pub(super) fn unanswered(area: Area, verdict: Verdict, why: &Unanswered) -> Check {
+    const LOOK: &str = "Read the node's log (journalctl -u passquorum), and run: passquorum status";
+    let (what, remedy) = match why {
+        Unanswered::Late => {
+            (format!("The node did not answer within {} s.", LIMIT.as_secs()), LOOK.to_owned())
+        }
+        Unanswered::Failed(ClientError::NotRunning { start, .. }) => {
+            ("The node does not run.".to_owned(), format!("Start it with: {start}"))
+        }
+        Unanswered::Failed(ClientError::Refused(problem)) if problem.status == 404 => (
+            "The running node does not have this check.".to_owned(),
+            "Restart it with this release: systemctl restart passquorum".to_owned(),
+        ),
+        Unanswered::Failed(ClientError::Refused(problem)) => {
+            (format!("The node cannot check this now: {} {}", problem.code, problem.detail), LOOK.to_owned())
+        }
+        Unanswered::Failed(error @ (ClientError::Ask(_) | ClientError::NoAnswer)) => {
+            (format!("The node did not answer: {error}."), LOOK.to_owned())
+        }
+        Unanswered::Failed(error) => ("The node cannot be asked.".to_owned(), error.to_string()),
+    };
+    area.found(verdict, what, remedy)
+}

@@ -1,0 +1,136 @@
+//! The checks of this host: clock, disk and certificates. They warn at the limits of `ops/prometheus/alerts.yml`.
+
+use super::report::{Area, Check, Verdict};
+use crate::cli::commands::{day, status};
+use crate::host::data_dir::DataDir;
+use crate::keys::authority::validity_of_pem;
+use crate::telemetry::health::NodeStatus;
+use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::types::time::{Span, Timestamp};
+
+const DRIFT: Span = Span::seconds(5);
+const MIB: u64 = 1024 * 1024;
+/// With less room, the next snapshot may not fit.
+const LEAST_ROOM: u64 = 100 * MIB;
+const CERTIFICATE_NOTICE: Span = Span::days(14);
+/// A new authority means a new realm, which needs planning.
+const AUTHORITY_NOTICE: Span = Span::days(180);
+
+pub(super) fn clock(cluster: &ClusterStatus) -> Check {
+    const REMEDY: &str = "Set the clocks of all nodes by NTP. On each host, run: timedatectl";
+    let Some(ahead) = cluster.clock_ahead_ms else {
+        let verdict = if cluster.clock_fit { Verdict::Note } else { Verdict::Wrong };
+        return Area::Clock.found(
+            verdict,
+            "This node has not compared its clock with another voter's.",
+            REMEDY,
+        );
+    };
+    let off = Span(ahead.unsigned_abs());
+    let seconds = format!("{}.{} s", off.0 / 1000, off.0 % 1000 / 100);
+    if !cluster.clock_fit {
+        let side = if ahead < 0 { "behind" } else { "ahead of" };
+        Area::Clock.found(
+            Verdict::Wrong,
+            format!("This node's clock is {seconds} {side} the other voters'."),
+            REMEDY,
+        )
+    } else if off > DRIFT {
+        // The median of two other clocks is one of them, and that one may be the wrong one.
+        Area::Clock.found(
+            Verdict::Warning,
+            format!("This node's clock and another voter's are {seconds} apart."),
+            REMEDY,
+        )
+    } else {
+        Area::Clock.ok(format!("This node's clock is {seconds} off the median of the other voters'."))
+    }
+}
+
+pub(super) fn disk(data: &DataDir) -> Check {
+    let dir = data.path().display();
+    match rustix::fs::statvfs(data.path()) {
+        Ok(disk) => {
+            let [free, size] =
+                [disk.f_bavail, disk.f_blocks].map(|blocks| blocks.saturating_mul(disk.f_frsize));
+            let what = format!("{} of {} MiB are free for {dir}.", free / MIB, size / MIB);
+            let remedy = format!(
+                "Make room, but remove nothing from the node's folder store. Begin with: df -h {dir}"
+            );
+            match room(free, size) {
+                Verdict::Ok => Area::Disk.ok(what),
+                verdict => Area::Disk.found(verdict, what, remedy),
+            }
+        }
+        Err(error) => {
+            Area::Disk.found(Verdict::Unknown, format!("{dir}: {error}"), format!("Run: df -h {dir}"))
+        }
+    }
+}
+
+fn room(free: u64, size: u64) -> Verdict {
+    if free < LEAST_ROOM {
+        Verdict::Wrong
+    } else if free < size / 10 {
+        Verdict::Warning
+    } else {
+        Verdict::Ok
+    }
+}
+
+pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) -> Vec<Check> {
+    const RENEW: &str = "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew";
+    const SITE: &str = "Copy a new one to the files that site.certificate and site.key name in node.toml. Without these settings, run: passquorum node renew";
+    const AUTHORITY: &str = "It cannot be replaced. Make a new realm, and take the configuration along: passquorum config export --portable FILE";
+    let nodes = told.cluster.members.iter().filter_map(|member| {
+        let which = format!("of {} (node {})", member.name, member.id);
+        Some(expiry(&which, *told.certificates.get(&member.id)?, now, CERTIFICATE_NOTICE, RENEW))
+    });
+    let site = told.site_certificate.map(|end| expiry("for browsers", end, now, CERTIFICATE_NOTICE, SITE));
+    let file = data.keys().join("authority.crt");
+    let authority = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
+        Some(valid) => expiry("of the realm's authority", valid.until, now, AUTHORITY_NOTICE, AUTHORITY),
+        None => {
+            let what = format!("{} cannot be read as a certificate.", file.display());
+            Area::Certificates.found(
+                Verdict::Warning,
+                what,
+                "Copy it from another node before this one restarts.",
+            )
+        }
+    };
+    let early = status::early_certificates(told, now).map(|finding| Area::Certificates.adopt(finding));
+    nodes.chain(site).chain([authority]).chain(early).collect()
+}
+
+fn expiry(which: &str, end: Timestamp, now: Timestamp, notice: Span, remedy: &str) -> Check {
+    let what = |verb| format!("The certificate {which} {verb} on {}.", day(end));
+    if end <= now {
+        Area::Certificates.found(Verdict::Wrong, what("expired"), remedy)
+    } else if end.since(now) < notice {
+        Area::Certificates.found(Verdict::Warning, what("expires"), remedy)
+    } else {
+        Area::Certificates.ok(what("expires"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_disk_warns_below_a_tenth_and_is_wrong_when_nearly_full() {
+        let of = |free| room(free * MIB, 10_000 * MIB);
+        assert_eq!(
+            [1000, 999, 100, 99].map(of),
+            [Verdict::Ok, Verdict::Warning, Verdict::Warning, Verdict::Wrong]
+        );
+    }
+
+    #[test]
+    fn a_certificate_warns_before_it_expires() {
+        let now = Timestamp(1000);
+        let of = |days| expiry("", now.plus(Span::days(days)), now, CERTIFICATE_NOTICE, "").verdict;
+        assert_eq!([14, 13, 0].map(of), [Verdict::Ok, Verdict::Warning, Verdict::Wrong]);
+    }
+}

@@ -1,0 +1,110 @@
+//! The checks of mail: whether each server greets this host, and whether the outbox moves. No mail is sent, and no
+//! account signs in.
+
+use super::check::{timely, unanswered};
+use super::report::{Area, Check, Verdict};
+use crate::background::mail::Smtp;
+use crate::cli::client::Client;
+use crate::keys::authority::host_of;
+use futures::future::join_all;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::mail::MailServer;
+use passquorum_domain::ports::MemberStatus;
+use passquorum_domain::types::time::{Span, Timestamp};
+use serde::Deserialize;
+use std::time::Duration;
+use tokio::time::timeout;
+
+const GREETING: Duration = Duration::from_secs(15);
+/// A mail that has waited longer is stuck.
+const PATIENCE: Span = Span::minutes(15);
+
+/// `sender` is this node, if it may have to send mails.
+pub(super) async fn check(
+    client: &Client,
+    config: &RealmConfig,
+    sender: Option<&MemberStatus>,
+    now: Timestamp,
+) -> Vec<Check> {
+    let Some(mail) = &config.general.mail else {
+        let what = "No mail server is set, so users do not learn of a reset of their password.";
+        return vec![Area::Mail.found(
+            Verdict::Note,
+            what,
+            "passquorum mail set --server HOST --sender ADDRESS",
+        )];
+    };
+    let (mut checks, outbox) = tokio::join!(
+        async {
+            match sender {
+                Some(sender) => servers(&mail.servers, host_of(&sender.cluster_address)).await,
+                None => Vec::new(),
+            }
+        },
+        timely(client.get::<Outbox>("/api/v1/mail/queue?consistency=local")),
+    );
+    checks.push(match outbox {
+        Ok(outbox) => outbox.check(now),
+        Err(error) => unanswered(Area::Mail, Verdict::Unknown, &error),
+    });
+    checks
+}
+
+async fn servers(servers: &[MailServer], own_host: &str) -> Vec<Check> {
+    const REMEDY: &str = "See that this host may reach it, and compare its port, security and authorities: passquorum mail servers";
+    let smtp = Smtp::new(own_host.to_owned());
+    let greetings = join_all(servers.iter().map(|server| greeting(&smtp, server))).await;
+    // One server is enough to send the mails.
+    let failure = if greetings.iter().any(Result::is_ok) { Verdict::Warning } else { Verdict::Wrong };
+    let check = |(server, greeting): (&MailServer, Result<(), String>)| match greeting {
+        Ok(()) => Area::Mail.ok(format!("{} answers this host.", server.address())),
+        Err(why) => Area::Mail.found(failure, format!("{}: {why}.", server.address()), REMEDY),
+    };
+    servers.iter().zip(greetings).map(check).collect()
+}
+
+async fn greeting(smtp: &Smtp, server: &MailServer) -> Result<(), String> {
+    match timeout(GREETING, passquorum_containment::contained(smtp.reach(server))).await {
+        Ok(Ok(reached)) => reached.map_err(|setback| setback.why),
+        Ok(Err(panicked)) => Err(panicked.to_string()),
+        Err(_) => Err(format!("it did not answer within {} s", GREETING.as_secs())),
+    }
+}
+
+#[derive(Deserialize)]
+struct Outbox {
+    mails: Vec<Queued>,
+}
+
+#[derive(Deserialize)]
+struct Queued {
+    queued_at: Timestamp,
+    state: Standing,
+    #[serde(default)]
+    set_aside: bool,
+    /// Why the last attempt failed.
+    trouble: Option<serde::de::IgnoredAny>,
+}
+
+#[derive(Deserialize, PartialEq)]
+#[serde(rename_all = "kebab-case")]
+enum Standing {
+    Waiting,
+    Closed,
+}
+
+impl Outbox {
+    fn check(&self, now: Timestamp) -> Check {
+        let waiting = || self.mails.iter().filter(|mail| mail.state == Standing::Waiting);
+        let is_stuck =
+            |mail: &&Queued| mail.set_aside || mail.trouble.is_some() || now.since(mail.queued_at) > PATIENCE;
+        match waiting().filter(is_stuck).count() {
+            0 => Area::Mail.ok(format!("No mail is stuck in the queue; {} waiting.", waiting().count())),
+            stuck => Area::Mail.found(
+                Verdict::Warning,
+                format!("Mails are stuck in the queue: {stuck} failed or waited for more than {PATIENCE}."),
+                "See why: passquorum mail queue",
+            ),
+        }
+    }
+}

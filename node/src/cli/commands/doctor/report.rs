@@ -1,0 +1,136 @@
+//! The results of `doctor --check`, as lines for people, as JSON and as an exit code.
+
+use crate::cli::commands::{Exit, plain};
+use passquorum_domain::projections::findings::{Finding, Severity};
+use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
+
+/// What a check is about. The report has this order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Area {
+    Realm,
+    Clock,
+    Disk,
+    Certificates,
+    Directory,
+    Controllers,
+    Mail,
+    Backup,
+}
+
+impl Area {
+    fn as_str(self) -> &'static str {
+        match self {
+            Self::Realm => "realm",
+            Self::Clock => "clock",
+            Self::Disk => "disk",
+            Self::Certificates => "certificates",
+            Self::Directory => "directory",
+            Self::Controllers => "controllers",
+            Self::Mail => "mail",
+            Self::Backup => "backup",
+        }
+    }
+
+    pub(super) fn ok(self, what: impl Into<String>) -> Check {
+        Check { area: self, verdict: Verdict::Ok, what: what.into(), remedy: None }
+    }
+
+    pub(super) fn found(self, verdict: Verdict, what: impl Into<String>, remedy: impl Into<String>) -> Check {
+        Check { area: self, verdict, what: what.into(), remedy: Some(remedy.into()) }
+    }
+
+    /// A finding of `status`.
+    pub(super) fn adopt(self, Finding { severity, what, remedy }: Finding) -> Check {
+        let verdict = match severity {
+            Severity::Bad => Verdict::Wrong,
+            Severity::Warning => Verdict::Warning,
+            Severity::Note => Verdict::Note,
+        };
+        self.found(verdict, what, remedy)
+    }
+}
+
+impl Serialize for Area {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}
+
+/// The result of a check. The worst is last.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Verdict {
+    Ok,
+    /// Something could be better.
+    Note,
+    /// The check could not find out.
+    Unknown,
+    /// Something will stop working, or works only in part.
+    Warning,
+    /// Something does not work now.
+    Wrong,
+}
+
+impl Verdict {
+    fn word(self) -> &'static str {
+        match self {
+            Self::Ok => "ok",
+            Self::Note => "NOTE",
+            Self::Unknown => "UNKNOWN",
+            Self::Warning => "WARNING",
+            Self::Wrong => "WRONG",
+        }
+    }
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct Check {
+    area: Area,
+    pub(super) verdict: Verdict,
+    what: String,
+    /// What to do, unless all is well.
+    remedy: Option<String>,
+}
+
+impl Check {
+    /// One line, and the remedy below it. Names and reasons may come from other servers.
+    pub(crate) fn in_words(&self) -> String {
+        let line = format!("{:<8} {:<13} {}", self.verdict.word(), self.area.as_str(), plain(&self.what));
+        match &self.remedy {
+            Some(remedy) => format!("{line}\n{:<22} {}", "", plain(remedy)),
+            None => line,
+        }
+    }
+}
+
+pub(super) struct Report(Vec<Check>);
+
+impl Report {
+    pub(super) fn of(mut checks: Vec<Check>) -> Self {
+        checks.sort_by_key(|check| check.area);
+        Self(checks)
+    }
+
+    fn worst(&self) -> Verdict {
+        self.0.iter().map(|check| check.verdict).max().unwrap_or(Verdict::Unknown)
+    }
+
+    /// The codes of monitoring plugins, as with `status --check`.
+    pub(super) fn exit(&self) -> Exit {
+        match self.worst() {
+            Verdict::Ok | Verdict::Note => Exit::Done,
+            Verdict::Unknown => Exit::NotKnown,
+            Verdict::Warning => Exit::Warns,
+            Verdict::Wrong => Exit::Wrong,
+        }
+    }
+
+    pub(super) fn in_json(&self) -> Value {
+        json!({ "verdict": self.worst(), "checks": self.0 })
+    }
+
+    pub(super) fn in_words(&self) -> String {
+        self.0.iter().map(Check::in_words).collect::<Vec<_>>().join("\n")
+    }
+}

@@ -1,0 +1,61 @@
+//! A route of the local socket that tries each domain controller of a connection, for `doctor --check` and
+//! `connection set`. Only the node can do this, because only it can decrypt the access account's password.
+
+use axum::extract::{Path, State};
+use axum::routing::post;
+use axum::{Json, Router};
+use passquorum_domain::ports::{CheckOutcome, ControllerCheck, Directories, DirectoryError};
+use passquorum_domain::types::ids::ConnectionId;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// The path of the route, without the connection's id.
+pub(crate) const PATH: &str = "/local/controller-check";
+
+/// What the node found at one domain controller.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) struct Tried {
+    pub(crate) controller: String,
+    pub(crate) reply: Reply,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Reply {
+    /// It answers and accepts the access account.
+    Serves,
+    Fails {
+        why: String,
+        remedy: String,
+    },
+    /// Another one refused the account, or no time was left.
+    NotAsked,
+}
+
+/// The route has no guard: merge it into the router of the local socket only.
+pub(crate) fn router(directories: Arc<dyn Directories>) -> Router {
+    Router::new().route(&format!("{PATH}/{{id}}"), post(check)).with_state(directories)
+}
+
+async fn check(
+    State(directories): State<Arc<dyn Directories>>,
+    Path(id): Path<ConnectionId>,
+) -> Json<Vec<Tried>> {
+    Json(match directories.open(id).await {
+        Ok(directory) => directory.check_each().await.into_iter().map(tried).collect(),
+        Err(error) => vec![Tried { reply: fails(&error), controller: error.dc }],
+    })
+}
+
+fn tried(ControllerCheck { dc, outcome }: ControllerCheck) -> Tried {
+    let reply = match outcome {
+        CheckOutcome::Serves => Reply::Serves,
+        CheckOutcome::Fails(error) => fails(&error),
+        CheckOutcome::NotAsked => Reply::NotAsked,
+    };
+    Tried { controller: dc, reply }
+}
+
+fn fails(error: &DirectoryError) -> Reply {
+    Reply::Fails { why: error.reason.to_string(), remedy: error.reason.remedy().to_owned() }
+}

@@ -1,0 +1,202 @@
+//! `doctor --check`, and the next steps that the commands name, on a realm's first day.
+
+use crate::program::{Ran, command, run, run_with_input};
+use crate::realm::{Realm, until};
+use reqwest::Method;
+use serde_json::Value;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::net::TcpListener;
+use std::process::{Child, Stdio};
+use std::sync::mpsc::{Receiver, channel};
+
+/// The only node of a new realm. Dropping this kills its process.
+struct First {
+    folder: tempfile::TempDir,
+    process: Child,
+}
+
+impl First {
+    async fn start() -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        let dir = folder.path().to_str().unwrap();
+        let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let [site, peers] = listeners.map(|listener| listener.local_addr().unwrap().to_string());
+        let made = run(&[
+            "init",
+            "--dir",
+            dir,
+            "--name",
+            "n1",
+            "--cluster-address",
+            &peers,
+            "--site-address",
+            &site,
+        ]);
+        assert_eq!(made.code, 0, "{made:?}");
+        let process = command().args(["run", "--dir", dir]).stderr(Stdio::null()).spawn().unwrap();
+        let first = Self { folder, process };
+        until("the node is ready", || async { (first.typed("status --ready").code == 0).then_some(()) })
+            .await;
+        first
+    }
+
+    fn dir(&self) -> &str {
+        self.folder.path().to_str().unwrap()
+    }
+
+    fn words<'a>(&'a self, line: &'a str) -> Vec<&'a str> {
+        line.split(' ').chain(["--dir", self.dir()]).collect()
+    }
+
+    fn typed(&self, line: &str) -> Ran {
+        run(&self.words(line))
+    }
+
+    fn done(&self, line: &str) -> Ran {
+        let ran = self.typed(line);
+        assert_eq!(ran.code, 0, "{line}: {ran:?}");
+        ran
+    }
+}
+
+impl Drop for First {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+/// The exit code and the report of `doctor --check`.
+fn checked(dir: &str) -> (i32, Value) {
+    let ran = run(&["doctor", "--check", "--json", "--dir", dir]);
+    (ran.code, serde_json::from_str(&ran.out).unwrap_or_else(|_| panic!("{ran:?}")))
+}
+
+fn verdicts<'a>(report: &'a Value, area: &str) -> Vec<&'a str> {
+    let checks = report["checks"].as_array().unwrap().iter().filter(|check| check["area"] == area);
+    checks.map(|check| check["verdict"].as_str().unwrap()).collect()
+}
+
+/// The address of a server that hangs up at once.
+fn mute_server() -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    std::thread::spawn(move || listener.incoming().for_each(drop));
+    address
+}
+
+/// The address of a mail server for one session, and the verbs that it hears.
+fn mail_server() -> (String, Receiver<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let (address, (hear, heard)) = (listener.local_addr().unwrap().to_string(), channel());
+    std::thread::spawn(move || {
+        let (mut stream, _) = listener.accept().unwrap();
+        stream.write_all(b"220 mail\r\n").unwrap();
+        for line in BufReader::new(stream.try_clone().unwrap()).lines().map_while(Result::ok) {
+            hear.send(line.split(' ').next().unwrap().to_owned()).unwrap();
+            stream.write_all(b"250 mail\r\n").unwrap();
+        }
+    });
+    (address, heard)
+}
+
+#[tokio::test]
+async fn a_newcomer_is_led_from_step_to_step_and_told_of_a_controller_that_is_none() {
+    let node = First::start().await;
+    let next = || node.done("status").out.split_once("NEXT: ").map(|(_, step)| step.to_owned());
+    assert!(next().unwrap().contains("passquorum connection set --alias"));
+
+    let (server, dir) = (mute_server(), node.dir());
+    let line = format!(
+        "connection set --alias CORP --server ldaps://{server} --base DC=a --bind-name svc@a --authorities {dir}/keys/authority.crt"
+    );
+    let set = run_with_input(&node.words(&line), "planted-Passw0rd");
+    assert!(set.code == 0 && set.err.contains("WRONG") && set.err.contains(&server), "{set:?}");
+    assert!(next().unwrap().contains("passquorum policy add --name Everyone --alias CORP"));
+    let (code, report) = checked(dir);
+    assert_eq!((code, verdicts(&report, "directory")), (2, vec!["wrong"]), "{report}");
+    assert!(verdicts(&report, "realm").contains(&"warning"), "{report}");
+
+    let added = node.done("policy add --name Everyone --alias corp --ou OU=People,DC=a");
+    assert!(added.err.contains("passquorum access set --site admin --alias CORP"), "{added:?}");
+    node.done("access set --site admin --alias CORP --group CN=Admins,DC=a");
+    assert_eq!(next(), None);
+}
+
+#[tokio::test]
+async fn a_newcomers_mistake_is_answered_with_the_next_command() {
+    let node = First::start().await;
+    for (line, next) in [
+        ("node remove 9", "passquorum node list"),
+        ("replace 9", "passquorum node list"),
+        ("config rollback 99", "passquorum config history"),
+        ("token revoke 00000000-0000-0000-0000-000000000001", "passquorum token list"),
+        ("mail test alice@corp.example", "passquorum mail set"),
+        ("run", "passquorum status"),
+    ] {
+        let ran = node.typed(line);
+        assert!(ran.code == 1 && ran.err.contains(next), "{line}: {ran:?}");
+    }
+    let server = mute_server();
+    let join = format!(
+        "join --name n2 --cluster-address {server} --site-address {server} --server https://{server}"
+    );
+    let ran = run(&format!("{join} --dir {}/new", node.dir()).split(' ').collect::<Vec<_>>());
+    assert!(ran.code == 64 && ran.err.contains("passquorum token create --role voter"), "{ran:?}");
+}
+
+#[tokio::test]
+async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped() {
+    let mut node = First::start().await;
+    let dir = node.dir().to_owned();
+    let (_, report) = checked(&dir);
+    assert_eq!((verdicts(&report, "backup"), verdicts(&report, "mail")), (vec!["warning"], vec!["note"]));
+    assert_eq!(verdicts(&report, "certificates"), ["ok"; 3], "of the node, the site and the authority");
+
+    let recipient = run(&["backup", "keygen", &format!("{dir}/key")]).out;
+    node.done(&format!("backup {dir}/backup --recipient {}", recipient.trim()));
+    let (mute, (server, heard)) = (mute_server(), mail_server());
+    node.done(&format!(
+        "mail set --security none --sender it@corp.example --server {mute} --server {server}"
+    ));
+    let (_, report) = checked(&dir);
+    assert_eq!(verdicts(&report, "backup"), ["ok"]);
+    assert_eq!(verdicts(&report, "mail"), ["warning", "ok", "ok"], "{report}");
+    assert_eq!(heard.iter().collect::<Vec<_>>(), ["EHLO", "QUIT"], "no mail is sent");
+
+    node.done(&format!("mail set --security none --sender it@corp.example --server {mute}"));
+    node.done("mail test alice@corp.example");
+    let is_stuck = || (verdicts(&checked(&dir).1, "mail") == ["wrong", "warning"]).then_some(());
+    until("the mail is stuck", || async { is_stuck() }).await;
+
+    node.process.kill().unwrap();
+    node.process.wait().unwrap();
+    let (code, report) = checked(&dir);
+    assert_eq!((code, verdicts(&report, "disk").len()), (2, 1), "{report}");
+    assert_eq!(report["checks"][0]["remedy"], format!("Start it with: passquorum run --dir {dir}"));
+    assert_eq!(node.typed("status --ready").code, 1);
+    assert_eq!(checked(&format!("{dir}/nothing")).0, 3);
+}
+
+#[tokio::test]
+async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut realm = Realm::start(&folder.path().join("demo"));
+    let (well, late) = (realm.data_dir(1), realm.data_dir(3));
+    assert_eq!(verdicts(&checked(&well).1, "directory"), ["ok"]);
+    let path = "/local/controller-check/00000000-0000-0000-0000-000000000001";
+    assert_eq!(realm.send(Method::POST, 1, path, "").await.status(), 404);
+
+    let is_right = || (verdicts(&checked(&late).1, "clock") == ["ok"]).then_some(());
+    until("the clocks are compared", || async { is_right() }).await;
+    realm.kill(3);
+    let settings = format!("{late}/node.toml");
+    let text = std::fs::read_to_string(&settings).unwrap();
+    std::fs::write(&settings, format!("{text}\n[drill]\nclock_offset_ms = -120000\n")).unwrap();
+    realm.launch(3);
+    for (dir, verdict) in [(&late, "wrong"), (&well, "warning")] {
+        until(verdict, || async { (verdicts(&checked(dir).1, "clock") == [verdict]).then_some(()) }).await;
+    }
+    let ready = run(&["status", "--ready", "--dir", &late]);
+    assert!(ready.code == 1 && ready.out.contains("PQ-CLOCK-SKEW"), "{ready:?}");
+}
