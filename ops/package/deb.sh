@@ -30,13 +30,23 @@ install -D --mode 644 "$here/../systemd/passquorum.service" "$tree/lib/systemd/s
 install -D --mode 644 "$here/sysusers.conf" "$tree/usr/lib/sysusers.d/passquorum.conf"
 install -D --mode 644 "$here/tmpfiles.conf" "$tree/usr/lib/tmpfiles.d/passquorum.conf"
 install -D --mode 644 "$here/default" "$tree/etc/default/passquorum"
+completion() {
+    "$binary" completion "$1" | install -D --mode 644 /dev/stdin "$tree/usr/share/$2"
+}
+completion bash bash-completion/completions/passquorum
+completion zsh zsh/vendor-completions/_passquorum
+completion fish fish/vendor_completions.d/passquorum.fish
+pages=$tree/usr/share/man/man1
+install --directory "$pages"
+(umask 022 && "$binary" manual "$pages" >/dev/null)
+gzip --recursive --best --no-name "$pages"
 doc=$tree/usr/share/doc/passquorum
 install -D --mode 644 --target-directory "$doc" "$top"/*.md
 install -D --mode 644 --target-directory "$doc/docs" "$top"/docs/*
 install -D --mode 644 "$top/LICENSE" "$doc/copyright"
 for example in haproxy/haproxy.cfg haproxy/errors/no-node.html haproxy/errors/unknown-outcome.html \
     keepalived/keepalived.conf prometheus/prometheus.yml prometheus/alerts.yml grafana/passquorum.json \
-    admx/prm_gina.admx admx/en-US/prm_gina.adml; do
+    admx/prm_gina.admx admx/en-US/prm_gina.adml package/compose.yaml; do
     install -D --mode 644 "$here/../$example" "$doc/examples/$example"
 done
 install -D --mode 644 --target-directory "$doc/examples/runbooks" "$here"/../runbooks/*.md

@@ -8,7 +8,7 @@ use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-fn run(command: &mut Command) -> String {
+pub(crate) fn run(command: &mut Command) -> String {
     let output = command.output().unwrap();
     let told =
         format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
@@ -69,6 +69,14 @@ fn the_package_installs_keeps_what_was_edited_and_leaves_the_data_of_a_node() {
     assert_eq!(user.split(':').nth(2), Some(data.uid().to_string().as_str()), "the directory is the user's");
     let unit = fs::read_to_string(machine.at("lib/systemd/system/passquorum.service")).unwrap();
     assert!(unit.contains("ExecStart=/usr/bin/passquorum run") && unit.contains("User=passquorum"));
+    for help in [
+        "bash-completion/completions/passquorum",
+        "zsh/vendor-completions/_passquorum",
+        "fish/vendor_completions.d/passquorum.fish",
+        "man/man1/passquorum-doctor.1.gz",
+    ] {
+        assert!(fs::metadata(machine.at("usr/share").join(help)).unwrap().len() > 100, "{help}");
+    }
     let documents = machine.at("usr/share/doc/passquorum");
     for example in [
         "haproxy/haproxy.cfg",
