@@ -1,0 +1,118 @@
+//! The container image: built of the binary that the tests run, read by skopeo, unpacked by umoci, and run by runc with
+//! the image's own user and command. The container has a network of its own, with loopback only.
+
+use crate::package::run;
+use passquorum_tests::rig::cluster::binary;
+use serde_json::{Value, json};
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::{Duration, Instant};
+
+/// The unpacked image, and the state of runc. Dropping this ends its container.
+struct Bundle {
+    folder: PathBuf,
+    name: String,
+    /// What umoci made of the image's configuration.
+    spec: Value,
+}
+
+impl Bundle {
+    fn unpack(archive: &Path, reference: &str, folder: &Path) -> Self {
+        run(Command::new("tar").arg("--extract").arg("--file").arg(archive).current_dir(folder));
+        run(Command::new("umoci")
+            .args(["unpack", "--image", &format!(".:{reference}"), "bundle"])
+            .current_dir(folder));
+        let folder = folder.join("bundle");
+        let mut spec: Value = serde_json::from_slice(&fs::read(folder.join("config.json")).unwrap()).unwrap();
+        // An engine makes a new volume of the image's folder, with its owner and mode.
+        let volume = json!({ "destination": "/var/lib/passquorum", "type": "bind", "options": ["bind"],
+            "source": folder.join("rootfs/var/lib/passquorum") });
+        let mounts = spec["mounts"].as_array_mut().unwrap();
+        *mounts.iter_mut().find(|mount| mount["destination"] == volume["destination"]).unwrap() =
+            volume.clone();
+        spec["root"]["readonly"] = json!(true);
+        spec["process"]["terminal"] = json!(false);
+        spec["process"]["capabilities"] = json!({});
+        Self { folder, name: format!("passquorum-test-{}", std::process::id()), spec }
+    }
+
+    fn runc(&self, verb: &[&str]) -> Command {
+        let mut command = Command::new("runc");
+        command.arg("--root").arg(self.folder.join("state")).args(verb).arg(&self.name);
+        command.current_dir(&self.folder).stdin(Stdio::null());
+        command
+    }
+
+    /// Starts the container with these arguments for the entry point, or else with the image's command.
+    fn start(&self, arguments: Option<&str>) -> Child {
+        let mut spec = self.spec.clone();
+        if let Some(arguments) = arguments {
+            let words = spec["process"]["args"].as_array_mut().unwrap();
+            words.splice(1.., arguments.split(' ').map(Value::from));
+        }
+        fs::write(self.folder.join("config.json"), spec.to_string()).unwrap();
+        self.runc(&["run"]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
+    }
+}
+
+impl Drop for Bundle {
+    fn drop(&mut self) {
+        let _ = self.runc(&["delete", "--force"]).output();
+    }
+}
+
+fn ends_with(container: Child, code: i32) -> String {
+    let output = container.wait_with_output().unwrap();
+    let told = String::from_utf8_lossy(&output.stderr).into_owned();
+    assert_eq!(output.status.code(), Some(code), "{told}");
+    told
+}
+
+#[tokio::test]
+async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_sigterm() {
+    let _turn = crate::TURN.lock().await;
+    let folder = tempfile::tempdir().unwrap();
+    let mut build = Command::new(crate::shipped("package/oci.sh"));
+    let archive =
+        run(build.arg(binary().unwrap()).arg(folder.path()).env("PASSQUORUM_OCI_COMPRESSION", "none"));
+    let archive = archive.trim();
+    let read =
+        run(Command::new("skopeo").args(["inspect", "--config", &format!("docker-archive:{archive}")]));
+    let image: Value = serde_json::from_str(&read).unwrap();
+    assert_eq!(image["created"], "1970-01-01T00:00:00Z", "the hour of the build leaves no trace");
+    let version = image["config"]["Labels"]["org.opencontainers.image.version"].as_str().unwrap();
+    let page = fs::read_to_string(crate::shipped("../docs/containers.md")).unwrap();
+    assert!(page.contains(&format!("PASSQUORUM_VERSION={version} ")), "the example names another version");
+
+    let bundle =
+        Bundle::unpack(Path::new(archive), &format!("localhost/passquorum:{version}"), folder.path());
+    assert_eq!(bundle.spec["process"]["user"]["uid"], 65_532);
+    assert!(ends_with(bundle.start(None), 1).contains("passquorum init"), "an empty volume makes no realm");
+    let elsewhere =
+        "init --dir /etc/node --name n1 --cluster-address 127.0.0.1:7400 --site-address 127.0.0.1:8443";
+    assert!(ends_with(bundle.start(Some(elsewhere)), 1).contains("cannot write to /etc"));
+    ends_with(
+        bundle.start(Some("init --name n1 --cluster-address 127.0.0.1:7400 --site-address 127.0.0.1:8443")),
+        0,
+    );
+
+    let node = bundle.start(None);
+    let check = ["passquorum", "status", "--ready"];
+    let example = fs::read_to_string(crate::shipped("package/compose.yaml")).unwrap();
+    assert!(
+        example.contains(&format!("[CMD, {}]", check.join(", "))),
+        "the example has another health check"
+    );
+    let (end, mut pace) = (Instant::now() + crate::LIMIT, tokio::time::interval(Duration::from_millis(250)));
+    loop {
+        pace.tick().await;
+        let checked = bundle.runc(&["exec"]).args(check).output().unwrap();
+        if checked.status.success() {
+            break;
+        }
+        assert!(Instant::now() < end, "{checked:?}");
+    }
+    run(bundle.runc(&["kill"]).arg(image["config"]["StopSignal"].as_str().unwrap()));
+    assert!(ends_with(node, 0).contains("the node stops"));
+}
