@@ -13,7 +13,7 @@ if (($# != 2)); then
 fi
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 top=$here/../..
-binary=$1 out=$2
+binary=$(realpath "$1") out=$2
 version=$("$binary" --version)
 version=${version#passquorum }
 architecture=$(dpkg --print-architecture)

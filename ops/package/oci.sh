@@ -16,7 +16,7 @@ fi
 export LC_ALL=C
 umask 022
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-binary=$1 out=$2
+binary=$(realpath "$1") out=$2
 version=$("$binary" --version)
 version=${version#passquorum }
 licence=$(sed -n 's/^license = "\(.*\)"$/\1/p' "$top/Cargo.toml")
