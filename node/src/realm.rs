@@ -3,6 +3,7 @@
 
 pub mod admission;
 pub mod bundles;
+pub(crate) mod controller_check;
 pub mod directories;
 pub mod gateway;
 

@@ -14,6 +14,7 @@ packages=(
     haproxy keepalived tinyproxy-bin curl                                 # in front of the nodes
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out
+    skopeo umoci runc                                                     # to read, unpack and run the image
     python3-aiosmtpd                                                      # the mail server
     freeradius                                                            # the RADIUS server
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider

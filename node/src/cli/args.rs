@@ -3,12 +3,14 @@
 mod access;
 mod backup;
 mod breaches;
+mod checks;
 mod directory;
 mod drill;
 mod factors;
 mod keys;
 mod legacy;
 mod mail;
+mod manual;
 mod methods;
 mod node;
 mod offline;
@@ -26,6 +28,7 @@ pub use backup::{
     VerifyArgs,
 };
 pub use breaches::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
+pub use checks::{DoctorArgs, StatusArgs};
 pub use directory::{
     AccountArgs, AccountName, CheckArgs, DelegateArgs, DelegationForm, DirectoryCommand, MirrorCommand,
     PointsCommand, PushTo, RemovePointArgs,
@@ -35,6 +38,7 @@ pub use factors::{FactorsCommand, SetSecretArgs};
 pub use keys::{KeysCommand, RetireArgs};
 pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
+pub use manual::{CompletionArgs, ManualArgs, Shell};
 pub use methods::{ListMethodsArgs, MethodsCommand, RemoveMethodsArgs};
 pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
 pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
@@ -153,8 +157,12 @@ pub enum Command {
     /// Find out why the Secure Password Extension at the logon screen does not reach the sites.
     #[command(subcommand)]
     Spe(SpeCommand),
-    /// Explain an error code and what to do about it.
+    /// Explain an error code and what to do about it; with --check, look for what is wrong on this host.
     Doctor(DoctorArgs),
+    /// Print the script with which a shell completes these commands.
+    Completion(CompletionArgs),
+    /// Write a man page for each command.
+    Manual(ManualArgs),
     /// Run one script of a custom activity. Only a node starts this.
     #[command(hide = true)]
     RunScript,
@@ -177,20 +185,6 @@ pub struct Output {
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,
-}
-
-/// `status`.
-#[derive(Debug, Clone, Args)]
-pub struct StatusArgs {
-    /// Which node to ask, and the form of the answer.
-    #[command(flatten)]
-    pub output: Output,
-    /// Refresh every second until Ctrl-C; with --json, print one line each time.
-    #[arg(long)]
-    pub watch: bool,
-    /// Return an exit code for monitoring plugins: OK, warning, critical or unknown.
-    #[arg(long, conflicts_with = "watch")]
-    pub check: bool,
 }
 
 /// `demo`.
@@ -252,9 +246,9 @@ pub struct JoinArgs {
     /// The node.
     #[command(flatten)]
     pub node: NewNodeArgs,
-    /// The token from `passquorum token create`; `-` reads it from standard input.
+    /// The token from `passquorum token create`; `-` reads it from standard input. It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
-    pub token: SecretString,
+    pub token: Option<SecretString>,
     /// The site URL of a voter of the realm; may be given again, and the next one is tried when one does not answer. Its
     /// certificate is checked against the token before anything is sent.
     #[arg(long, value_name = "URL", required_unless_present = "discover", conflicts_with = "discover")]
@@ -449,14 +443,6 @@ pub struct ConnectionArgs {
     /// Remove the former attribute although it still stores profiles: those users have to register again.
     #[arg(long)]
     pub abandon_former_profiles: bool,
-}
-
-/// `doctor`.
-#[derive(Debug, Clone, Args)]
-pub struct DoctorArgs {
-    /// The code to explain, such as PQ-NO-QUORUM; without it, every code is listed.
-    #[arg(long, value_name = "CODE")]
-    pub explain: Option<String>,
 }
 
 fn role(text: &str) -> Result<Role, String> {

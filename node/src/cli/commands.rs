@@ -18,6 +18,7 @@ mod init;
 mod join;
 mod keys;
 mod mail;
+mod manual;
 mod node;
 mod offline;
 mod open_file;
@@ -172,7 +173,9 @@ async fn dispatch(cli: Cli) -> Exit {
         Command::Recover(args) => recover::run(&args).await,
         Command::Drill(args) => drill::run(args).await,
         Command::Spe(command) => return ended(spe::run(command).await),
-        Command::Doctor(args) => doctor::run(&args),
+        Command::Doctor(args) => return ended(doctor::run(&args).await),
+        Command::Completion(args) => manual::completion(&args),
+        Command::Manual(args) => manual::pages(&args),
         Command::RunScript => script::run(),
     };
     ended(done.map(|()| Exit::Done))

@@ -380,6 +380,7 @@ impl Parts<'_> {
         };
         let controllers = self.controller_watch(Arc::clone(&directories));
         let ports = self.ports(directories, Arc::clone(self.extensions) as _);
+        let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
         let sites = Sites::new(ports, self.settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
@@ -396,7 +397,7 @@ impl Parts<'_> {
         let router = sites.router_with(monitoring).merge(health::probes(Arc::clone(&health)));
         let duties =
             Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
-        (Served { health, public: router.clone(), local: router }, duties)
+        (Served { health, public: router.clone(), local: router.merge(local) }, duties)
     }
 
     /// For a node in the perimeter: the Self-Service site, whose work the voters do, and the health checks. Only the

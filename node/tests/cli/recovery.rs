@@ -187,6 +187,7 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
         authority,
         "--bind-name",
         "svc@corp.example",
+        "--json",
         "--dir",
     ];
     let ran = run_with_input(&[set.as_slice(), &[&here.data_dir(1)]].concat(), "planted-Passw0rd");

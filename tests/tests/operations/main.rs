@@ -11,6 +11,7 @@
 
 mod balancer;
 mod collector;
+mod image;
 mod keepalived;
 mod monitoring;
 mod otlp;

@@ -49,6 +49,12 @@ impl Smtp {
     pub(crate) fn new(host: String) -> Self {
         Self { host, tokens: Tokens::default() }
     }
+
+    /// Greets the server, over TLS if it is configured so, and leaves. The reply to QUIT does not matter.
+    pub(crate) async fn reach(&self, server: &MailServer) -> Result<(), Setback> {
+        let _ = timeout(GOODBYE, self.connect(server, None).await?.quit()).await;
+        Ok(())
+    }
 }
 
 #[async_trait]
