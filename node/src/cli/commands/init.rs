@@ -31,7 +31,8 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
     answer(&format!(
         "then set the realm up in a browser, with this link that works once and for a day: {link}"
     ))?;
-    answer("then create a token for each further node: passquorum token create --role voter")
+    answer("then create a token for each further node: passquorum token create --role voter")?;
+    answer("at any time, this names the next step: passquorum status")
 }
 
 /// Reads the files of the operator's own authority.
