@@ -42,7 +42,9 @@ impl ClockStanding {
     /// answered to decide which clock is wrong, the previous result stays.
     pub(crate) fn after(self, mut ahead: Vec<i64>) -> Self {
         ahead.sort_unstable();
-        let offset_ms = ahead.get(ahead.len() / 2).copied();
+        // Of two middle values the nearer one counts, as this clock is a vote too. Otherwise one wrong peer makes two right clocks look wrong.
+        let middle = ahead.get(ahead.len().saturating_sub(1) / 2..=ahead.len() / 2).unwrap_or_default();
+        let offset_ms = middle.iter().copied().min_by_key(|ahead| ahead.unsigned_abs());
         let clocks = ahead.len() + 1;
         let far = ahead.iter().filter(|ahead| ahead.unsigned_abs() > BOUND.0).count();
         let fit = match far {
@@ -101,5 +103,8 @@ mod tests {
         assert!(fit(&[90_000]), "with two voters neither clock counts as wrong");
         assert!(!fit(&[-40_000, -40_000, -40_000, 0]) && fit(&[-40_000, -40_000, 0, 0]));
         assert_eq!(ClockStanding::default().after(vec![7, 90_000, 8]).offset_ms, Some(8));
+        for wrong in [120_000, -120_000] {
+            assert_eq!(ClockStanding::default().after(vec![7, wrong]).offset_ms, Some(7));
+        }
     }
 }
