@@ -2,30 +2,36 @@
 //!
 //! Each webhook has a position in the audit, which is part of the replicated state. A leader that a quorum confirms sends the
 //! records after it in batches, and commits the new position once the webhook has accepted a batch. So each record arrives at
-//! least once and in order, even when the leader changes. A batch that was not accepted is sent again unchanged, under the same
+//! least once and in order, even when the leader changes. A batch that was not accepted is sent again under the same
 //! id, after growing pauses; only these pauses are kept here. No webhook waits for another. The leader commits that it starts a
 //! batch before it sends it: a batch that crashes nodes is left alone for a while.
 //!
 //! A node that loses leadership stops sending, so that no old message arrives after those of the next leader. Moving a position
-//! leaves no record in the audit. This module must not know what records say.
+//! leaves no record in the audit. Only `body` knows what records say.
 
+mod body;
 mod message;
+mod syslog;
 
-use crate::http::client::{SendError, Server, TrustError};
+use crate::http::client::{self, SendError, Server, TrustError};
 use crate::keys::keyring::Keyring;
 use http::StatusCode;
 use message::Message;
 use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, VaultError, fresh_uuid};
 use passquorum_domain::state::State;
-use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::webhook::{WebhookBatch, WebhookFault, WebhookProgress, WebhookStep};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{NodeId, RequestId};
-use passquorum_domain::webhook::Webhook;
+use passquorum_domain::types::ids::{NodeId, RequestId, WebhookId};
+use passquorum_domain::webhook::{ReceiverUrl, Webhook};
+use passquorum_sites_engine::profiles::logon_names::LogonNames;
+use rustls::RootCertStore;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
+use syslog::SyslogServer;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
@@ -87,6 +93,8 @@ enum NotTaken {
     Answered(StatusCode, Option<Duration>),
     #[error("two nodes stopped while they sent it this message")]
     SetAside,
+    #[error("it did not confirm the end of the messages: {0}")]
+    Unconfirmed(std::io::Error),
 }
 
 impl NotTaken {
@@ -100,6 +108,7 @@ impl NotTaken {
             Self::Silent => WebhookFault::Silent,
             Self::Answered(status, _) => WebhookFault::Answered(status.as_u16()),
             Self::SetAside => WebhookFault::SetAside,
+            Self::Unconfirmed(_) => WebhookFault::Unconfirmed,
         }
     }
 }
@@ -126,7 +135,47 @@ pub(crate) struct Messenger {
     pub(crate) keyring: Arc<Keyring>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) entropy: Arc<dyn Entropy>,
+    pub(crate) names: Arc<dyn LogonNames>,
     pub(crate) timing: Timing,
+}
+
+/// A receiver, with the authorities that may sign its certificate.
+enum Receiver {
+    Http { server: Server, authority: String, path: String },
+    Syslog(SyslogServer),
+}
+
+impl Receiver {
+    fn of(webhook: &Webhook) -> Result<Self, NotTaken> {
+        let (host, port) = (webhook.url.host(), webhook.url.port());
+        Ok(match &webhook.url {
+            ReceiverUrl::Http(url) => {
+                let server = Server::new(host, port, url.is_secure().then(|| trusted(webhook)).transpose()?)?;
+                Self::Http { server, authority: url.authority().to_owned(), path: url.path() }
+            }
+            ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted(webhook)?)?),
+        })
+    }
+}
+
+fn trusted(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
+    match webhook.authorities.trim() {
+        "" => client::host_authorities(),
+        pem => client::authorities(pem.as_bytes()),
+    }
+}
+
+/// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `seen`.
+async fn rest(states: &mut watch::Receiver<Arc<State>>, webhook: &Webhook, mut seen: u64, pause: Duration) {
+    let woken = states.wait_for(|state| {
+        let after = std::mem::replace(&mut seen, state.totals().audit_seq);
+        !configured(state).contains(webhook)
+            || state.audit_after(after).any(|record| record.event == AuditEvent::WebhookTested(webhook.id))
+    });
+    tokio::select! {
+        true = async { woken.await.is_ok() } => {}
+        () = sleep(pause) => {}
+    }
 }
 
 fn configured(state: &State) -> &[Webhook] {
@@ -136,20 +185,18 @@ fn configured(state: &State) -> &[Webhook] {
 impl Messenger {
     pub(crate) async fn run(self) {
         let this = Arc::new(self);
-        let (mut leadership, mut states) = (this.leadership.clone(), this.states.clone());
+        let mut leadership = this.leadership.clone();
         loop {
             let term = leadership.borrow_and_update().term_of(this.node);
-            let webhooks = configured(&states.borrow_and_update()).to_vec();
-            // Dropping the set ends everything that is under way.
-            let mut errands = JoinSet::new();
-            if let Some(term) = term {
-                for webhook in &webhooks {
-                    errands.spawn(Arc::clone(&this).serve(term, webhook.clone()));
+            let leading = async {
+                match term {
+                    Some(term) => this.lead(term).await,
+                    None => std::future::pending().await,
                 }
-            }
+            };
             let goes_on = tokio::select! {
                 changed = leadership.wait_for(|now| now.term_of(this.node) != term) => changed.is_ok(),
-                changed = states.wait_for(|now| configured(now) != webhooks) => changed.is_ok(),
+                () = leading => false,
             };
             if !goes_on {
                 return;
@@ -157,12 +204,48 @@ impl Messenger {
         }
     }
 
-    /// Sends records to one webhook while it is configured and this node leads.
-    async fn serve(self: Arc<Self>, term: u64, webhook: Webhook) {
+    /// Keeps one task for each webhook. An edit ends none: its batch would count as one that crashed a node.
+    async fn lead(self: &Arc<Self>, term: u64) {
         let mut states = self.states.clone();
-        let (mut server, mut until, mut failures) = (None, None, 0_u32);
+        // Dropping a set ends what is under way in it.
+        let mut errands: BTreeMap<WebhookId, JoinSet<()>> = BTreeMap::new();
         loop {
-            states.mark_unchanged();
+            let ids = |state: &State| configured(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>();
+            let present = ids(&states.borrow_and_update());
+            errands.retain(|id, _| present.contains(id));
+            for id in &present {
+                let errand = errands.entry(*id).or_default();
+                if errand.is_empty() {
+                    errand.spawn(Arc::clone(self).serve(term, *id));
+                }
+            }
+            if states.wait_for(|now| ids(now) != present).await.is_err() {
+                return;
+            }
+        }
+    }
+
+    /// Sends records to one webhook while it is configured and this node leads. Each batch takes the present settings.
+    async fn serve(self: Arc<Self>, term: u64, id: WebhookId) {
+        let mut states = self.states.clone();
+        let (mut server, mut until, mut failures, mut before) = (None, None, 0_u32, None);
+        loop {
+            let (webhook, seen) = {
+                let state = states.borrow_and_update();
+                (
+                    configured(&state).iter().find(|webhook| webhook.id == id).cloned(),
+                    state.totals().audit_seq,
+                )
+            };
+            if webhook != before {
+                (server, until, failures, before) = (None, None, 0, webhook.clone());
+            }
+            let Some(webhook) = webhook else {
+                if states.changed().await.is_err() {
+                    return;
+                }
+                continue;
+            };
             match self.advance(term, &webhook, &mut server, until).await {
                 Next::More => (until, failures) = (None, 0),
                 Next::Soon => sleep(self.timing.gathering).await,
@@ -171,7 +254,7 @@ impl Messenger {
                     until = Some(end);
                     // The host's trusted authorities may have changed by the next attempt.
                     server = None;
-                    sleep(self.timing.pause(failures, &why)).await;
+                    rest(&mut states, &webhook, seen, self.timing.pause(failures, &why)).await;
                 }
                 // New records may have arrived while that batch waited.
                 Next::News if until.is_some() => (until, failures) = (None, 0),
@@ -190,13 +273,16 @@ impl Messenger {
         &self,
         term: u64,
         webhook: &Webhook,
-        server: &mut Option<Server>,
+        server: &mut Option<Receiver>,
         until: Option<u64>,
     ) -> Next {
         let read = match self.reads.read_as_leader().await {
             Ok(read) if read.term == term && self.keyring.holds_key() => read,
             _ => return Next::Soon,
         };
+        if !configured(&read.state).contains(webhook) {
+            return Next::Soon;
+        }
         let (Some(batch), Some(progress), Some(realm)) =
             (read.state.next_for(webhook, until), read.state.webhook(webhook.id), read.state.realm())
         else {
@@ -217,7 +303,7 @@ impl Messenger {
         if is_counted && !self.move_on(webhook, from, WebhookStep::TakenUp).await {
             return Next::Soon;
         }
-        match self.send(webhook, server, realm.epoch, &batch).await {
+        match self.send(webhook, server, &read.state, realm.epoch, &batch).await {
             Ok(()) => {
                 self.move_on(webhook, from, WebhookStep::Delivered { to }).await;
                 if progress.trouble().is_some() {
@@ -235,18 +321,27 @@ impl Messenger {
     async fn send(
         &self,
         webhook: &Webhook,
-        server: &mut Option<Server>,
+        server: &mut Option<Receiver>,
+        state: &State,
         epoch: u32,
         batch: &WebhookBatch<'_>,
     ) -> Result<(), NotTaken> {
-        let message = Message::new(webhook, epoch, batch);
-        let headers = message.headers(webhook, &self.keyring, self.clock.now())?;
         let server = match server {
             Some(server) => server,
-            None => server.insert(message::server(webhook)?),
+            None => server.insert(Receiver::of(webhook)?),
         };
-        let path = webhook.url.path();
-        let posted = server.post(webhook.url.authority(), &path, headers, message.into_body());
+        let body = self.body(state, webhook, batch).await;
+        let (server, authority, path) = match &*server {
+            Receiver::Http { server, authority, path } => (server, authority, path),
+            Receiver::Syslog(server) => {
+                return timeout(self.timing.patience, server.send(&body.bytes))
+                    .await
+                    .map_err(|_| NotTaken::Silent)?;
+            }
+        };
+        let message = Message::new(webhook, epoch, batch, body);
+        let headers = message.headers(webhook, &self.keyring, self.clock.now())?;
+        let posted = server.post(authority, path, headers, message.into_body());
         let answer = timeout(self.timing.patience, posted).await.map_err(|_| NotTaken::Silent)??;
         if answer.status().is_success() {
             return Ok(());

@@ -3,23 +3,31 @@
 //! The inputs of a webhook are named by its id, never by its index. So typed values stay with their webhook if another
 //! administrator changes the list meanwhile.
 
+mod trial;
+
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
 use super::inputs::{Control, Input, Section};
 use super::{confirm, described};
 use crate::extract::Checked;
 use crate::page_error::PageError;
+use axum::extract::Query;
+use axum::extract::rejection::QueryRejection;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmConfig};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::State;
 use passquorum_domain::state::webhook::WebhookStanding;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::WebhookId;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
-use passquorum_domain::webhook::{EventGroup, NotAWebhookUrl, SigningKey, Webhook, WebhookUrl};
+use passquorum_domain::webhook::{
+    EventGroup, NotAReceiverUrl, ReceiverUrl, RecordDetail, RecordFormat, SigningKey, Webhook,
+};
 use passquorum_sites_engine::configuration::settings::mail as settings;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::visitor::Form;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +36,7 @@ pub(super) const PART: &str = "/admin/webhooks";
 /// The prefix of every webhook's path, in the configuration and in the form.
 const AT: &str = "general.webhooks[";
 
-const NEW: &str = "The service posts each audit record of the ticked groups to this address as JSON. It starts with the record of this change.";
+const NEW: &str = "The service sends each audit record of the ticked groups to this address. It starts with the record of this change. For a secret, press Make a secret before you fill in the form.";
 const NO_MORE: &str = "Leave name and address empty for no webhook.";
 
 /// The name prefix of a webhook's inputs. `None` stands for a new webhook.
@@ -53,6 +61,8 @@ struct Plain {
     name: String,
     events: BTreeSet<EventGroup>,
     authorities: String,
+    format: RecordFormat,
+    details: BTreeSet<RecordDetail>,
 }
 
 impl Plain {
@@ -61,6 +71,8 @@ impl Plain {
             name: webhook.name.clone(),
             events: webhook.events.clone(),
             authorities: webhook.authorities.clone(),
+            format: webhook.format,
+            details: webhook.details.clone(),
         };
         webhook.map(of).unwrap_or_default()
     }
@@ -94,16 +106,21 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-/// The form, with the state of each webhook.
+/// The form, with the state of each webhook and the buttons.
 fn telling(state: &State, config: &RealmConfig) -> Editor {
     let mut notes: BTreeMap<_, _> =
         state.webhooks().map(|standing| (standing.webhook.id, told(&standing))).collect();
     let mut editor = editor(config);
-    for (section, webhook) in editor.sections.iter_mut().zip(&config.general.webhooks) {
+    let webhooks = (1..).zip(&config.general.webhooks).zip(trial::LABELS);
+    for (section, ((number, webhook), label)) in editor.sections.iter_mut().zip(webhooks) {
         if let Some(note) = notes.remove(&webhook.id) {
-            section.note = note;
+            section.note = format!("Webhook {number}. {note}");
+        }
+        if state.level() >= FeatureLevel::SEVENTH {
+            editor.buttons.push((format!("{PART}?test={}", webhook.id), label, false));
         }
     }
+    editor.buttons.push((format!("{PART}?secret=true"), "Make a secret", false));
     editor
 }
 
@@ -130,10 +147,10 @@ fn read_secret(
     name: &str,
     kept: &[Webhook],
     id: WebhookId,
-    url: &WebhookUrl,
+    url: &ReceiverUrl,
 ) -> Result<Option<Sealed>, Failure> {
     let typed = fields.raw(name);
-    if typed.is_empty() {
+    if typed.is_empty() || url.is_syslog() {
         let kept = Webhook::kept_secret(kept, id, url).cloned();
         if kept.is_none() {
             fields.refuse(name, "no secret is stored for this webhook at this host; enter it");
@@ -165,7 +182,7 @@ fn read(
     }
     let id =
         present.map_or_else(|| WebhookId(fresh_uuid(desk.app.ports.entropy.as_ref())), |webhook| webhook.id);
-    let url = address.parse().map_err(|error: NotAWebhookUrl| error.to_string());
+    let url = address.parse().map_err(|error: NotAReceiverUrl| error.to_string());
     let url =
         url.and_then(|url| Webhook::meant_url(kept, id, &url).ok_or_else(|| Webhook::NO_KEPT_URL.to_owned()));
     let url = match url {
@@ -178,9 +195,9 @@ fn read(
     let Some(secret) = read_secret(desk, fields, &field(present, "secret"), kept, id, &url)? else {
         return Ok(present.cloned());
     };
-    let Plain { name, events, authorities } =
+    let Plain { name, events, authorities, format, details } =
         described::read(fields, &place(present), settings::WEBHOOK, &Plain::of(present));
-    Ok(Some(Webhook { id, name, url, secret, events, authorities }))
+    Ok(Some(Webhook { id, name, url, secret, events, authorities, format, details }))
 }
 
 /// Maps a problem of the configuration to its input. A problem with the selected events goes to their last checkbox.
@@ -200,7 +217,46 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
     telling(&state, &config).show(&desk, config.revision, Notice::after(desk.saved))
 }
 
-pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+/// The button beside the form that was pressed, if any.
+#[derive(Deserialize)]
+pub(super) struct Pressed {
+    test: Option<WebhookId>,
+    #[serde(default)]
+    secret: bool,
+}
+
+/// Shows a new secret once, and carries it sealed in the form of a new webhook. Nothing is saved yet.
+async fn make_secret(desk: &Desk) -> Result<Response, PageError> {
+    let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
+    let mut random = [0; 32];
+    desk.app.ports.entropy.fill(&mut random);
+    let secret = SigningKey::text_of(&random);
+    let mut editor = telling(&state, &config);
+    let typed = Fields::new(Form::from(vec![(field(None, "secret"), secret.as_str().to_owned())]));
+    confirm::seal(desk, &mut editor.sections, &typed)?;
+    let notice = format!(
+        "Copy this secret to the receiver now; no page shows it again: {} A new webhook below uses it. For an existing \
+         webhook, paste it into its field and save.",
+        secret.as_str()
+    );
+    editor.show(desk, config.revision, Notice::Good(notice))
+}
+
+pub(super) async fn save(
+    desk: Desk,
+    pressed: Result<Query<Pressed>, QueryRejection>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let Query(pressed) =
+        pressed.map_err(|_| Failure::bad_input("The address names no button of this page."))?;
+    if let Some(id) = pressed.test {
+        let notice = trial::run(&desk, id).await?;
+        let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
+        return telling(&state, &config).show(&desk, config.revision, notice);
+    }
+    if pressed.secret {
+        return make_secret(&desk).await;
+    }
     let state = desk.app.ports.current().await?;
     let config = desk.config().await?;
     let mut fields = confirm::opened(&desk, form);

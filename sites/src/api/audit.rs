@@ -1,4 +1,4 @@
-//! Lists the records that the audit keeps, as they are in the chain. Their details stay sealed.
+//! Lists the records that the audit keeps, as they are in the chain or in the flat form. No token gets names or notes.
 
 use super::Shared;
 use super::problem::ApiProblem;
@@ -7,6 +7,7 @@ use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, State};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::audit::AuditRecord;
+use passquorum_sites_engine::locale::siem::{Disclosure, SiemRecord};
 use serde::{Deserialize, Serialize};
 
 const MOST: usize = 1000;
@@ -18,6 +19,23 @@ pub(super) struct Window {
     after: u64,
     #[serde(default = "default_limit")]
     limit: usize,
+    #[serde(default)]
+    form: Form,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+enum Form {
+    #[default]
+    Native,
+    Flat,
+}
+
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Records {
+    Native(Vec<AuditRecord>),
+    Flat(Vec<SiemRecord>),
 }
 
 fn default_limit() -> usize {
@@ -26,22 +44,28 @@ fn default_limit() -> usize {
 
 #[derive(Serialize)]
 pub(super) struct Page {
-    records: Vec<AuditRecord>,
+    records: Records,
     /// The number of the realm's last record. It shows whether there are more.
     last: u64,
 }
 
-/// `GET /api/v1/audit?after=N&limit=M`: oldest first.
+/// `GET /api/v1/audit?after=N&limit=M&form=F`: oldest first.
 pub(super) async fn list(
     State(ports): State<Shared>,
     window: Result<Query<Window>, QueryRejection>,
 ) -> Result<Json<Page>, ApiProblem> {
-    let Query(Window { after, limit }) =
-        window.map_err(|_| ApiProblem::bad_input("query", "use after=NUMBER and limit=NUMBER"))?;
+    let Query(Window { after, limit, form }) = window.map_err(|_| {
+        ApiProblem::bad_input("query", "use after=NUMBER, limit=NUMBER, and form=native or form=flat")
+    })?;
     if !(1..=MOST).contains(&limit) {
         return Err(ApiProblem::bad_input("limit", format!("use 1 to {MOST}")));
     }
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let records = state.audit().filter(|record| record.seq > after).take(limit).cloned().collect();
+    let records = state.audit().filter(|record| record.seq > after).take(limit);
+    let flat = |record| SiemRecord::of(&state, ports.vault.as_ref(), record, &Disclosure::default());
+    let records = match form {
+        Form::Native => Records::Native(records.cloned().collect()),
+        Form::Flat => Records::Flat(records.map(flat).collect()),
+    };
     Ok(Json(Page { records, last: state.totals().audit_seq }))
 }

@@ -18,7 +18,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{Revision, WebhookId};
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_domain::webhook::{EventGroup, SigningKey, Webhook, WebhookUrl};
+use passquorum_domain::webhook::{EventGroup, ReceiverUrl, RecordDetail, RecordFormat, SigningKey, Webhook};
 use passquorum_sites_engine::configuration::editing::{Edit, Passwords};
 use passquorum_sites_engine::ports::Ports;
 use serde::{Deserialize, Serialize};
@@ -59,13 +59,17 @@ pub(super) async fn list(
 #[serde(deny_unknown_fields)]
 struct NewWebhook {
     name: String,
-    url: WebhookUrl,
+    url: ReceiverUrl,
     /// In clear. If missing, the stored secret for this webhook at this host stays.
     #[serde(default)]
     secret: Option<ClearPassword>,
     events: BTreeSet<EventGroup>,
     #[serde(default)]
     authorities: String,
+    #[serde(default)]
+    format: RecordFormat,
+    #[serde(default)]
+    details: BTreeSet<RecordDetail>,
 }
 
 /// `PUT /api/v1/webhooks/{id}`: adds the webhook, or replaces the one with this id.
@@ -77,18 +81,21 @@ pub(super) async fn put(
     body: Body,
 ) -> Result<Response, ApiProblem> {
     let base = base_revision(&headers)?;
-    let NewWebhook { name, url, secret, events, authorities } = body.secret_json()?;
+    let NewWebhook { name, url, secret, events, authorities, format, details } = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let present = state.config().ok_or_else(no_realm)?;
     let mut webhooks = present.general.webhooks.clone();
     let url = Webhook::meant_url(&webhooks, id, &url).ok_or_else(|| bad("url", Webhook::NO_KEPT_URL))?;
     let secret = match secret {
+        Some(_) if url.is_syslog() => {
+            return Err(bad("secret", "syslog messages are not signed; leave it out"));
+        }
         Some(clear) => seal(&ports, id, &url, &clear)?,
         None => Webhook::kept_secret(&webhooks, id, &url).cloned().ok_or_else(|| {
             bad("secret", "no secret is stored for this webhook at this host yet; send it unencrypted")
         })?,
     };
-    let webhook = Webhook { id, name, url, secret, events, authorities };
+    let webhook = Webhook { id, name, url, secret, events, authorities, format, details };
     match webhooks.iter_mut().find(|present| present.id == id) {
         Some(present) => *present = webhook,
         None => webhooks.push(webhook),
@@ -128,7 +135,7 @@ async fn change(
 fn seal(
     ports: &Ports,
     id: WebhookId,
-    url: &WebhookUrl,
+    url: &ReceiverUrl,
     ClearPassword(clear): &ClearPassword,
 ) -> Result<Sealed, ApiProblem> {
     let key = SigningKey::parse(clear.expose()).map_err(|error| bad("secret", error))?;

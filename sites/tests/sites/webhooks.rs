@@ -3,6 +3,9 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
+mod formats;
+mod names;
+
 use crate::browser::Browser;
 use crate::fakes::World;
 use crate::roles::{realm, signed_in};
@@ -12,7 +15,7 @@ use passquorum_domain::ports::Vault;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::webhook::{WebhookFault, WebhookStep};
 use passquorum_domain::types::sealed::Purpose;
-use passquorum_domain::webhook::{EventGroup, Webhook};
+use passquorum_domain::webhook::{EventGroup, RecordDetail, RecordFormat, SigningKey, Webhook};
 
 const PATH: &str = "/admin/webhooks";
 const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
@@ -127,4 +130,62 @@ async fn what_was_typed_stays_with_its_webhook_when_somebody_else_edits_meanwhil
     assert_eq!(stale.status, StatusCode::CONFLICT);
     assert_eq!(send(&mut one, PATH, &fields_of(&stale)).await.status, StatusCode::SEE_OTHER);
     assert_eq!(webhooks(&world), [Webhook { name: "Renamed".to_owned(), ..second }, third]);
+}
+
+#[tokio::test]
+async fn a_syslog_receiver_needs_no_secret_but_a_flat_format() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let mut fields = fields_of(&browser.get(PATH).await);
+    let typed =
+        [("name", "Log"), ("url", "syslog+tls://log"), ("events.nodes", "on"), ("details.person", "on")];
+    for (field, value) in typed {
+        set(&mut fields, &format!("general.webhooks[new].{field}"), value);
+    }
+    let page = send(&mut browser, PATH, &fields).await;
+    assert!(page.html.contains("webhooks-new--format-problem"), "{}", page.html);
+    set(&mut fields, "general.webhooks[new].format", "ocsf-1.8");
+    assert_eq!(send(&mut browser, PATH, &fields).await.status, StatusCode::SEE_OTHER);
+    let [log] = webhooks(&world).try_into().unwrap();
+    assert_eq!((log.format, log.has_secret()), (RecordFormat::Ocsf, false));
+    assert_eq!(log.details, [RecordDetail::Person].into());
+}
+
+#[tokio::test]
+async fn a_secret_that_the_page_made_is_shown_once_and_signs_for_the_new_webhook() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let path = format!("{PATH}?secret=true");
+    assert!(browser.get(PATH).await.html.contains(&path));
+    let page = browser.submit(&path, &[]).await;
+    let secret = page.html.split("shows it again: ").nth(1).unwrap().split(' ').next().unwrap();
+    assert!(!browser.submit(&path, &[]).await.html.contains(secret), "each one is new");
+    let mut fields = fields_of(&page);
+    for (field, value) in [("name", "SIEM"), ("url", "https://siem"), ("events.nodes", "on")] {
+        set(&mut fields, &format!("general.webhooks[new].{field}"), value);
+    }
+    assert_eq!(send(&mut browser, PATH, &fields).await.status, StatusCode::SEE_OTHER);
+    let [siem] = webhooks(&world).try_into().unwrap();
+    let stored = world.vault.open(Purpose::Webhook, &Webhook::context(siem.id, &siem.url), &siem.secret);
+    assert_eq!(stored.unwrap().as_slice(), SigningKey::parse(secret).unwrap().as_bytes());
+    assert!(!browser.get(PATH).await.html.contains(secret));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_not_its_result() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    for name in ["First", "Second"] {
+        add(&mut browser, name).await;
+    }
+    let [first, second] = webhooks(&world).try_into().unwrap();
+    let from = world.consensus.state().webhook(first.id).unwrap().place;
+    let step = WebhookStep::Failed(WebhookFault::Answered(503));
+    world.consensus.apply(Action::MoveWebhook { webhook: first.id, from, step }).unwrap();
+    let path = format!("{PATH}?test={}", first.id);
+    assert!(browser.get(PATH).await.html.contains(&path));
+    let page = browser.submit(&path, &[]).await;
+    assert!(page.html.contains("The test of First has no result yet"), "{}", page.html);
+    let state = world.consensus.state();
+    assert_eq!([first, second].map(|webhook| state.next_for(&webhook, None).unwrap().records.len()), [1, 0]);
 }

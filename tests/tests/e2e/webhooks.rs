@@ -1,12 +1,17 @@
-//! Webhooks: three nodes send the audit to a receiver that sometimes reports a failure. The leader dies meanwhile.
+//! Webhooks: three nodes send the audit to a receiver that sometimes reports a failure, and to a real rsyslog.
+//! The leader and rsyslog die meanwhile.
+
+mod rsyslog;
 
 use crate::TURNS;
 use crate::demo::leader;
+use crate::visitor::Visitor;
 use passquorum_tests::http_request::HttpRequest;
 use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
+use rsyslog::Rsyslog;
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -15,7 +20,52 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 
 const SOON: Duration = Duration::from_secs(60);
-const WEBHOOK: &str = "00000000-0000-4000-8000-000000000001";
+const SECRET: &str = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
+/// A name that would end its field in each format, if it were not escaped.
+const HOSTILE: &str = r#"ä"|x=y] \n\"#;
+const CEF: u128 = 3;
+const UNTRUSTED: u128 = 5;
+const UNWELCOME: u128 = 6;
+
+fn id(webhook: u128) -> uuid::Uuid {
+    uuid::Uuid::from_u128(webhook)
+}
+
+/// Each record at its first arrival. Checks that none was skipped.
+fn in_order<T>(arrived: impl IntoIterator<Item = T>, seq: impl Fn(&T) -> u64) -> Vec<T> {
+    let mut records: Vec<T> = Vec::new();
+    for record in arrived {
+        let next = records.last().map_or(seq(&record), |last| seq(last) + 1);
+        assert!(seq(&record) <= next, "it goes on at {} after {}", seq(&record), next - 1);
+        if seq(&record) == next {
+            records.push(record);
+        }
+    }
+    records
+}
+
+fn seq(record: &Value) -> u64 {
+    record["seq"].as_u64().unwrap()
+}
+
+/// What rsyslog has of the flat, the CEF and the OCSF receiver.
+fn logged(rsyslog: &Rsyslog) -> (Vec<Value>, Vec<String>, Vec<Value>) {
+    let (mut flat, mut cef, mut ocsf) = (Vec::new(), Vec::new(), Vec::new());
+    for message in rsyslog.messages() {
+        assert!(message.facility == "13" && message.text.contains(&message.id), "{message:?}");
+        if message.text.starts_with("CEF:0|") {
+            cef.push(message.text);
+        } else {
+            let record: Value = serde_json::from_str(&message.text).unwrap();
+            if record["class_uid"].is_null() { flat.push(record) } else { ocsf.push(record) }
+        }
+    }
+    let external = |line: &String| {
+        line.split_once(" externalId=").unwrap().1.split(' ').next().unwrap().parse::<u64>().unwrap()
+    };
+    let sequence = |event: &Value| event["metadata"]["sequence"].as_u64().unwrap();
+    (in_order(flat, seq), in_order(cef, external), in_order(ocsf, sequence))
+}
 
 /// A server that records every message, but answers every third one with an error.
 struct Siem {
@@ -36,7 +86,10 @@ impl Siem {
                 let id = request.headers["webhook-id"].clone();
                 let count = {
                     let mut noted = noted.lock().unwrap_or_else(PoisonError::into_inner);
-                    noted.push((id, serde_json::from_slice(&request.body).unwrap()));
+                    let is_json = request.headers["content-type"] == "application/json";
+                    let text = String::from_utf8(request.body.to_vec()).unwrap();
+                    noted
+                        .push((id, if is_json { serde_json::from_str(&text).unwrap() } else { text.into() }));
                     noted.len()
                 };
                 let status = if count % 3 == 0 { "503 Later" } else { "204 Taken" };
@@ -51,19 +104,8 @@ impl Siem {
     /// The records in the order of their first arrival. Checks that none was skipped.
     fn records(&self) -> Vec<Value> {
         let messages = self.messages.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut records: Vec<Value> = Vec::new();
-        for (id, message) in messages.iter() {
-            assert_eq!(message["missed"], 0, "{id}");
-            for record in message["records"].as_array().unwrap() {
-                let seq = |record: &Value| record["seq"].as_u64().unwrap();
-                let next = records.last().map_or(seq(record), |last| seq(last) + 1);
-                assert!(seq(record) <= next, "{id} goes on at {} after {}", seq(record), next - 1);
-                if seq(record) == next {
-                    records.push(record.clone());
-                }
-            }
-        }
-        records
+        assert!(messages.iter().all(|(_, message)| message["missed"] == 0));
+        in_order(messages.iter().flat_map(|(_, message)| message["records"].as_array().unwrap().clone()), seq)
     }
 }
 
@@ -86,14 +128,63 @@ impl World {
         answer.error_for_status().ok()?.json().await.ok()
     }
 
-    async fn tell(&self, siem: &Siem) {
+    async fn tell(&self, webhook: u128, body: Value) {
         let seen = self.get(1, "/config").await.unwrap()["revision"].as_u64().unwrap();
-        let url = format!("{}/webhooks/{WEBHOOK}", self.cluster.node(1).unwrap().api);
-        let secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
-        let body = json!({ "name": "SIEM", "url": siem.url, "secret": secret, "events": ["everything"] });
+        let url = format!("{}/webhooks/{}", self.cluster.node(1).unwrap().api, id(webhook));
         let request = self.client.put(url).bearer_auth(&self.token).json(&body);
         let answer = request.header("if-match", format!("\"{seen}\"")).send().await.unwrap();
         assert_eq!(answer.status(), StatusCode::OK, "{}", answer.text().await.unwrap());
+    }
+
+    async fn tell_rsyslog(&self, rsyslog: &Rsyslog) {
+        let body = |name: &str, format: &str, details: &[&str]| {
+            json!({
+                "name": name, "url": rsyslog.url(), "authorities": rsyslog.authority(), "events": ["everything"],
+                "format": format, "details": details,
+            })
+        };
+        self.tell(2, body("Flat", "flat", &[])).await;
+        self.tell(CEF, body(HOSTILE, "cef", &["note"])).await;
+        self.tell(4, body("OCSF", "ocsf-1.8", &["note"])).await;
+        let (mut untrusted, mut unwelcome) = (body("Untrusted", "flat", &[]), body("Unwelcome", "flat", &[]));
+        untrusted["authorities"] = "".into();
+        unwelcome["url"] = rsyslog.strict_url().into();
+        self.tell(UNTRUSTED, untrusted).await;
+        self.tell(UNWELCOME, unwelcome).await;
+    }
+
+    /// Gives one HTTP webhook each format in turn. It gets the record of that change.
+    async fn post_each_format(&self) {
+        for (format, place) in
+            [("flat", "/records/0/event"), ("ocsf-1.8", "/0/metadata/event_code"), ("cef", "")]
+        {
+            let siem = Siem::start().await;
+            let events = ["configuration"];
+            self.tell(7, json!({ "name": "HTTP", "url": siem.url, "secret": SECRET, "events": events, "format": format })).await;
+            let first = || async { siem.messages.lock().unwrap().first().cloned() };
+            let (_, body) = wait::until("a message", SOON, first).await.unwrap();
+            let text = body.pointer(place).and_then(Value::as_str).unwrap_or_default();
+            assert!(text.contains("config.change"), "{format}: {body}");
+        }
+    }
+
+    /// Presses *Send a test* for a receiver that works and for two that do not.
+    async fn send_tests(&self, node: u64) {
+        let base = self.cluster.node(node).unwrap().admin.trim_end_matches("/admin/");
+        let accounts = &self.cluster.demo_line().unwrap().accounts;
+        let ada = accounts.iter().find(|account| account.user == "ada").unwrap();
+        let mut browser = Visitor::new();
+        browser.open(base, "/admin/sign-in").await;
+        browser.send(base, "/admin/sign-in", &[("name", "ada"), ("password", &ada.password)]).await;
+        browser.open(base, "/admin/webhooks").await;
+        for (webhook, result) in [
+            (CEF, " accepted the test: record "),
+            (UNTRUSTED, "Untrusted did not accept the test: it has no certificate for its name"),
+            (UNWELCOME, "Unwelcome did not accept the test: it hangs up early"),
+        ] {
+            browser.send(base, &format!("/admin/webhooks?test={}", id(webhook)), &[]).await;
+            assert!(browser.page().contains(result), "{result}: {}", browser.page());
+        }
     }
 
     /// Writes labels through one node. Each write adds an audit record.
@@ -123,11 +214,22 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     let token = cluster.demo_line().unwrap().api_token.clone();
     let mut world = World { cluster, client: https::client(Trust::Anyone).unwrap(), token };
     let siem = Siem::start().await;
-    world.tell(&siem).await;
+    world
+        .tell(1, json!({ "name": "SIEM", "url": siem.url, "secret": SECRET, "events": ["everything"] }))
+        .await;
+    let files = tempfile::Builder::new().prefix("passquorum-rsyslog-").tempdir().unwrap();
+    let mut rsyslog = Rsyslog::start(files.path()).await;
+    world.tell_rsyslog(&rsyslog).await;
 
     let first = wait::until("a leader", SOON, || leader(&world.cluster, 1)).await.unwrap();
     let other = (1..=3).find(|id| *id != first).unwrap();
+    world.post_each_format().await;
+    world.send_tests(other).await;
     world.write(other, 0..150).await;
+    let under_way = || async { (logged(&rsyslog).0.len() > 50).then_some(()) };
+    wait::until("rsyslog has the first records", SOON, under_way).await.unwrap();
+    rsyslog.kill9();
+    rsyslog.restart().await;
     let begun = || async { (siem.records().len() > 50).then_some(()) };
     wait::until("the first records came", SOON, begun).await.unwrap();
     world.write(other, 150..200).await;
@@ -142,6 +244,25 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     assert!(records[..audit.len()] == audit, "what came is what the audit has");
     let told = world.get(other, "/webhooks").await.unwrap();
     assert!(told[0]["delivered_at"].is_u64(), "{told}");
+    assert!(told[4]["delivered_at"].is_null() && told[5]["delivered_at"].is_null(), "{told}");
+
+    let last = seq(audit.last().unwrap());
+    let all = || async {
+        let (flat, cef, ocsf) = logged(&rsyslog);
+        let is_whole = |first: u64, count: usize| first + count as u64 > last;
+        // Each receiver begins with the change that added it.
+        let whole = is_whole(after + 2, flat.len())
+            && is_whole(after + 3, cef.len())
+            && is_whole(after + 4, ocsf.len());
+        whole.then_some((flat, cef, ocsf))
+    };
+    let (flat, cef, ocsf) = wait::until("rsyslog has every record", SOON, all).await.unwrap();
+    let page = world.get(other, &format!("/audit?form=flat&after={}&limit={}", after + 1, flat.len())).await;
+    assert!(page.unwrap()["records"] == json!(flat), "what rsyslog has is what the API has");
+    let note = r#" cs2=Test of ä"|x\=y] \\n\\, by Ada Field cs4Label="#;
+    assert!(cef.iter().any(|line| line.contains("|webhook.test|") && line.contains(note)), "{cef:?}");
+    let note = format!("Test of {HOSTILE}, by Ada Field");
+    assert!(ocsf.iter().any(|event| event["unmapped"]["note"] == note.as_str()), "{ocsf:?}");
 
     world.cluster.restart(first).await.unwrap();
     world.cluster.stop().await.unwrap();

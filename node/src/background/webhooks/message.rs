@@ -1,46 +1,34 @@
 //! One message to a webhook: its body, and the headers that prove its origin and age (Standard Webhooks).
 
 use super::NotTaken;
-use crate::http::client::{self, Server};
+use super::body::Body;
 use crate::keys::keyring::Keyring;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, Mac as _};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use passquorum_domain::ports::Vault as _;
-use passquorum_domain::state::audit::AuditRecord;
 use passquorum_domain::state::webhook::WebhookBatch;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::Webhook;
-use serde::Serialize;
 use sha2::Sha256;
 
 const ID: HeaderName = HeaderName::from_static("webhook-id");
 const TIMESTAMP: HeaderName = HeaderName::from_static("webhook-timestamp");
 const SIGNATURE: HeaderName = HeaderName::from_static("webhook-signature");
 
-/// The body: records in the same form as `GET /api/v1/audit`.
-#[derive(Serialize)]
-struct Body<'a> {
-    /// How many records before these the realm no longer stores, whether the webhook wanted them or not.
-    missed: u64,
-    records: &'a [&'a AuditRecord],
-}
-
-/// A message. It is the same each time its batch is sent.
+/// A message. It has the same id and records each time its batch is sent.
 pub(super) struct Message {
     id: String,
-    body: Vec<u8>,
+    body: Body,
 }
 
 impl Message {
     /// The message of a batch. Its id names the range of the audit and the epoch, since a new epoch may have other
     /// records under the same numbers.
-    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &WebhookBatch<'_>) -> Self {
-        let WebhookBatch { after, to, missed, records } = batch;
-        // JSON of records cannot fail: see `AuditRecord::expected_hash`.
-        let body = serde_json::to_vec(&Body { missed: *missed, records }).unwrap_or_default();
+    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &WebhookBatch<'_>, body: Body) -> Self {
+        let WebhookBatch { after, to, .. } = batch;
         Self { id: format!("{}-{epoch}-{after}-{to}", webhook.id), body }
     }
 
@@ -53,9 +41,9 @@ impl Message {
         let context = Webhook::context(webhook.id, &webhook.url);
         let key = keyring.open(Purpose::Webhook, &context, &webhook.secret)?;
         let time = (now.0 / 1000).to_string();
-        let signature = signature(&key, &self.id, &time, &self.body);
+        let signature = signature(&key, &self.id, &time, &self.body.bytes);
         let mut headers = HeaderMap::new();
-        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/json"));
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.body.media_type));
         for (name, value) in [(ID, &self.id), (TIMESTAMP, &time), (SIGNATURE, &signature)] {
             // Digits, hyphens and base64 are always valid in a header.
             if let Ok(value) = HeaderValue::from_str(value) {
@@ -66,7 +54,7 @@ impl Message {
     }
 
     pub(super) fn into_body(self) -> Vec<u8> {
-        self.body
+        self.body.bytes
     }
 }
 
@@ -78,17 +66,6 @@ fn signature(key: &[u8], id: &str, time: &str, body: &[u8]) -> String {
         mac.chain_update(head).chain_update(body).finalize().into_bytes()
     });
     format!("v1,{}", signed.map(|bytes| STANDARD.encode(bytes)).unwrap_or_default())
-}
-
-/// The server of a webhook, with the authorities that may sign its certificate.
-pub(super) fn server(webhook: &Webhook) -> Result<Server, NotTaken> {
-    let url = &webhook.url;
-    let trusted = match (url.is_secure(), webhook.authorities.trim()) {
-        (false, _) => None,
-        (true, "") => Some(client::host_authorities()?),
-        (true, pem) => Some(client::authorities(pem.as_bytes())?),
-    };
-    Ok(Server::new(url.host(), url.port(), trusted)?)
 }
 
 #[cfg(test)]

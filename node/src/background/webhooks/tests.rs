@@ -22,11 +22,12 @@ use passquorum_domain::ports::{ClusterStatus, Consistency, LeaderRead, ProposeEr
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord, Site, verify_chain};
 use passquorum_domain::state::command::NewNode;
 use passquorum_domain::state::outcome::Outcome;
-use passquorum_domain::types::ids::WebhookId;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Purpose;
-use passquorum_domain::webhook::{EventGroup, SigningKey};
+use passquorum_domain::webhook::{EventGroup, RecordFormat, SigningKey};
+use passquorum_sites_engine::profiles::logon_names::Names;
 use serde::Deserialize;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::future::pending;
 use std::sync::Mutex;
 use tokio::net::TcpListener;
@@ -203,6 +204,15 @@ fn checked(headers: &HeaderMap, body: &[u8]) -> String {
     id
 }
 
+struct NoNames;
+
+#[async_trait]
+impl LogonNames for NoNames {
+    async fn of(&self, _: BTreeSet<KeyedHash>) -> Names {
+        Names::new()
+    }
+}
+
 struct World {
     cluster: Arc<Cluster>,
     leads: watch::Sender<Leadership>,
@@ -235,7 +245,16 @@ impl World {
             let context = Webhook::context(id, &url);
             let secret = bootstrap.keyring.seal(Purpose::Webhook, &context, key.as_bytes()).unwrap();
             let (name, events) = (id.to_string(), [EventGroup::Everything].into());
-            Webhook { id, name, url, secret, events, authorities: String::new() }
+            Webhook {
+                id,
+                name,
+                url,
+                secret,
+                events,
+                authorities: String::new(),
+                format: RecordFormat::Native,
+                details: [].into(),
+            }
         });
         let general = GeneralSettings { webhooks: webhooks.collect(), ..RealmConfig::empty().general };
         let messenger = Messenger {
@@ -247,6 +266,7 @@ impl World {
             keyring: Arc::new(bootstrap.keyring),
             clock: Arc::new(SystemClock),
             entropy,
+            names: Arc::new(NoNames),
             timing: Timing {
                 gathering: Duration::from_millis(1),
                 patience: SOON * 2,

@@ -9,7 +9,7 @@ use passquorum_domain::mail::{
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::WebhookId;
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_domain::webhook::{EventGroup, Webhook};
+use passquorum_domain::webhook::{EventGroup, ReceiverUrl, RecordDetail, RecordFormat, Webhook};
 use proptest::collection::{btree_map, btree_set, vec};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
@@ -64,14 +64,16 @@ pub(super) fn webhooks() -> impl Strategy<Value = Vec<Webhook>> {
     let events = btree_set(prop::sample::select(EventGroup::ALL.to_vec()), 1..4);
     let authorities = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
     let url = "(https://[a-z]{1,8}\\.example|http://127\\.0\\.0\\.1)(:[1-9][0-9]{0,3})?(/[a-z?=&]{0,8})?";
-    let webhook = (uuid(), text(), url, events, authorities, any::<[u8; 4]>()).prop_map(
-        |(id, name, url, events, authorities, secret)| Webhook {
-            id: WebhookId(id),
-            name,
-            url: url.parse().unwrap(),
-            secret: Sealed(Blob::from(&secret[..])),
-            events,
-            authorities,
+    let flat = prop::sample::select(vec![RecordFormat::Flat, RecordFormat::Ocsf, RecordFormat::Cef]);
+    let details = btree_set(prop::sample::select(RecordDetail::ALL.to_vec()), 0..3);
+    let any_url = prop_oneof![url, "syslog\\+tls://[a-z]{1,8}\\.example(:[1-9][0-9]{0,3})?"];
+    let native = (url, Just(RecordFormat::Native), Just(BTreeSet::<RecordDetail>::new()));
+    let receiver = prop_oneof![native, (any_url, flat, details)];
+    let webhook = (uuid(), text(), receiver, events, authorities, any::<[u8; 4]>()).prop_map(
+        |(id, name, (url, format, details), events, authorities, secret)| {
+            let url: ReceiverUrl = url.parse().unwrap();
+            let secret = Sealed(Blob::from(if url.is_syslog() { &secret[..0] } else { &secret[..] }));
+            Webhook { id: WebhookId(id), name, url, secret, events, authorities, format, details }
         },
     );
     vec(webhook, 0..3)

@@ -6,19 +6,20 @@
 use super::checker::Checker;
 use super::{ConfigChange, Fault, Named, Problem, RealmConfig, Things};
 use crate::types::ids::WebhookId;
-use crate::webhook::{Webhook, WebhookUrl};
+use crate::webhook::{ReceiverUrl, Webhook};
 use std::collections::BTreeSet;
 
 const KEPT: &str = "/(kept)";
 
-impl WebhookUrl {
+impl ReceiverUrl {
     /// The address with its path and query hidden, since they may hold a secret.
     #[must_use]
     pub fn without_path(&self) -> Self {
-        let (scheme, _) = self.as_str().split_once("://").unwrap_or_default();
-        let hidden = format!("{scheme}://{}{KEPT}", self.authority());
+        let Self::Http(url) = self else { return self.clone() };
+        let (scheme, _) = url.as_str().split_once("://").unwrap_or_default();
+        let hidden = format!("{scheme}://{}{KEPT}", url.authority());
         match hidden.parse() {
-            Ok(hidden) if self.path() != "/" => hidden,
+            Ok(hidden) if url.path() != "/" => hidden,
             // There is no path to hide. Parsing cannot fail: any host name leaves room for the placeholder.
             _ => self.clone(),
         }
@@ -33,8 +34,8 @@ impl Webhook {
     /// Resolves a placeholder path to the webhook's stored address; `None` if none matches. Other addresses are
     /// returned unchanged.
     #[must_use]
-    pub fn meant_url(kept: &[Self], id: WebhookId, url: &WebhookUrl) -> Option<WebhookUrl> {
-        if url.path() != KEPT {
+    pub fn meant_url(kept: &[Self], id: WebhookId, url: &ReceiverUrl) -> Option<ReceiverUrl> {
+        if !matches!(url, ReceiverUrl::Http(url) if url.path() == KEPT) {
             return Some(url.clone());
         }
         let kept = kept.iter().find(|kept| kept.id == id && kept.url.without_path() == *url);
@@ -93,6 +94,9 @@ impl Checker {
             if webhook.events.is_empty() {
                 self.add(format!("{at}.events"), Fault::NoEvent);
             }
+            if webhook.format.is_native() && (webhook.url.is_syslog() || !webhook.details.is_empty()) {
+                self.add(format!("{at}.format"), Fault::NativeFormat);
+            }
             let authorities = webhook.authorities.trim();
             if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
                 self.add(format!("{at}.authorities"), Fault::NotAnAuthority);
@@ -107,7 +111,7 @@ mod tests {
     use crate::types::blob::Blob;
     use crate::types::ids::WebhookId;
     use crate::types::sealed::Sealed;
-    use crate::webhook::{EventGroup, Webhook};
+    use crate::webhook::{EventGroup, RecordFormat, Webhook};
     use uuid::Uuid;
 
     fn webhook(number: u128) -> Webhook {
@@ -118,6 +122,8 @@ mod tests {
             secret: Sealed(Blob::from(&b"sealed"[..])),
             events: [EventGroup::Everything].into(),
             authorities: String::new(),
+            format: RecordFormat::Native,
+            details: [].into(),
         }
     }
 

@@ -4,7 +4,7 @@
 //! commands write no audit record, since each record would cause another delivery.
 
 use super::State;
-use crate::state::audit::AuditRecord;
+use crate::state::audit::{AuditEvent, AuditRecord};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use crate::types::time::{Span, Timestamp};
@@ -25,6 +25,9 @@ pub struct WebhookProgress {
     /// Batches that were started since the last one with a known result, from feature level 7 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unfinished: Option<Unfinished>,
+    /// The audit's last record when a delivery last failed, from feature level 7 on. It tells a test from an older failure.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failed_after: Option<u64>,
 }
 
 /// Batches without a known result: a batch may have crashed the node that sent it.
@@ -96,6 +99,11 @@ pub enum WebhookFault {
         "twice a node ended before it could say what came of it; it is told again after a quarter of an hour"
     )]
     SetAside,
+    /// A syslog server did not answer the end of a batch with a TLS close of its own.
+    #[error(
+        "it hangs up early, or does not answer the end of TLS; see its log, and let it accept clients without a certificate"
+    )]
+    Unconfirmed,
 }
 
 /// A step in the delivery of a webhook's next records.
@@ -122,7 +130,9 @@ impl WebhookStep {
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
-            Self::TakenUp | Self::Failed(WebhookFault::SetAside) => FeatureLevel::SEVENTH,
+            Self::TakenUp | Self::Failed(WebhookFault::SetAside | WebhookFault::Unconfirmed) => {
+                FeatureLevel::SEVENTH
+            }
             Self::Delivered { .. } | Self::Skipped { .. } | Self::Failed(_) => FeatureLevel::START,
         }
     }
@@ -162,9 +172,11 @@ pub struct WebhookStanding<'s> {
     pub waiting: usize,
 }
 
-/// Whether a webhook receives a record.
+/// Whether a webhook receives a record. It receives its own test, whichever events it selects.
 fn wants(webhook: &Webhook, record: &AuditRecord) -> bool {
-    webhook.events.contains(&EventGroup::Everything) || webhook.events.contains(&record.event.group())
+    record.event == AuditEvent::WebhookTested(webhook.id)
+        || webhook.events.contains(&EventGroup::Everything)
+        || webhook.events.contains(&record.event.group())
 }
 
 impl State {

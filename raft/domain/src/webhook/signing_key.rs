@@ -25,6 +25,12 @@ impl SigningKey {
         if (24..=64).contains(&bytes.len()) { Ok(Self(bytes)) } else { Err(NotASigningKey) }
     }
 
+    /// The text of the key with these random bytes.
+    #[must_use]
+    pub fn text_of(random: &[u8; 32]) -> Zeroizing<String> {
+        Zeroizing::new(format!("whsec_{}", STANDARD.encode(random)))
+    }
+
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
         &self.0

@@ -14,7 +14,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, WebhookId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_domain::webhook::{EventGroup, Webhook};
+use passquorum_domain::webhook::{EventGroup, ReceiverUrl, RecordFormat, Webhook, WebhookUrl};
 use uuid::Uuid;
 
 struct World {
@@ -31,6 +31,8 @@ fn webhook(number: u128, events: EventGroup) -> Webhook {
         secret: Sealed(Blob::from([&Sealed::header(1)[..], b"secret"].concat())),
         events: [events].into(),
         authorities: String::new(),
+        format: RecordFormat::Native,
+        details: [].into(),
     }
 }
 
@@ -210,4 +212,38 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
         Err(Rejection::ConditionFailed { current: Some(last) })
     );
     assert_eq!(WebhookStep::TakenUp.needs(), FeatureLevel::SEVENTH);
+}
+
+#[test]
+fn a_syslog_address_has_a_host_and_a_port_and_no_other_setting_takes_one() {
+    for (text, host, port) in [
+        ("syslog+tls://siem.corp.example", "siem.corp.example", 6514),
+        ("syslog+tls://siem:443", "siem", 443),
+        ("syslog+tls://[fd00::7]", "fd00::7", 6514),
+    ] {
+        let url: ReceiverUrl = text.parse().unwrap();
+        assert_eq!((url.host(), url.port(), url.without_path().as_str()), (host, port, text));
+        assert!(text.parse::<WebhookUrl>().is_err(), "{text}");
+    }
+    for text in [
+        "syslog://siem",
+        "syslog+tls://",
+        "syslog+tls://siem/in",
+        "syslog+tls://a@siem",
+        "syslog+tls://siem:0",
+    ] {
+        assert!(text.parse::<ReceiverUrl>().is_err(), "{text}");
+    }
+}
+
+#[test]
+fn a_syslog_receiver_has_no_secret_that_a_rotation_or_a_backup_would_have_to_open() {
+    let mut world = World::new();
+    let before = world.state.sealed_values().count();
+    let (http, url) = (webhook(1, EventGroup::Nodes), "syslog+tls://siem.corp.example".parse().unwrap());
+    let secret = Webhook::kept_secret(&[], http.id, &url).unwrap().clone();
+    let syslog = Webhook { url, secret, format: RecordFormat::Cef, ..http.clone() };
+    world.configure(vec![syslog.clone()]);
+    assert_eq!(world.state.sealed_values().count(), before);
+    assert_eq!(Webhook::kept_secret(&[syslog], http.id, &http.url), None);
 }

@@ -4,10 +4,14 @@ use super::{Answer, Api};
 use axum::body::Body;
 use http::Request;
 use passquorum_domain::ports::Vault;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::state::webhook::{WebhookFault, WebhookStep};
+use passquorum_domain::types::ids::{KeyedHash, NodeId, TicketId};
 use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Span;
 use passquorum_domain::webhook::Webhook;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -105,4 +109,49 @@ async fn it_is_told_what_waits_and_what_went_wrong_and_a_webhook_is_removed() {
     assert_eq!(api.on_top("DELETE", &path(1), &json!({})).await.status, 200);
     assert!(api.webhooks().is_empty());
     api.on_top("DELETE", &path(1), &json!({})).await.problem(404, "PQ-NOT-FOUND");
+}
+
+#[tokio::test]
+async fn formats_and_syslog_wait_for_the_end_of_an_upgrade_and_survive_a_round_trip() {
+    let api = Api::new();
+    let mut flat = body("https://siem.corp.example", Some(SECRET));
+    flat["format"] = "flat".into();
+    let syslog = json!({ "name": "Log", "url": "syslog+tls://log", "events": ["nodes"], "format": "cef", "details": ["note"] });
+    for early in [&flat, &syslog] {
+        api.on_top("PUT", &path(1), early).await.problem(409, "PQ-UPGRADE-UNFINISHED");
+    }
+    api.world.raise();
+    assert_eq!(api.on_top("PUT", &path(1), &syslog).await.status, 200);
+    let kept = api.webhooks();
+    let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
+    config["general"]["organisation"] = "Other".into();
+    assert_eq!(api.on_top("PUT", "/api/v1/config", &config).await.status, 200);
+    assert_eq!(api.webhooks(), kept);
+    // The empty secret of syslog signs for no HTTP receiver.
+    config["general"]["webhooks"][0]["url"] = "https://log".into();
+    api.on_top("PUT", "/api/v1/config", &config).await.problem(422, "PQ-INVALID-CONFIG");
+}
+
+#[tokio::test]
+async fn the_flat_audit_says_what_a_ticket_was_for_and_gives_no_token_the_note() {
+    let api = Api::new();
+    let (ports, ticket, subject) = (api.world.ports(), TicketId(Uuid::from_u128(1)), KeyedHash([0xab; 32]));
+    let open = Action::OpenTicket {
+        ticket,
+        subject,
+        kind: TicketKind::Reset,
+        node: NodeId(1),
+        life: Span::seconds(30),
+    };
+    ports.commit_with(Actor::User(subject), open, Some(ports.seal_detail("alice").unwrap())).await.unwrap();
+    ports
+        .commit(Actor::User(subject), Action::CloseTicket { ticket, result: TicketResult::Done })
+        .await
+        .unwrap();
+    let page = api.call("GET", "/api/v1/audit?form=flat", &[], "").await.json();
+    let last = page["records"].as_array().unwrap().last().unwrap();
+    let read = json!([last["event"], last["outcome"], last["node"], last["actor"], last["subject"]]);
+    assert_eq!(read, json!(["password.reset", "success", 1, "user", "ab".repeat(32)]));
+    assert!(!page.to_string().contains("alice"), "{page}");
+    api.call("GET", "/api/v1/audit?form=xml", &[], "").await.problem(400, "PQ-BAD-INPUT");
 }

@@ -5,6 +5,7 @@ use crate::config::RealmConfig;
 use crate::state::CellKey;
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::webhook::{Unfinished, WebhookFailure, WebhookFault, WebhookProgress, WebhookStep};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use std::collections::BTreeSet;
 
@@ -48,6 +49,7 @@ impl Change<'_> {
             WebhookStep::Failed(fault) => {
                 let since = progress.trouble().map_or(self.at, |trouble| trouble.since);
                 progress.failure = Some(WebhookFailure { fault, since, over_at: None });
+                progress.failed_after = (self.state.level >= FeatureLevel::SEVENTH).then_some(last);
                 if fault != WebhookFault::SetAside {
                     progress.unfinished = None;
                 }

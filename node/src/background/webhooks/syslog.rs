@@ -1,0 +1,61 @@
+//! Sends messages to a syslog server over TLS (RFC 5425).
+//!
+//! Syslog has no acknowledgement. But a server must answer the sender's TLS close with its own (RFC 5425, 4.4), and it
+//! reads that close only after everything before it. So each batch has its own connection, and counts only if that answer comes.
+
+use super::NotTaken;
+use crate::http::client::{self, SendError};
+use passquorum_containment::contained;
+use rustls::RootCertStore;
+use rustls_pki_types::ServerName;
+use std::io;
+use std::time::Duration;
+use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
+use tokio::time::timeout;
+use tokio_rustls::TlsConnector;
+
+/// How long the connection must stay open after the last message. A server that stops, or that refuses this sender, also
+/// closes TLS cleanly. Without the wait its close would pass for the answer.
+const QUIET: Duration = Duration::from_millis(250);
+
+pub(super) struct SyslogServer {
+    host: String,
+    port: u16,
+    tls: TlsConnector,
+    name: ServerName<'static>,
+}
+
+impl SyslogServer {
+    pub(super) fn new(host: &str, port: u16, trusted: RootCertStore) -> Result<Self, NotTaken> {
+        let (tls, name) = client::connector(host, trusted, None)?;
+        Ok(Self { host: host.to_owned(), port, tls, name })
+    }
+
+    /// Sends framed messages. The caller sets the deadline.
+    pub(super) async fn send(&self, frames: &[u8]) -> Result<(), NotTaken> {
+        contained(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?
+    }
+
+    async fn connect_and_send(&self, frames: &[u8]) -> Result<(), NotTaken> {
+        let stream = client::dial(&self.host, self.port).await.map_err(SendError::Unreachable)?;
+        let stream = self.tls.connect(self.name.clone(), stream).await.map_err(SendError::Untrusted)?;
+        hand_over(stream, frames).await.map_err(NotTaken::Unconfirmed)
+    }
+}
+
+async fn hand_over(mut stream: impl AsyncRead + AsyncWrite + Unpin, frames: &[u8]) -> io::Result<()> {
+    stream.write_all(frames).await?;
+    stream.flush().await?;
+    let mut byte = [0];
+    if let Ok(early) = timeout(QUIET, stream.read(&mut byte)).await {
+        return Err(early
+            .err()
+            .unwrap_or_else(|| io::Error::other("it closed first, or is no syslog server")));
+    }
+    stream.shutdown().await?;
+    // rustls reads zero bytes only after a TLS close. A bare end of TCP is an error.
+    match stream.read(&mut byte).await? {
+        0 => Ok(()),
+        _ => Err(io::Error::other("it sent data, which no syslog server does")),
+    }
+}

@@ -1,0 +1,57 @@
+//! A record in the Common Event Format, version 0.
+
+use super::{PRODUCT, SiemRecord, VERSION};
+
+/// The most characters of the header's name.
+const LONGEST_NAME: usize = 512;
+
+/// One line, of at most [`super::LONGEST`] bytes.
+pub fn line(record: &SiemRecord) -> String {
+    record.bounded(write)
+}
+
+fn write(record: &SiemRecord) -> String {
+    let (time, seq) = (record.time.0.to_string(), record.seq.to_string());
+    let node = record.node.map(|node| node.to_string());
+    let standard = [
+        ("rt", Some(time.as_str())),
+        ("externalId", Some(seq.as_str())),
+        ("outcome", Some(record.outcome.name())),
+        ("suid", record.actor_id.as_deref()),
+        ("suser", record.operator.as_deref()),
+        ("duid", record.user_id()),
+        ("duser", record.person.as_deref()),
+    ];
+    let custom = [
+        ("cn1", "node", node.as_deref()),
+        ("cs1", "actor", Some(record.actor.into())),
+        ("cs2", "note", record.note.as_deref()),
+        ("cs3", "truncated", record.truncated.then_some("true")),
+        ("cs4", "previous", record.previous.as_deref()),
+        ("cs5", "hash", record.hash.as_deref()),
+    ];
+    let standard = standard.into_iter().filter_map(|(key, text)| Some(format!("{key}={}", value(text?))));
+    let custom = custom
+        .into_iter()
+        .filter_map(|(key, label, text)| Some(format!("{key}Label={label} {key}={}", value(text?))));
+    let extension = standard.chain(custom).collect::<Vec<_>>().join(" ");
+    let severity = if record.went_wrong() { 5 } else { 1 };
+    let (event, name) = (record.event, header(&record.text));
+    format!("CEF:0|{PRODUCT}|{PRODUCT}|{VERSION}|{event}|{name}|{severity}|{extension}")
+}
+
+/// A header has no escape for a line break.
+fn header(text: &str) -> String {
+    let plain: String = text.chars().take(LONGEST_NAME).map(printable).collect();
+    plain.replace('\\', "\\\\").replace('|', "\\|")
+}
+
+fn value(text: &str) -> String {
+    let escaped = text.replace('\\', "\\\\").replace('=', "\\=").replace('\n', "\\n").replace('\r', "\\r");
+    escaped.chars().map(printable).collect()
+}
+
+/// Some readers end a line at other characters than a line feed.
+fn printable(letter: char) -> char {
+    if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}') { ' ' } else { letter }
+}

@@ -1,0 +1,109 @@
+//! Names and notes in flat records: only by choice, and never at the price of a long wait.
+
+#![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
+
+use crate::fakes::World;
+use async_trait::async_trait;
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::webhook::RecordDetail::{self, Note, Operator, Person};
+use passquorum_sites_engine::locale::siem::{self, Disclosure, SiemRecord};
+use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::profiles::logon_names::{CensusNames, LogonNames};
+use passquorum_sites_engine::profiles::user_count;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use tokio::sync::watch;
+
+/// A history that stores a census only when the test allows it.
+struct Census {
+    may_store: watch::Sender<bool>,
+    begun: watch::Sender<u32>,
+    users: watch::Sender<Vec<CountedUser>>,
+}
+
+#[async_trait]
+impl History for Census {
+    async fn read(
+        &self,
+        _: &Selection,
+        _: Option<Place>,
+        _: usize,
+    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+        Ok(Vec::new())
+    }
+
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError> {
+        self.begun.send_modify(|begun| *begun += 1);
+        self.may_store.subscribe().wait_for(|may| *may).await.unwrap();
+        self.users.send_replace(users);
+        Ok(())
+    }
+
+    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+        Ok(self.users.borrow().clone())
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+        Ok(self.users.borrow().iter().find(|user| user.subject == subject).cloned())
+    }
+
+    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+        Ok(self.users.borrow().first().map(|user| user.seen))
+    }
+}
+
+fn with_census(world: &World, may_store: bool) -> (Arc<Census>, CensusNames) {
+    let (begun, users) = (watch::Sender::new(0), watch::Sender::new(Vec::new()));
+    let census = Arc::new(Census { may_store: watch::Sender::new(may_store), begun, users });
+    let names = CensusNames::new(Ports { history: census.clone(), ..world.ports() });
+    (census, names)
+}
+
+async fn user(world: &World, name: &str) -> CountedUser {
+    let ports = world.ports();
+    let (_, users) = user_count::with_users(&ports, &ports.local_config().unwrap()).await.unwrap();
+    users.into_iter().find(|user| user.name.contains(name)).unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
+    let world = World::raised();
+    let (alice, bob, ports) = (user(&world, "alice").await, user(&world, "bob").await, world.ports());
+    ports
+        .record(Actor::Helpdesk(bob.subject), AuditEvent::LockLifted, Some(alice.subject), "Why")
+        .await
+        .unwrap();
+    let (state, (_, census)) = (world.consensus.state(), with_census(&world, true));
+    let record = state.audit().next_back().unwrap();
+    let names = census.of(siem::users_to_name(&[record], &RecordDetail::ALL.into())).await;
+    for (details, expected) in [
+        (vec![], [None, None, None]),
+        (vec![Person], [Some(alice.name), None, None]),
+        (vec![Operator], [None, Some(bob.name), None]),
+        (vec![Note], [None, None, Some("Why".to_owned())]),
+    ] {
+        let disclosure = Disclosure { details: details.into_iter().collect(), names: names.clone() };
+        let flat = SiemRecord::of(&state, ports.vault.as_ref(), record, &disclosure);
+        assert_eq!([flat.person, flat.operator, flat.note], expected);
+    }
+    assert!(siem::users_to_name(&[record], &[Note].into()).is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_slow_census_leaves_the_name_out_runs_once_and_serves_later_records() {
+    let world = World::raised();
+    let alice = user(&world, "alice").await;
+    let wanted = || BTreeSet::from([alice.subject]);
+    assert!(CensusNames::new(world.ports()).of(wanted()).await.is_empty(), "this history fails");
+    let (census, names) = with_census(&world, false);
+    for _ in 0..3 {
+        assert!(names.of(wanted()).await.is_empty());
+    }
+    assert_eq!(*census.begun.borrow(), 1);
+    census.may_store.send_replace(true);
+    census.users.subscribe().wait_for(|users| !users.is_empty()).await.unwrap();
+    assert_eq!(names.of(wanted()).await.get(&alice.subject), Some(&alice.name));
+}
