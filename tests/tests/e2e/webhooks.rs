@@ -26,6 +26,7 @@ const HOSTILE: &str = r#"ä"|x=y] \n\"#;
 const CEF: u128 = 3;
 const UNTRUSTED: u128 = 5;
 const UNWELCOME: u128 = 6;
+const CLOSING: u128 = 8;
 
 fn id(webhook: u128) -> uuid::Uuid {
     uuid::Uuid::from_u128(webhook)
@@ -151,6 +152,9 @@ impl World {
         unwelcome["url"] = rsyslog.strict_url().into();
         self.tell(UNTRUSTED, untrusted).await;
         self.tell(UNWELCOME, unwelcome).await;
+        let mut closing = body("Closing", "flat", &[]);
+        closing["url"] = rsyslog.closing_twin().await.into();
+        self.tell(CLOSING, closing).await;
     }
 
     /// Gives one HTTP webhook each format in turn. It gets the record of that change.
@@ -168,7 +172,7 @@ impl World {
         }
     }
 
-    /// Presses *Send a test* for a receiver that works and for two that do not.
+    /// Presses *Send a test* for a receiver that works and for three that do not.
     async fn send_tests(&self, node: u64) {
         let base = self.cluster.node(node).unwrap().admin.trim_end_matches("/admin/");
         let accounts = &self.cluster.demo_line().unwrap().accounts;
@@ -181,6 +185,7 @@ impl World {
             (CEF, " accepted the test: record "),
             (UNTRUSTED, "Untrusted did not accept the test: it has no certificate for its name"),
             (UNWELCOME, "Unwelcome did not accept the test: it hangs up early"),
+            (CLOSING, "Closing did not accept the test: it hangs up early"),
         ] {
             browser.send(base, &format!("/admin/webhooks?test={}", id(webhook)), &[]).await;
             assert!(browser.page().contains(result), "{result}: {}", browser.page());
@@ -244,7 +249,7 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     assert!(records[..audit.len()] == audit, "what came is what the audit has");
     let told = world.get(other, "/webhooks").await.unwrap();
     assert!(told[0]["delivered_at"].is_u64(), "{told}");
-    assert!(told[4]["delivered_at"].is_null() && told[5]["delivered_at"].is_null(), "{told}");
+    assert!((4..=6).all(|refusing| told[refusing]["delivered_at"].is_null()), "{told}");
 
     let last = seq(audit.last().unwrap());
     let all = || async {

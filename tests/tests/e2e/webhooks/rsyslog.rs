@@ -2,9 +2,14 @@
 
 use passquorum_tests::rig::process::{Group, Output};
 use passquorum_tests::{ports, wait};
+use rustls::pki_types::pem::PemObject as _;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use tokio::net::TcpStream;
+use std::sync::Arc;
+use tokio::io::AsyncWriteExt as _;
+use tokio::net::{TcpListener, TcpStream};
+use tokio_rustls::TlsAcceptor;
 
 pub(super) struct Rsyslog {
     dir: PathBuf,
@@ -41,6 +46,27 @@ impl Rsyslog {
     /// The address at which it demands a certificate of its clients.
     pub(super) fn strict_url(&self) -> String {
         format!("syslog+tls://127.0.0.1:{}", self.port + 1)
+    }
+
+    /// Starts a server with the same certificate that closes TLS at once and discards what comes. Returns its address.
+    pub(super) async fn closing_twin(&self) -> String {
+        let certificate = CertificateDer::from_pem_file(self.dir.join("site.crt")).unwrap();
+        let key = PrivateKeyDer::from_pem_file(self.dir.join("site.key")).unwrap();
+        let settings =
+            rustls::ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
+        let settings = settings.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+        let tls = TlsAcceptor::from(Arc::new(settings.with_single_cert(vec![certificate], key).unwrap()));
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("syslog+tls://{}", listener.local_addr().unwrap());
+        tokio::spawn(async move {
+            while let Ok((stream, _)) = listener.accept().await {
+                let Ok(mut stream) = tls.accept(stream).await else { continue };
+                // Both fail if the sender has gone.
+                let _ = stream.shutdown().await;
+                let _ = tokio::io::copy(&mut stream, &mut tokio::io::sink()).await;
+            }
+        });
+        url
     }
 
     pub(super) fn authority(&self) -> String {
