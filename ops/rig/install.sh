@@ -15,6 +15,7 @@ packages=(
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out
     python3-aiosmtpd                                                      # the mail server
+    rsyslog rsyslog-openssl                                               # the syslog server
     freeradius                                                            # the RADIUS server
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider
     libcrypt-openssl-bignum-perl libio-socket-ssl-perl libio-string-perl  # its keys and its TLS

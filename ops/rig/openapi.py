@@ -435,6 +435,7 @@ class Recipes:
     def scriptRuns(self): self.get("scriptRuns")
 
     def auditRecords(self):
+        self.get("auditRecords", query={"form": "flat"})
         after, last = 0, 1
         while after < last:
             page = self.get("auditRecords", query={"after": after, "limit": 50}).json()

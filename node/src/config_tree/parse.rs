@@ -264,7 +264,7 @@ impl<'a> Reader<'a> {
             self.noted(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS)?;
         let mut webhooks = Vec::with_capacity(files.len());
         for (index, file) in files.into_iter().enumerate() {
-            let Webhook { id, name, url, events, authorities, .. } = file;
+            let Webhook { id, name, url, events, authorities, format, details, .. } = file;
             let kept = &self.present.general.webhooks;
             let Some(url) = Webhook::meant_url(kept, id, &url) else {
                 let field = format!("webhooks[{index}].url");
@@ -282,7 +282,7 @@ impl<'a> Reader<'a> {
                 self.refuse(WEBHOOKS_FILE, self.line(WEBHOOKS_FILE, &field), message);
                 continue;
             };
-            webhooks.push(Webhook { id, name, url, secret, events, authorities });
+            webhooks.push(Webhook { id, name, url, secret, events, authorities, format, details });
         }
         Some(webhooks)
     }

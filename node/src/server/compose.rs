@@ -380,6 +380,7 @@ impl Parts<'_> {
         };
         let controllers = self.controller_watch(Arc::clone(&directories));
         let ports = self.ports(directories, Arc::clone(self.extensions) as _);
+        let messenger = self.messenger(&ports);
         let sites = Sites::new(ports, self.settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
@@ -394,8 +395,7 @@ impl Parts<'_> {
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let monitoring = monitoring::router(self.scraped(&health));
         let router = sites.router_with(monitoring).merge(health::probes(Arc::clone(&health)));
-        let duties =
-            Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
+        let duties = Duties { mirror, daily, postman: self.postman(), messenger, controllers };
         (Served { health, public: router.clone(), local: router }, duties)
     }
 

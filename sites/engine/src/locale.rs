@@ -7,6 +7,7 @@ pub mod audit_text;
 mod catalogue;
 mod message;
 mod own;
+pub mod siem;
 pub mod text;
 
 pub use catalogue::Mistake;

@@ -3,6 +3,7 @@
 pub mod census;
 pub mod former_profiles;
 pub mod kept_answers;
+pub mod logon_names;
 pub mod profile_store;
 pub mod profile_tasks;
 pub mod user_count;

@@ -134,6 +134,7 @@ paths:
       parameters:
         - {name: after, in: query, description: Only records with a higher number., schema: {type: integer, minimum: 0, default: 0}}
         - {name: limit, in: query, description: At most so many., schema: {type: integer, minimum: 1, maximum: 1000, default: 200}}
+        - {name: form, in: query, description: '`flat` gives readable records, without names and notes.', schema: {enum: [native, flat], default: native}}
       responses:
         '200': {description: The records., content: {application/json: {schema: {$ref: '#/components/schemas/AuditPage'}}}}
         '400': {$ref: '#/components/responses/BadInput'}
@@ -1882,8 +1883,29 @@ components:
       additionalProperties: false
       required: [records, last]
       properties:
-        records: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/AuditRecord'}}
+        records: {type: array, maxItems: 1000, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
         last: {type: integer, description: 'The number of the last record, to know whether there are more.'}
+    FlatRecord:
+      type: object
+      additionalProperties: false
+      description: 'An audit record without nesting. Only webhooks get `person`, `operator` and `note`, by choice.'
+      required: [seq, time, event, outcome, text, actor]
+      properties:
+        seq: {type: integer}
+        time: {type: string, format: date-time}
+        event: {type: string, examples: [password.reset]}
+        outcome: {enum: [begun, success, failure, unknown]}
+        text: {type: string}
+        node: {$ref: '#/components/schemas/NodeId'}
+        actor: {enum: [realm, local-operator, api-token, join-token, anonymous, user, helpdesk, administrator]}
+        actor_id: {type: string}
+        subject: {type: string, pattern: '^[0-9a-f]{64}$'}
+        person: {type: string}
+        operator: {type: string}
+        note: {type: string}
+        truncated: {const: true}
+        previous: {type: string, pattern: '^[0-9a-f]{64}$'}
+        hash: {type: string, pattern: '^[0-9a-f]{64}$'}
     AuditRecord:
       type: object
       additionalProperties: false
@@ -2730,9 +2752,11 @@ components:
       properties:
         id: {$ref: '#/components/schemas/Id'}
         name: {type: string, maxLength: 100, title: 'Name'}
-        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://. Path and query may contain a token, so only administrators who may change them can see them.'}
-        secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64.'}
+        url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
+        secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
+        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'Syslog, names and notes need another format than the native one.'}
+        details: {$ref: '#/components/schemas/RecordDetails', title: 'Personal data to send'}
         authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
     Factors:
       description: 'The services behind factors, and how staff sign in. They need feature level 7.'
@@ -2847,7 +2871,9 @@ components:
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff register theirs on the Self-Service site.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'A sign-in is fresh for', description: 'After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
-    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
+    RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
+    RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
     EventGroups: {type: array, minItems: 1, uniqueItems: true, items: {enum: [sign-ins, accounts, lockouts, configuration, nodes, everything]}}
     Colour: {type: [string, 'null'], pattern: '^#[0-9a-fA-F]{6}$', examples: ['#0f5c63']}
     DailyTime: {type: string, default: '03:00', examples: ['03:00', '03:00+01:00'], description: 'A time of the day in UTC, or on a clock at a fixed distance from it.'}
@@ -2948,6 +2974,8 @@ components:
         url: {$ref: '#/components/schemas/WebhookUrl'}
         secret: {type: [string, 'null'], description: 'Not encrypted: `whsec_` and 24 to 64 bytes in base64. Leave out to keep the secret that is stored for this webhook at this host.'}
         events: {$ref: '#/components/schemas/EventGroups'}
+        format: {$ref: '#/components/schemas/RecordFormat'}
+        details: {$ref: '#/components/schemas/RecordDetails'}
         authorities: {type: string}
     Places:
       type: object
@@ -3279,7 +3307,7 @@ components:
       additionalProperties: false
       required: [fault, since, over_at]
       properties:
-        fault: {oneOf: [{enum: [unreachable, untrusted, silent, broken, unusable, set-aside]}, {type: object, additionalProperties: false, required: [answered], properties: {answered: {type: integer}}}]}
+        fault: {oneOf: [{enum: [unreachable, untrusted, silent, broken, unusable, set-aside, unconfirmed]}, {type: object, additionalProperties: false, required: [answered], properties: {answered: {type: integer}}}]}
         since: {$ref: '#/components/schemas/Time'}
         over_at: {$ref: '#/components/schemas/TimeOrNone'}
     WebhookMessage:
@@ -3288,7 +3316,7 @@ components:
       required: [missed, records]
       properties:
         missed: {type: integer, description: 'How many records before these the realm does not hold any more, whether they were wanted or not.'}
-        records: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/AuditRecord'}}
+        records: {type: array, maxItems: 101, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
 
     # Users and their profiles.
     Asked: {type: object, additionalProperties: false, required: [name], properties: {name: {type: string, description: 'A logon name, a UPN, a mail address or DOMAIN\name.'}}}

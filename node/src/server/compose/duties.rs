@@ -11,6 +11,8 @@ use crate::realm::directories::RealmDirectories;
 use passquorum_ad_sync::mirror::Mirror;
 use passquorum_domain::ports::Consensus as _;
 use passquorum_sites::DailyTasks;
+use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::profiles::logon_names::CensusNames;
 use std::sync::Arc;
 use tokio::task::JoinSet;
 
@@ -68,7 +70,7 @@ impl Parts<'_> {
         }
     }
 
-    pub(super) fn messenger(&self) -> Messenger {
+    pub(super) fn messenger(&self, ports: &Ports) -> Messenger {
         let (cluster, env) = (self.cluster, self.env);
         Messenger {
             node: cluster.node(),
@@ -79,6 +81,7 @@ impl Parts<'_> {
             keyring: Arc::clone(self.keyring),
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
+            names: Arc::new(CensusNames::new(ports.clone())),
             timing: Timing::default(),
         }
     }

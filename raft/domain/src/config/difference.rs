@@ -9,7 +9,7 @@ use super::{Logo, RealmConfig};
 use crate::mail::Notices;
 use crate::policy::helpdesk::HelpdeskPolicy;
 use crate::types::time::Span;
-use crate::webhook::WebhookUrl;
+use crate::webhook::ReceiverUrl;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest as _, Sha256};
@@ -211,7 +211,7 @@ impl Content {
                 Err(_) => "no picture".to_owned(),
             },
             Self::Value(Value::String(url)) if field.starts_with("webhooks[") && field.ends_with("].url") => {
-                url.parse().map_or_else(|_| "(kept)".to_owned(), |url: WebhookUrl| url.without_path().into())
+                url.parse().map_or_else(|_| "(kept)".to_owned(), |url: ReceiverUrl| url.without_path().into())
             }
             Self::Value(Value::String(words)) if field.starts_with("passwords.word_lists.") => {
                 format!("{} words ({:.8x})", words.lines().count(), Sha256::digest(words))
@@ -441,6 +441,8 @@ mod tests {
                 secret: Sealed(Blob::from(&b"sealed"[..])),
                 events: [EventGroup::Everything].into(),
                 authorities: String::new(),
+                format: Default::default(),
+                details: [].into(),
             }];
             config
         };

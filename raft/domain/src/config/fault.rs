@@ -311,4 +311,8 @@ pub enum Fault {
         "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
     )]
     OfflineWithoutMirror,
+    #[error(
+        "the native format does not go to syslog and holds no names or notes; choose flat, ocsf-1.8 or cef"
+    )]
+    NativeFormat,
 }

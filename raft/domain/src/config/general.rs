@@ -132,6 +132,7 @@ impl GeneralSettings {
         let is_of_first_release = self.factors.is_usual()
             && self.passwords.is_usual()
             && self.offline.is_usual()
+            && self.webhooks.iter().all(|webhook| webhook.needs() == FeatureLevel::START)
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)

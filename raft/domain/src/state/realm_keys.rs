@@ -145,7 +145,8 @@ impl State {
             Some(SealedValue { purpose: Purpose::Mail, context, sealed: mail.content()? })
         });
         let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
-        let webhooks = configs.flat_map(|config| &config.general.webhooks).map(|webhook| SealedValue {
+        let webhooks = configs.flat_map(|config| &config.general.webhooks);
+        let webhooks = webhooks.filter(|webhook| webhook.has_secret()).map(|webhook| SealedValue {
             purpose: Purpose::Webhook,
             context: Webhook::context(webhook.id, &webhook.url),
             sealed: &webhook.secret,

@@ -120,7 +120,7 @@ fn opens_login(ports: &Ports, server: &MailServer) -> bool {
 
 fn opens_secret(ports: &Ports, webhook: &Webhook) -> bool {
     let context = Webhook::context(webhook.id, &webhook.url);
-    ports.vault.open(Purpose::Webhook, &context, &webhook.secret).is_ok()
+    !webhook.has_secret() || ports.vault.open(Purpose::Webhook, &context, &webhook.secret).is_ok()
 }
 
 fn opens(ports: &Ports, connection: &DomainConnection) -> bool {

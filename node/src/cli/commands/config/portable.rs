@@ -107,6 +107,8 @@ mod tests {
             secret: secret(),
             events: BTreeSet::new(),
             authorities: String::new(),
+            format: Default::default(),
+            details: BTreeSet::new(),
         };
         let mut brought = RealmConfig::empty();
         brought.general.webhooks = vec![webhook];

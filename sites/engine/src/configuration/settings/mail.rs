@@ -70,21 +70,45 @@ pub const WEBHOOK: &[Setting] = &[
     SECRET,
     AUTHORITIES,
     setting("events", "Audit records to send", "", Entry::Several(EVENTS)),
+    setting(
+        "format",
+        "Format",
+        "Syslog, names and notes need another format than the native one.",
+        Entry::Choice(FORMATS),
+    ),
+    setting("details", "Personal data to send", "", Entry::Several(DETAILS)),
 ];
 
 pub const URL: Setting = setting(
     "url",
     "Address",
-    "It must start with https://. Path and query may contain a token, so only administrators who may change them can see them.",
+    "It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.",
     Entry::Own,
 );
 
 pub const SECRET: Setting = setting(
     "secret",
     "Signing secret",
-    "The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64.",
+    "The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.",
     Entry::Own,
 );
+
+const FORMATS: &[Named] = &[
+    named("native", "Native: as the audit stores them"),
+    named("flat", "Flat JSON"),
+    named("ocsf-1.8", "OCSF 1.8"),
+    named("cef", "CEF"),
+];
+
+const DETAILS: &[Named] = &[
+    explained("person", "Send the user's name", "The logon name of the user whom a record concerns."),
+    explained(
+        "operator",
+        "Send the operator's name",
+        "The logon name of the operator or administrator who acted.",
+    ),
+    explained("note", "Send the note", "A note can hold names, network addresses and an operator's reason."),
+];
 
 const EVENTS: &[Named] = &[
     explained("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches without signing in."),
