@@ -16,6 +16,7 @@ packages=(
     prometheus binutils systemd                                           # what operators are given, tried out
     skopeo umoci runc                                                     # to read, unpack and run the image
     python3-aiosmtpd                                                      # the mail server
+    rsyslog rsyslog-openssl                                               # the syslog server
     freeradius                                                            # the RADIUS server
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider
     libcrypt-openssl-bignum-perl libio-socket-ssl-perl libio-string-perl  # its keys and its TLS

@@ -315,4 +315,8 @@ pub enum Fault {
     OfflineWithoutMirror,
     #[error("name at least one recipient, or mail no report")]
     ReportsWithoutRecipient,
+    #[error(
+        "the native format does not go to syslog and holds no names or notes; choose flat, ocsf-1.8 or cef"
+    )]
+    NativeFormat,
 }

@@ -138,6 +138,7 @@ impl GeneralSettings {
             && self.offline.is_usual()
             && self.reports.is_usual()
             && !self.schedules.contains_key(&TaskKind::Reports)
+            && self.webhooks.iter().all(|webhook| webhook.needs() == FeatureLevel::START)
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)
