@@ -489,6 +489,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     factors: Box::default(),
                     passwords: Box::default(),
                     offline: Box::default(),
+                    history: Box::default(),
                 },
                 connections,
             }

@@ -37,6 +37,7 @@ pub(super) const GENERAL: Form = Form {
         ("source_limit.reset_after", Notation::Time),
         ("mirror.connection", Notation::Alias),
         ("leavers.connection", Notation::Alias),
+        ("history.database.password", Notation::Kept),
     ],
     order: &[(
         "",

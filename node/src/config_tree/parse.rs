@@ -345,7 +345,20 @@ impl<'a> Reader<'a> {
                 self.refuse(PATH, Some(line), format!("{field}: write this into a file of its own, {file}"));
             }
         }
-        self.noted(PATH, needed, &notation::GENERAL)
+        let mut general: GeneralSettings = self.noted(PATH, needed, &notation::GENERAL)?;
+        if let Some(database) = &mut general.history.database {
+            const FIELD: &str = "history.database.password";
+            let Some(kept) = self.present.general.history.kept_password(database).cloned() else {
+                let message = format!(
+                    "{FIELD}: the realm keeps no password for this server and user; enter it with `passquorum history \
+                     move`, then export again"
+                );
+                self.refuse(PATH, self.line(PATH, FIELD), message);
+                return None;
+            };
+            database.password = kept;
+        }
+        Some(general)
     }
 
     fn operators(&mut self, needed: &str) -> Option<Vec<RoleScope>> {

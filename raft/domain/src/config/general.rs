@@ -1,6 +1,6 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
-use super::OfflineSettings;
+use super::{HistorySettings, OfflineSettings};
 use super::{LogonSettings, Looks, PersonalData};
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
@@ -76,6 +76,9 @@ pub struct GeneralSettings {
     /// Which computers may take a new password while they are away from the network.
     #[serde(default, with = "document::only", skip_serializing_if = "OfflineSettings::is_usual")]
     pub offline: Box<OfflineSettings>,
+    /// How long the history keeps its entries, and the company's database for it.
+    #[serde(default, with = "document::only", skip_serializing_if = "HistorySettings::is_usual")]
+    pub history: Box<HistorySettings>,
 }
 
 fn certificate_life() -> Span {
@@ -118,6 +121,7 @@ impl GeneralSettings {
             factors: Box::default(),
             passwords: Box::default(),
             offline: Box::default(),
+            history: Box::default(),
         }
     }
 
@@ -132,6 +136,7 @@ impl GeneralSettings {
         let is_of_first_release = self.factors.is_usual()
             && self.passwords.is_usual()
             && self.offline.is_usual()
+            && self.history.is_usual()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)

@@ -4,7 +4,9 @@
 //! server of their own.
 
 use crate::ports::Ports;
-use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, Problem};
+use passquorum_domain::config::{
+    ConfigChange, DirectoryEndpoint, DomainConnection, HistoryDatabase, LdapsSettings, Problem,
+};
 use passquorum_domain::mail::MailServer;
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::ConnectionId;
@@ -47,6 +49,15 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
                       Admin site, with `passquorum factors set-secret` or by PUT /api/v1/factors"
                 .to_owned(),
         });
+    let databases = general.into_iter().flat_map(|general| &general.history.database);
+    let databases = databases
+        .filter(|one| ports.vault.open(Purpose::ServiceSecret, &one.context(), &one.password).is_err())
+        .map(|_| Problem {
+            field: HistoryDatabase::PASSWORD.to_owned(),
+            message: "this realm did not seal this password for this server and user, or its key is gone; set it in \
+                      clear with `passquorum history move` or by POST /api/v1/history/move"
+                .to_owned(),
+        });
     connections(change)
         .into_iter()
         .filter(|(_, connection)| !opens(ports, connection))
@@ -61,6 +72,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
         .chain(accounts)
         .chain(secrets)
         .chain(of_services)
+        .chain(databases)
         .collect()
 }
 

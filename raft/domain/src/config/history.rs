@@ -1,0 +1,100 @@
+//! The realm's settings for its history: how long entries stay, and the company's own database.
+
+use super::Fault;
+use super::checker::Checker;
+use crate::types::address::HostPort;
+use crate::types::sealed::Sealed;
+use crate::types::time::Span;
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct HistorySettings {
+    pub retention_days: u16,
+    /// Without one, reports come from each node's embedded store.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub database: Option<HistoryDatabase>,
+}
+
+/// A database on a PostgreSQL server.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct HistoryDatabase {
+    pub address: HostPort,
+    pub name: String,
+    pub user: String,
+    /// Sealed under [`crate::types::sealed::Purpose::ServiceSecret`] with [`HistoryDatabase::context`].
+    pub password: Sealed,
+    /// PEM certificates of the authorities that may sign the server's certificate. Without any, those of the host.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub authorities: String,
+    /// Connect without TLS. Only a loopback address allows it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub clear_text: bool,
+}
+
+impl Default for HistorySettings {
+    fn default() -> Self {
+        Self { retention_days: 400, database: None }
+    }
+}
+
+impl HistorySettings {
+    #[must_use]
+    pub fn is_usual(&self) -> bool {
+        *self == Self::default()
+    }
+
+    #[must_use]
+    pub fn retention(&self) -> Span {
+        Span::days(self.retention_days.into())
+    }
+
+    /// The stored password, if it was entered for this server and user.
+    #[must_use]
+    pub fn kept_password(&self, wanted: &HistoryDatabase) -> Option<&Sealed> {
+        self.database.as_ref().filter(|kept| kept.context() == wanted.context()).map(|kept| &kept.password)
+    }
+}
+
+impl HistoryDatabase {
+    /// The path of the password in the configuration.
+    pub const PASSWORD: &str = "general.history.database.password";
+
+    /// What the password is bound to.
+    #[must_use]
+    pub fn context(&self) -> Vec<u8> {
+        format!("postgresql {} {}", self.address.as_str().to_lowercase(), self.user).into_bytes()
+    }
+
+    /// Such as `db.example.com:5432/passquorum`.
+    #[must_use]
+    pub fn label(&self) -> String {
+        format!("{}/{}", self.address, self.name)
+    }
+
+    /// Whether the server has a loopback address. A name does not count, since it may resolve to any address.
+    #[must_use]
+    pub fn is_on_loopback(&self) -> bool {
+        self.address.ip().is_some_and(|ip| ip.is_loopback())
+    }
+}
+
+impl Checker {
+    pub(super) fn history(&mut self, history: &HistorySettings) {
+        const AT: &str = "general.history.database";
+        if !(1..=3660).contains(&history.retention_days) {
+            self.add("general.history.retention_days".to_owned(), Fault::Retention);
+        }
+        let Some(database) = &history.database else { return };
+        self.text(&format!("{AT}.name"), &database.name, 1..=63);
+        self.text(&format!("{AT}.user"), &database.user, 1..=63);
+        let authorities = database.authorities.trim();
+        if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
+            self.add(format!("{AT}.authorities"), Fault::NotAnAuthority);
+        }
+        if database.clear_text && !database.is_on_loopback() {
+            self.add(format!("{AT}.clear_text"), Fault::DatabaseInClear);
+        }
+    }
+}
