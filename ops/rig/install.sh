@@ -16,6 +16,7 @@ packages=(
     prometheus binutils systemd                                           # what operators are given, tried out
     python3-aiosmtpd                                                      # the mail server
     freeradius                                                            # the RADIUS server
+    postgresql                                                            # the database of the history
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider
     libcrypt-openssl-bignum-perl libio-socket-ssl-perl libio-string-perl  # its keys and its TLS
     libstring-random-perl                                                 # its codes

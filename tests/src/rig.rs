@@ -11,6 +11,7 @@ pub mod laptop;
 pub mod mail;
 pub mod openid;
 pub mod password_change;
+pub mod postgres;
 pub mod process;
 pub mod radius;
 pub mod realm;

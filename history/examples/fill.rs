@@ -1,0 +1,112 @@
+//! Fills an empty embedded store with plausible entries of 390 days, copies it to PostgreSQL, and times reading both.
+//!
+//! `fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]`, with the password in `PGPASSWORD`. Without an authority
+//! it connects without TLS, which only a loopback address allows. The stores have a key of their own: no realm reads them.
+#![expect(
+    clippy::print_stdout,
+    clippy::unwrap_used,
+    reason = "it prints its measurements, and its samples are fixed"
+)]
+
+#[path = "../tests/history/samples.rs"]
+mod samples;
+
+use passquorum_domain::config::{HistoryDatabase, PersonalData};
+use passquorum_domain::ports::history::Selection;
+use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, copy_users, verify};
+use rustls::RootCertStore;
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject as _;
+use samples::{FixedVault, entry, subject, user};
+use std::sync::Arc;
+use std::time::Instant;
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+const END: Timestamp = Timestamp(1_800_000_000_000);
+const PERIOD: Span = Span::days(390);
+const BATCH: u64 = 1_000;
+
+async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()> {
+    let begun = Instant::now();
+    let count = work.await?;
+    println!("  {what:<28} {count:>9} in {:>8.3} s", begun.elapsed().as_secs_f64());
+    Ok(())
+}
+
+async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
+    let (users, mut taken) = (count / 10 + 1, 0);
+    let at = |seq| END.minus(PERIOD).plus(Span(PERIOD.0 / count * seq));
+    for batch in 0..count.div_ceil(BATCH) {
+        let numbers = batch * BATCH + 1..=count.min((batch + 1) * BATCH);
+        let rows = numbers.map(|seq| keys.row(entry(seq, at(seq), 1 + seq * 7919 % users)));
+        taken += store.append(store.head().await?, rows.collect::<std::result::Result<_, _>>()?).await?;
+    }
+    store.keep_users((0..=users).map(|number| user(number, END)).collect()).await?;
+    Ok(taken)
+}
+
+async fn copy(source: &dyn Store, target: &dyn Store) -> Result<u64> {
+    let mut copied = 0;
+    while let Some(taken) = copy_entries(source, target, Gaps::Cross).await? {
+        copied += taken;
+    }
+    copy_users(source, target).await?;
+    Ok(copied)
+}
+
+async fn read(store: &dyn Store, selection: Selection) -> Result<u64> {
+    let (mut count, mut before) = (0, None);
+    loop {
+        let page = store.read(&selection, before, 10_000).await?;
+        let Some((place, _)) = page.last() else { return Ok(count) };
+        (count, before) = (count + page.len() as u64, Some(*place));
+    }
+}
+
+async fn measure(store: &dyn Store, keys: &Keys) -> Result<()> {
+    let all =
+        || Selection { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None };
+    timed("read all", read(store, all())).await?;
+    timed("read the last 30 days", read(store, Selection { from: END.minus(Span::days(30)), ..all() }))
+        .await?;
+    timed("read all resets", read(store, Selection { events: vec!["password.reset"], ..all() })).await?;
+    timed("read one user", read(store, Selection { person: Some(subject(1)), ..all() })).await?;
+    timed("read the operator", read(store, Selection { person: Some(subject(0)), ..all() })).await?;
+    timed("list the users", async { Ok(store.users(None, usize::MAX).await?.len() as u64) }).await?;
+    timed("verify", async { Ok(verify(store, keys).await?.entries) }).await
+}
+
+#[tokio::main]
+async fn main() -> Result<()> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [file, count, rest @ ..] = arguments.as_slice() else {
+        return Err("use: fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]".into());
+    };
+    let vault = Arc::new(FixedVault(1));
+    let keys = Keys::new(Arc::clone(&vault) as _);
+    let embedded = Embedded::at(file.into(), keys.clone());
+    println!("{file}");
+    timed("fill", fill(&embedded, &keys, count.parse()?)).await?;
+    measure(&embedded, &keys).await?;
+
+    let [address, name, user, authorities @ ..] = rest else { return Ok(()) };
+    let mut trusted = RootCertStore::empty();
+    for authority in authorities {
+        trusted.add(CertificateDer::from_pem_file(authority)?)?;
+    }
+    let database = HistoryDatabase {
+        address: address.parse()?,
+        name: name.clone(),
+        user: user.clone(),
+        password: Sealed(std::env::var("PGPASSWORD")?.into_bytes().into()),
+        authorities: String::new(),
+        clear_text: authorities.is_empty(),
+    };
+    let postgres = Postgres::new(Server { database, trusted, vault }, PersonalData::Shown);
+    println!("{}", postgres.location());
+    timed("copy", copy(&embedded, &postgres)).await?;
+    measure(&postgres, &keys).await
+}

@@ -1,0 +1,46 @@
+//! Copies from one store to another. The target's last entry says where to go on, so a copy can stop at any time.
+
+use crate::store::{Result, Store};
+
+const ENTRIES: usize = 1_000;
+const USERS: usize = 5_000;
+
+/// What a copy does where the source lacks entries.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Gaps {
+    Cross,
+    /// Another source may have them.
+    Stop,
+}
+
+/// Copies the next batch of entries. Returns how many the target took, or `None` if there is nothing more to copy.
+///
+/// # Errors
+/// One of the stores cannot be used.
+pub async fn copy_entries(source: &dyn Store, target: &dyn Store, gaps: Gaps) -> Result<Option<u64>> {
+    let head = target.head().await?;
+    let mut rows = source.following(head.clone(), ENTRIES).await?;
+    if gaps == Gaps::Stop {
+        let mut before = head.clone();
+        let linked = rows.iter().take_while(|row| row.follows(before.replace(row.head()).as_ref())).count();
+        rows.truncate(linked);
+    }
+    if rows.is_empty() {
+        return Ok(None);
+    }
+    let taken = target.append(head.clone(), rows).await?;
+    // Another writer may have been quicker. Then the head has moved, and there may be more to copy.
+    Ok((taken > 0 || target.head().await? != head).then_some(taken))
+}
+
+/// # Errors
+/// One of the stores cannot be used.
+pub async fn copy_users(source: &dyn Store, target: &dyn Store) -> Result<()> {
+    let mut after = None;
+    loop {
+        let users = source.users(after, USERS).await?;
+        let Some(last) = users.last() else { return Ok(()) };
+        after = Some(last.subject);
+        target.keep_users(users).await?;
+    }
+}

@@ -1,0 +1,93 @@
+//! The embedded store and its file.
+
+use crate::conformance::{self, Bench, all, append, at, entries, erasure, keys};
+use crate::samples::{FixedVault, user};
+use passquorum_history::{Embedded, Keys, Store};
+use rusqlite::Connection;
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::PathBuf;
+use std::sync::Arc;
+use tempfile::TempDir;
+
+struct Folder(TempDir);
+
+impl Folder {
+    fn new() -> Self {
+        Self(tempfile::tempdir().unwrap())
+    }
+
+    fn file(&self) -> PathBuf {
+        self.0.path().join("history/history.sqlite")
+    }
+
+    fn files(&self) -> Vec<PathBuf> {
+        std::fs::read_dir(self.0.path().join("history")).unwrap().map(|file| file.unwrap().path()).collect()
+    }
+
+    fn holds(&self, bytes: &[u8]) -> bool {
+        self.files()
+            .iter()
+            .any(|file| std::fs::read(file).unwrap().windows(bytes.len()).any(|part| part == bytes))
+    }
+}
+
+impl Bench for Folder {
+    fn empty(&self) -> Box<dyn Store> {
+        drop(std::fs::remove_dir_all(self.0.path().join("history")));
+        Box::new(Embedded::at(self.file(), keys()))
+    }
+
+    fn tamper(&self, sql: &str) {
+        Connection::open(self.file()).unwrap().execute_batch(&sql.replace("ENTRIES", "entries")).unwrap();
+    }
+}
+
+#[tokio::test]
+async fn the_embedded_store_conforms() {
+    conformance::run(&Folder::new()).await;
+}
+
+#[tokio::test]
+async fn the_files_are_private_hold_no_name_and_lose_an_erased_note() {
+    let folder = Folder::new();
+    let store = folder.empty();
+    append(&*store, entries(1..=9)).await;
+    store.keep_users(vec![user(1, at(1))]).await.unwrap();
+    assert!(folder.holds(b"Password reset") && !folder.holds(b"person1"));
+    assert!(folder.files().iter().all(|file| file.metadata().unwrap().permissions().mode() & 0o777 == 0o600));
+    let inside = Connection::open(folder.file()).unwrap();
+    let encrypted = ["SELECT note FROM entries WHERE seq = 3", "SELECT user FROM users"]
+        .map(|query| inside.query_row(query, [], |row| row.get::<_, Vec<u8>>(0)).unwrap());
+    assert!(encrypted.iter().all(|bytes| folder.holds(bytes)));
+    append(&*store, vec![erasure(10, 1)]).await;
+    assert!(!encrypted.iter().any(|bytes| folder.holds(bytes)));
+}
+
+#[tokio::test]
+async fn a_damaged_file_or_one_of_another_realm_is_set_aside_until_an_erasure() {
+    let folder = Folder::new();
+    append(&*folder.empty(), entries(1..=3)).await;
+    let foreign = Embedded::at(folder.file(), Keys::new(Arc::new(FixedVault(2))));
+    assert!(foreign.head().await.unwrap_err().0.contains("another realm"));
+    std::fs::write(folder.file(), [7; 8192]).unwrap();
+    let store = Embedded::at(folder.file(), keys());
+    assert!(store.head().await.unwrap_err().0.contains("history.sqlite.damaged"));
+    append(&store, entries(1..=2)).await;
+    assert_eq!(all(&store).await, entries(1..=2));
+    assert!(folder.holds(&[7; 8192]));
+    let mut erasure = erasure(3, 1);
+    erasure.at = at(100_000);
+    append(&store, vec![erasure]).await;
+    assert!(!folder.holds(&[7; 8192]));
+}
+
+#[tokio::test]
+async fn a_file_of_a_later_release_is_left_as_it_is() {
+    let folder = Folder::new();
+    append(&*folder.empty(), entries(1..=3)).await;
+    folder.tamper("PRAGMA user_version = 2");
+    let store = Embedded::at(folder.file(), keys());
+    assert!(store.head().await.unwrap_err().0.contains("format 2"));
+    folder.tamper("PRAGMA user_version = 1");
+    assert_eq!(all(&store).await, entries(1..=3));
+}
