@@ -210,6 +210,7 @@ impl Cluster {
             admitting: Default::default(),
             integrity: Integrity::new(books, peers, witnesses),
             certifier: OnceLock::new(),
+            history: OnceLock::new(),
         });
         let (state_sender, states) = watch::channel(state);
         let phase = watch::Sender::new(Phase::Running);

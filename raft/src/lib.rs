@@ -50,6 +50,7 @@ pub use cluster::{Applied, Cluster, ClusterSettings, Phase, Progress};
 pub use gateway::{Gateway, GatewayError, Repeat};
 pub use integrity::evidence::{Evidence, EvidenceReport};
 pub use member::certifier::{Certified, Certifier};
+pub use member::history::HistorySource;
 pub use member::tuning::{Tuning, TuningError};
 pub use passquorum_domain::ports::Leadership;
 pub use replication::state_machine::Replica;

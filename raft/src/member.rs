@@ -3,6 +3,7 @@
 
 pub(crate) mod certifier;
 mod forward;
+pub(crate) mod history;
 pub(crate) mod internal;
 pub(crate) mod leader_contact;
 pub(crate) mod proposals;
@@ -14,6 +15,7 @@ pub(crate) mod tuning;
 use crate::gateway::GatewayDispatcher;
 use crate::integrity::Integrity;
 use crate::member::certifier::Certifier;
+use crate::member::history::HistorySource;
 use crate::member::leader_contact::LeaderContact;
 use crate::member::proposals::Proposals;
 use crate::member::read_index::ReadGate;
@@ -79,6 +81,8 @@ pub(crate) struct Member {
     pub(crate) integrity: Integrity,
     /// Signs certificates. The node sets it during its start.
     pub(crate) certifier: OnceLock<Arc<dyn Certifier>>,
+    /// Answers peers that copy the history. A node that holds keys sets it during its start.
+    pub(crate) history: OnceLock<Arc<dyn HistorySource>>,
     pub(crate) dispatcher: GatewayDispatcher,
 }
 

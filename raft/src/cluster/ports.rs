@@ -2,6 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::gateway::{Gateway, GatewayError, Repeat};
+use crate::member::history::HistorySource;
 use crate::wire::Change;
 use async_trait::async_trait;
 use passquorum_domain::ports::{
@@ -112,6 +113,22 @@ impl Cluster {
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
         self.member.dispatcher.ask_a_voter(&self.member.peers, ask, repeat, is_cut_off).await
+    }
+
+    /// From now on, if this node is a voter, peers that hold keys can copy its history. Only the first call has an effect.
+    pub fn share_history(&self, source: Arc<dyn HistorySource>) {
+        self.member.history.get_or_init(|| source);
+    }
+
+    /// The voters that this node may ask for their history.
+    #[must_use]
+    pub fn history_sources(&self) -> Vec<NodeId> {
+        self.member.history_sources()
+    }
+
+    /// Returns `None` if the voter does not answer in time, or cannot read its history now.
+    pub async fn ask_history(&self, voter: NodeId, question: Vec<u8>) -> Option<Vec<u8>> {
+        self.member.ask_history(voter, question).await
     }
 
     /// The voters that a node in the perimeter can reach.

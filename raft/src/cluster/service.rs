@@ -152,6 +152,7 @@ impl Service for Member {
             Request::ReadIndex => self.read_point_for_peer().await.into_answer(),
             Request::Report => self.report().into_answer(),
             Request::Level => upgrade::supported().into_answer(),
+            Request::History => self.serve_history(&payload).await,
             Request::Renew => {
                 let renew = Renew::from_peer(&payload)?;
                 self.renew_here(peer.node, &renew).await.into_answer()

@@ -66,6 +66,7 @@ fn request_of(request: Request, payload: &[u8]) {
         | Request::Ping
         | Request::Lend
         | Request::Gateway
+        | Request::History
         | Request::Level => {}
     }
 }

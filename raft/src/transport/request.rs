@@ -43,6 +43,8 @@ pub(crate) enum Request {
     Gateway,
     /// Asks which feature level the receiver's program supports. It uses its own connection.
     Level,
+    /// Asks a voter for a part of its history.
+    History,
 }
 
 /// The connection for a request. Large requests use a different one, so that they do not delay urgent ones.
@@ -99,7 +101,7 @@ pub(crate) const MAX_ANSWER: usize = 1024 * KIB;
 impl Request {
     /// The columns are: request, number on the wire, class, roles of the sender, roles of the receiver, largest
     /// payload in bytes.
-    const TABLE: [(Self, u8, Class, Roles, Roles, usize); 20] = {
+    const TABLE: [(Self, u8, Class, Roles, Roles, usize); 21] = {
         use Class::{Forward, Raft, Snapshot};
         use Roles::{Everyone, KeyHolders, Perimeter, Voters};
         [
@@ -123,6 +125,7 @@ impl Request {
             (Self::Lend, 18, Forward, Voters, Perimeter, 0),
             (Self::Gateway, 19, Forward, Perimeter, Voters, MAX_STEP),
             (Self::Level, 20, Forward, Voters, Everyone, 0),
+            (Self::History, 21, Forward, KeyHolders, Voters, KIB),
         ]
     };
 
@@ -185,6 +188,7 @@ mod tests {
             Request::Lend,
             Request::Gateway,
             Request::Level,
+            Request::History,
         ];
         assert_eq!(variants.len(), Request::TABLE.len());
         for request in variants {
@@ -202,7 +206,7 @@ mod tests {
     fn a_learner_may_neither_lead_nor_change_the_membership() {
         use Request::*;
         let of_site_learners =
-            BTreeSet::from([Propose, ReadIndex, Report, Ping, Digests, Introduce, Announce, Renew]);
+            BTreeSet::from([Propose, ReadIndex, Report, Ping, Digests, Introduce, Announce, Renew, History]);
         assert_eq!(allowed(Role::SiteLearner, Role::Voter), of_site_learners);
         let of_the_perimeter = BTreeSet::from([Report, Ping, Digests, Introduce, Renew, Gateway]);
         assert_eq!(allowed(Role::DmzLearner, Role::Voter), of_the_perimeter);

@@ -1,0 +1,40 @@
+//! Lets a node that holds keys copy a voter's history. The cluster carries questions and answers as bytes.
+
+use crate::member::Member;
+use crate::transport::frame::Refusal;
+use crate::transport::request::Request;
+use async_trait::async_trait;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::NodeId;
+use std::time::Duration;
+
+/// The time limit for one answer.
+const ANSWER: Duration = Duration::from_secs(5);
+
+/// Answers peers from this node's history.
+#[async_trait]
+pub trait HistorySource: Send + Sync {
+    /// Returns `None` if the question cannot be read, or the store cannot be used now.
+    async fn answer(&self, question: &[u8]) -> Option<Vec<u8>>;
+}
+
+impl Member {
+    /// The other voters. Programs of the release before do not know the request, so there are none below level 7.
+    pub(crate) fn history_sources(&self) -> Vec<NodeId> {
+        if self.state().level() < FeatureLevel::SEVENTH {
+            return Vec::new();
+        }
+        self.voters().into_iter().map(NodeId).filter(|voter| *voter != self.node).collect()
+    }
+
+    pub(crate) async fn ask_history(&self, voter: NodeId, question: Vec<u8>) -> Option<Vec<u8>> {
+        let address = self.address_of(voter)?;
+        let answer = self.peers.call(voter, &address, Request::History, question.into(), ANSWER).await;
+        answer.inspect_err(|error| tracing::debug!(%voter, %error, "a voter sent no history")).ok()
+    }
+
+    pub(crate) async fn serve_history(&self, question: &[u8]) -> Result<Vec<u8>, Refusal> {
+        let source = self.history.get().ok_or(Refusal::NotRunning)?;
+        source.answer(question).await.ok_or(Refusal::NotRunning)
+    }
+}
