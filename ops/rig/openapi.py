@@ -815,6 +815,21 @@ class Recipes:
         self.on_top("putFactors", [200], lambda _: shown, lambda _: {})
         self.on_top("putFactors", [200], lambda _: {}, lambda _: {})
 
+    def showHistory(self): self.get("showHistory")
+
+    def verifyHistory(self):
+        if any(store["faults"] for store in self.get("verifyHistory").json()["stores"]):
+            raise Untrue("verifyHistory: a store has faults")
+
+    def eraseFromHistory(self):
+        self.get("eraseFromHistory", body={"name": "bob"})
+        self.get("eraseFromHistory", [404], body={"name": "nobody-at-all"})
+
+    def moveHistory(self):
+        self.get("moveHistory", body={"database": None})
+        database = {"address": "db.invalid:5432", "name": "one", "user": "rig", "password": "of the rig", "clear_text": True}
+        self.get("moveHistory", [422], body={"database": database})
+
     def listMethods(self): self.get("listMethods", body={"name": "alice"})
 
     def removeMethods(self): self.get("removeMethods", body={"name": "bob", "all": True})

@@ -21,6 +21,7 @@ mod factors;
 pub(crate) mod fuzzing;
 mod helpdesk;
 mod history;
+mod history_store;
 mod join;
 mod keys;
 mod labels;
@@ -195,6 +196,10 @@ pub const ROUTES: &[Route] = &[
     route(Method::POST, "/api/v1/helpdesk/verify", HELPDESK, SMALL, || routing::post(helpdesk::verify)),
     route(Method::POST, "/api/v1/helpdesk/task", HELPDESK, SMALL, || routing::post(helpdesk::act)),
     route(Method::POST, "/api/v1/helpdesk/workflow", HELPDESK, SMALL, || routing::post(helpdesk::run)),
+    route(Method::GET, "/api/v1/history", READ, SMALL, || routing::get(history_store::status)),
+    route(Method::POST, "/api/v1/history/verify", READ, SMALL, || routing::post(history_store::verify)),
+    route(Method::POST, "/api/v1/history/erase", PROFILES, SMALL, || routing::post(history_store::erase)),
+    route(Method::POST, "/api/v1/history/move", CONFIGURE, CONFIG, || routing::post(history_store::move_to)),
     route(Method::GET, "/api/v1/audit", READ, SMALL, || routing::get(audit::list)),
 ];
 

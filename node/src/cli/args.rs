@@ -6,6 +6,7 @@ mod breaches;
 mod directory;
 mod drill;
 mod factors;
+mod history;
 mod keys;
 mod legacy;
 mod mail;
@@ -32,6 +33,7 @@ pub use directory::{
 };
 pub use drill::{DrillArgs, DrillName};
 pub use factors::{FactorsCommand, SetSecretArgs};
+pub use history::{EraseArgs, HistoryCommand, MoveHistoryArgs};
 pub use keys::{KeysCommand, RetireArgs};
 pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
@@ -100,6 +102,9 @@ pub enum Command {
     /// Show the daily tasks and how many users have registered; run a task now.
     #[command(subcommand)]
     Tasks(TasksCommand),
+    /// Show, check and move the history that reports come from; erase a user from it.
+    #[command(subcommand)]
+    History(HistoryCommand),
     /// Show which release each node runs, and finish a rolling upgrade.
     #[command(subcommand)]
     Upgrade(UpgradeCommand),

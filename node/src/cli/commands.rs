@@ -14,6 +14,7 @@ mod explain;
 mod factors;
 mod first_steps;
 mod fleet;
+mod history;
 mod init;
 mod join;
 mod keys;
@@ -151,6 +152,7 @@ async fn dispatch(cli: Cli) -> Exit {
         Command::Mail(command) => mail::run(command).await,
         Command::Factors(command) => factors::run(command).await,
         Command::Tasks(command) => tasks::run(command).await,
+        Command::History(command) => history::run(command).await,
         Command::Upgrade(command) => upgrade::run(command).await,
         Command::Replace(args) => token::replace(&args).await,
         Command::Config(command) => return ended(config::run(command).await),

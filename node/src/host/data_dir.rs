@@ -66,6 +66,12 @@ impl DataDir {
         self.0.join("store")
     }
 
+    /// The embedded history store. Only nodes that hold keys have one.
+    #[must_use]
+    pub fn history(&self) -> PathBuf {
+        self.0.join("history").join("history.sqlite")
+    }
+
     /// The kept parts of a state that diverged.
     #[must_use]
     pub fn evidence(&self) -> PathBuf {

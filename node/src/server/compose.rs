@@ -3,9 +3,13 @@
 //! `Parts::perimeter`.
 
 mod duties;
+mod member;
+
+pub(crate) use member::start_cluster;
 
 use crate::background::backup::RealmBackups;
 use crate::background::extensions::{NoExtensions, NodeExtensions};
+use crate::background::history::NodeHistory;
 use crate::breaches::BreachFile;
 use crate::config::NodeConfig;
 use crate::host::data_dir::DataDir;
@@ -44,6 +48,8 @@ use duties::Duties;
 use http::{HeaderValue, Method, header};
 use passquorum_ad_sync::Names;
 use passquorum_ad_sync::mirror::{Mirror, MirrorStatus, Timing};
+use passquorum_domain::ports::history::{History, NoHistory};
+use passquorum_domain::ports::history_care::HistoryCare;
 use passquorum_domain::ports::{
     BreachList, Consensus, Directories, Extensions, Membership, MembershipError, NoBreachList,
 };
@@ -51,7 +57,7 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::RealmTooOld;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Cluster, ClusterSettings, PeerTls, Store, Tuning, coded, storage_code};
+use passquorum_raft::{Cluster, PeerTls, coded, storage_code};
 use passquorum_sites::{LocaleError, Locales, Ports, SiteSettings, Sites};
 use passquorum_storage::StoreError;
 use std::io;
@@ -297,7 +303,12 @@ struct Served {
 }
 
 impl Parts<'_> {
-    fn ports(&self, directories: Arc<dyn Directories>, extensions: Arc<dyn Extensions>) -> Ports {
+    fn ports(
+        &self,
+        directories: Arc<dyn Directories>,
+        extensions: Arc<dyn Extensions>,
+        history: Arc<impl History + HistoryCare + 'static>,
+    ) -> Ports {
         let env = self.env;
         Ports {
             consensus: Arc::clone(self.consensus),
@@ -309,7 +320,8 @@ impl Parts<'_> {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
             services: Arc::new(NetworkServices),
-            history: Arc::new(passquorum_domain::ports::history::NoHistory),
+            history: Arc::clone(&history) as _,
+            history_care: history,
             membership: Arc::clone(self.cluster) as Arc<dyn Membership>,
             admission: Arc::new(RealmAdmission {
                 consensus: Arc::clone(self.consensus),
@@ -379,7 +391,9 @@ impl Parts<'_> {
             points,
         };
         let controllers = self.controller_watch(Arc::clone(&directories));
-        let ports = self.ports(directories, Arc::clone(self.extensions) as _);
+        let (vault, clock) = (Arc::clone(self.keyring), Arc::clone(&self.env.clock));
+        let history = NodeHistory::new(Arc::clone(cluster), vault, clock, self.config.data.clone());
+        let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
         let sites = Sites::new(ports, self.settings());
         let keyring = Arc::clone(self.keyring);
         let clock = Arc::clone(&self.env.clock);
@@ -394,15 +408,21 @@ impl Parts<'_> {
         let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
         let monitoring = monitoring::router(self.scraped(&health));
         let router = sites.router_with(monitoring).merge(health::probes(Arc::clone(&health)));
-        let duties =
-            Duties { mirror, daily, postman: self.postman(), messenger: self.messenger(), controllers };
+        let duties = Duties {
+            mirror,
+            daily,
+            postman: self.postman(),
+            messenger: self.messenger(),
+            controllers,
+            history,
+        };
         (Served { health, public: router.clone(), local: router }, duties)
     }
 
     /// For a node in the perimeter: the Self-Service site, whose work the voters do, and the health checks. Only the
     /// host's operator can read its status and metrics.
     fn perimeter(&self, health: Arc<Health>) -> Served {
-        let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions));
+        let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));
         let work = Arc::new(Voters(Arc::clone(self.cluster)));
         let local = monitoring::router(self.scraped(&health))
             .merge(health::probes(Arc::clone(&health)))
@@ -412,47 +432,6 @@ impl Parts<'_> {
             .merge(health::probes(Arc::clone(&health)));
         Served { health, public, local }
     }
-}
-
-/// Opens the storage and starts the Raft member.
-pub(crate) async fn start_cluster(
-    config: &NodeConfig,
-    tls: Arc<PeerTls>,
-    env: &Env,
-) -> Result<Arc<Cluster>, StartError> {
-    let identity = tls.identity();
-    let store = Store::open(&config.data.store())?;
-    check_age(&store)?;
-    let settings = ClusterSettings {
-        node: identity.node,
-        listen: config.cluster_listen.as_ref().unwrap_or(&config.cluster_address).to_string(),
-        tuning: Tuning {
-            heartbeat: config.timing.heartbeat,
-            election_min: config.timing.election_min,
-            election_max: config.timing.election_max,
-            patience: Tuning::default().patience.max(config.timing.election_max.saturating_mul(3)),
-            stabilisation: config.voters.stabilisation,
-            dead_voter_after: config.voters.dead_voter_after,
-            dead_learner_after: config.voters.dead_learner_after,
-            fewest_voters: config.voters.fewest,
-            ..Tuning::default()
-        },
-        address: config.cluster_address.clone(),
-        elections: identity.role == Role::Voter,
-    };
-    let clock = Arc::clone(&env.clock);
-    Ok(Cluster::start(settings, store, Arc::clone(&env.net), tls, clock).await?)
-}
-
-/// Refuses a realm from before the first release. A realm that is being created, or whose log is still being read,
-/// gets its level from the entries that follow.
-fn check_age(store: &Store) -> Result<(), RealmTooOld> {
-    let published = store.state.subscribe();
-    let published = published.borrow();
-    if store.log.last_log_id() > published.last_applied {
-        return Ok(());
-    }
-    published.machine.state().check_age()
 }
 
 /// Closes the connection after a form, so that the buffers that held it are freed and overwritten.

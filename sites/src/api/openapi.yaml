@@ -50,6 +50,7 @@ tags:
   - {name: passwords, description: 'Password rules, and their enforcement on domain controllers'}
   - {name: offline, description: 'Offline reset: keys and computers'}
   - {name: factors, description: 'The services behind factors, and the sign-in of staff'}
+  - {name: history, description: 'The stores that keep audit records beyond the window'}
   - {name: tasks, description: What the realm does once a day}
   - {name: profiles, description: Users and their profiles}
   - {name: self-service, description: Workflows for people who talk to a program}
@@ -1427,6 +1428,71 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
 
+  /api/v1/history:
+    get:
+      operationId: showHistory
+      tags: [history]
+      summary: What this node's embedded store and the realm's database hold.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The stores., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryStatus'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/history/verify:
+    post:
+      operationId: verifyHistory
+      tags: [history]
+      summary: Checks every entry of this node's embedded store and of the realm's database.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: What the check found., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryVerified'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/history/erase:
+    post:
+      operationId: eraseFromHistory
+      tags: [history]
+      summary: Makes every store destroy a user's name and the notes of their earlier entries.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErasure'}}}}
+      responses:
+        '200': {description: The erasure is committed., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErased'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/history/move:
+    post:
+      operationId: moveHistory
+      tags: [history]
+      summary: Copies the history to a database for some seconds. Repeat it until it is done; the last step changes the configuration.
+      security: [{token: [config]}]
+      x-body-limit: 1048576
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryMove'}}}}
+      responses:
+        '200': {description: The step., content: {application/json: {schema: {$ref: '#/components/schemas/HistoryMoveStep'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '422': {$ref: '#/components/responses/InvalidConfig'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/offline:
     get:
       operationId: showOffline
@@ -2667,6 +2733,7 @@ components:
         factors: {$ref: '#/components/schemas/Factors'}
         passwords: {$ref: '#/components/schemas/Passwords'}
         offline: {$ref: '#/components/schemas/OfflineSettings'}
+        history: {$ref: '#/components/schemas/HistorySettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
     OfflineSettings:
@@ -2675,6 +2742,116 @@ components:
       properties:
         computers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Name'}, title: 'Groups of computers for offline reset', description: 'Distinguished names in the domain of the storage container. Without any, offline reset is off. An administrator of such a computer who sees a response can test guesses of that password.'}
         address: {type: [string, 'null'], title: 'Address for phones', description: 'Where phones reach the Self-Service site, such as https://pw.example.com. Computers put it into their QR code. Without it they use the URL of a node.'}
+    HistorySettings:
+      type: object
+      additionalProperties: false
+      properties:
+        retention_days: {type: integer, minimum: 1, maximum: 3660, title: 'Days that the history keeps entries', description: '1 to 3660. Older entries, and users whom no census has found since then, are deleted for good.'}
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryDatabase'}]}
+    HistoryDatabase:
+      type: object
+      additionalProperties: false
+      required: [address, name, user, password]
+      properties:
+        address: {type: string, description: 'HOST:PORT of the PostgreSQL server.'}
+        name: {type: string}
+        user: {type: string}
+        password: {$ref: '#/components/schemas/Sealed'}
+        authorities: {type: string, description: 'PEM certificates. Without any, those of the host.'}
+        clear_text: {type: boolean, description: 'No TLS. Only a loopback address allows it.'}
+    EnteredHistoryDatabase:
+      type: object
+      additionalProperties: false
+      required: [address, name, user, password]
+      properties:
+        address: {type: string, description: 'HOST:PORT of the PostgreSQL server.'}
+        name: {type: string}
+        user: {type: string}
+        password: {type: string, description: 'In clear. The node seals it.'}
+        authorities: {type: string, description: 'PEM certificates. Without any, those of the host.'}
+        clear_text: {type: boolean, description: 'No TLS. Only a loopback address allows it.'}
+    HistoryMove:
+      type: object
+      additionalProperties: false
+      required: [database]
+      properties:
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/EnteredHistoryDatabase'}]}
+        abandon: {type: boolean, description: 'Go on without the entries that only the present database has.'}
+    HistoryMoveStep:
+      type: object
+      additionalProperties: false
+      required: [copied, done]
+      properties:
+        copied: {type: integer, minimum: 0}
+        done: {type: boolean}
+    HistoryErasure:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, description: 'A logon name, or a subject in 64 hexadecimal digits.'}
+    HistoryErased:
+      type: object
+      additionalProperties: false
+      required: [subject]
+      properties:
+        subject: {type: string}
+    HistoryStatus:
+      type: object
+      additionalProperties: false
+      required: [retention_days, last_record, copied, embedded, database]
+      properties:
+        retention_days: {type: integer, minimum: 0}
+        last_record: {type: integer, minimum: 0}
+        copied: {type: integer, minimum: 0, description: 'Entries that this node has copied from voters since it started.'}
+        embedded: {$ref: '#/components/schemas/HistoryStore'}
+        database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryStore'}]}
+    HistoryStore:
+      type: object
+      additionalProperties: false
+      required: [location, extent, problem]
+      properties:
+        location: {type: string}
+        extent: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryExtent'}]}
+        problem: {type: [string, 'null']}
+    HistoryExtent:
+      type: object
+      additionalProperties: false
+      required: [entries, users, first, last]
+      properties:
+        entries: {type: integer, minimum: 0}
+        users: {type: integer, minimum: 0}
+        first: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/RecordMark'}]}
+        last: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/RecordMark'}]}
+    RecordMark:
+      type: object
+      additionalProperties: false
+      required: [seq, at]
+      properties:
+        seq: {type: integer, minimum: 0}
+        at: {type: integer, minimum: 0, description: 'Milliseconds since 1970.'}
+    HistoryVerified:
+      type: object
+      additionalProperties: false
+      required: [stores]
+      properties:
+        stores: {type: array, items: {$ref: '#/components/schemas/HistoryVerification'}}
+    HistoryVerification:
+      type: object
+      additionalProperties: false
+      required: [location, entries, faults, findings]
+      properties:
+        location: {type: string}
+        entries: {type: integer, minimum: 0}
+        faults: {type: integer, minimum: 0}
+        findings: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/ChainFinding'}}
+    ChainFinding:
+      type: object
+      additionalProperties: false
+      required: [kind, seq]
+      properties:
+        kind: {enum: [begun, expired, fork, gap, changed], description: 'Only gap and changed are faults.'}
+        seq: {type: integer, minimum: 0}
     MirrorSettings:
       type: object
       additionalProperties: false

@@ -3,6 +3,7 @@
 
 use super::{Parts, named, until_stop};
 use crate::background::controllers::{ControllerWatch, SharedList};
+use crate::background::history::NodeHistory;
 use crate::background::mail::{Postman, Smtp};
 use crate::background::webhooks::{Messenger, Timing};
 use crate::breaches::BreachFile;
@@ -20,17 +21,20 @@ pub(super) struct Duties {
     pub(super) postman: Postman,
     pub(super) messenger: Messenger,
     pub(super) controllers: ControllerWatch,
+    /// Its embedded store is filled whether or not the node leads.
+    pub(super) history: Arc<NodeHistory>,
 }
 
 impl Duties {
     /// Runs the duties until the signal to stop.
     pub(super) fn begin(self, tasks: &mut JoinSet<&'static str>, stop: &Stop) {
-        let Self { mirror, daily, postman, messenger, controllers } = self;
+        let Self { mirror, daily, postman, messenger, controllers, history } = self;
         tasks.spawn(named("the mirror", until_stop(mirror.run(), stop.clone())));
         tasks.spawn(named("the daily tasks", until_stop(daily.run(), stop.clone())));
         tasks.spawn(named("the mail", until_stop(postman.run(), stop.clone())));
         tasks.spawn(named("the webhooks", until_stop(messenger.run(), stop.clone())));
         tasks.spawn(named("the domain controllers", until_stop(controllers.run(), stop.clone())));
+        tasks.spawn(named("the history", until_stop(history.run(), stop.clone())));
     }
 }
 

@@ -1,0 +1,187 @@
+//! The history of a node that holds keys. The node fills its embedded store from the state, and the leader fills the
+//! realm's database from its embedded store. Trouble with either is logged and shown by `history status`; it never
+//! stops the node.
+
+mod care;
+mod fill;
+mod upkeep;
+
+use crate::host::data_dir::DataDir;
+use crate::http::client;
+use async_trait::async_trait;
+use fill::{Filler, Progress};
+use passquorum_domain::config::{HistoryDatabase, PersonalData};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::ports::{Clock, Consensus as _, Vault};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, peer};
+use passquorum_raft::{Cluster, HistorySource};
+use rustls::RootCertStore;
+use std::sync::atomic::AtomicU64;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use tokio::time::timeout;
+
+type Result<T> = std::result::Result<T, HistoryError>;
+
+/// How long a reader waits for a store to catch up.
+const CATCH_UP: Duration = Duration::from_secs(10);
+
+pub(crate) struct NodeHistory {
+    cluster: Arc<Cluster>,
+    vault: Arc<dyn Vault>,
+    clock: Arc<dyn Clock>,
+    data: DataDir,
+    keys: Keys,
+    embedded: Arc<Embedded>,
+    filler: tokio::sync::Mutex<Filler>,
+    /// The entries that came from voters.
+    copied: AtomicU64,
+    /// The realm's database, with the settings that it was opened for.
+    database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<Postgres>)>>,
+    verifying: tokio::sync::Mutex<()>,
+}
+
+/// The embedded store, as peers read it.
+struct Shared(Arc<Embedded>);
+
+#[async_trait]
+impl HistorySource for Shared {
+    async fn answer(&self, question: &[u8]) -> Option<Vec<u8>> {
+        peer::answer(&*self.0, question).await
+    }
+}
+
+impl NodeHistory {
+    /// Peers can copy the store from now on.
+    pub(crate) fn new(
+        cluster: Arc<Cluster>,
+        vault: Arc<dyn Vault>,
+        clock: Arc<dyn Clock>,
+        data: DataDir,
+    ) -> Arc<Self> {
+        let keys = Keys::new(Arc::clone(&vault));
+        let embedded = Arc::new(Embedded::at(data.history(), keys.clone()));
+        cluster.share_history(Arc::new(Shared(Arc::clone(&embedded))));
+        let (filler, copied, database, verifying) = Default::default();
+        Arc::new(Self { cluster, vault, clock, data, keys, embedded, filler, copied, database, verifying })
+    }
+
+    fn open(&self, database: &HistoryDatabase, shown: PersonalData) -> Result<Postgres> {
+        let trusted = match database.authorities.trim() {
+            _ if database.clear_text => Ok(RootCertStore::empty()),
+            "" => client::host_authorities(),
+            authorities => client::authorities(authorities.as_bytes()),
+        };
+        let trusted =
+            trusted.map_err(|error| HistoryError(format!("PostgreSQL at {}: {error}", database.label())))?;
+        Ok(Postgres::new(
+            Server { database: database.clone(), trusted, vault: Arc::clone(&self.vault) },
+            shown,
+        ))
+    }
+
+    /// The database that the configuration names.
+    fn database(&self) -> Result<Option<Arc<Postgres>>> {
+        let state = self.cluster.local();
+        let general = state.config().map(|config| &config.general);
+        let wanted =
+            general.and_then(|general| Some((general.history.database.as_ref()?, general.personal_data)));
+        let mut opened = self.database.lock().unwrap_or_else(PoisonError::into_inner);
+        if opened.as_ref().map(|(settings, shown, _)| (settings, *shown)) != wanted {
+            *opened = None;
+            if let Some((settings, shown)) = wanted {
+                *opened = Some((settings.clone(), shown, Arc::new(self.open(settings, shown)?)));
+            }
+        }
+        Ok(opened.as_ref().map(|(_, _, database)| Arc::clone(database)))
+    }
+
+    /// The store that reports come from.
+    fn store(&self) -> Result<Arc<dyn Store>> {
+        Ok(match self.database()? {
+            Some(database) => database,
+            None => Arc::<Embedded>::clone(&self.embedded),
+        })
+    }
+
+    fn leads(&self) -> bool {
+        self.cluster.leadership().borrow().leader == Some(self.cluster.node())
+    }
+
+    /// Stores what this node has applied in its embedded store.
+    async fn catch_up(&self) -> Result<()> {
+        let filled = async {
+            loop {
+                match self.fill().await? {
+                    Progress::More => {}
+                    Progress::Done => return Ok(true),
+                    Progress::Waiting => return Ok(false),
+                }
+            }
+        };
+        let is_filled: Result<bool> = timeout(CATCH_UP, filled).await.unwrap_or(Ok(false));
+        let copying = || HistoryError("this node is still copying the history from the voters".to_owned());
+        is_filled?.then_some(()).ok_or_else(copying)
+    }
+
+    /// Copies the embedded store's new entries to the database. Only the leader crosses a gap: another node may lack
+    /// what the leader has.
+    async fn pass_on(&self, database: &Postgres) -> Result<()> {
+        let gaps = || if self.leads() { Gaps::Cross } else { Gaps::Stop };
+        while copy_entries(&*self.embedded, database, gaps()).await?.is_some() {}
+        Ok(())
+    }
+
+    /// Does the same for a reader, who does not wait long.
+    async fn catch_up_database(&self, database: &Postgres) -> Result<()> {
+        let late = |_| {
+            Err(HistoryError(format!(
+                "PostgreSQL at {} is slow, or is still being filled",
+                database.location()
+            )))
+        };
+        timeout(CATCH_UP, self.pass_on(database)).await.unwrap_or_else(late)
+    }
+}
+
+#[async_trait]
+impl History for NodeHistory {
+    async fn read(
+        &self,
+        selection: &Selection,
+        before: Option<Place>,
+        most: usize,
+    ) -> Result<Vec<(Place, Entry)>> {
+        if before.is_none() {
+            match (self.catch_up().await, self.database()?) {
+                (filled, None) => filled?,
+                (Ok(()), Some(database)) => self.catch_up_database(&database).await?,
+                // The leader fills the database, whatever is wrong with another node's own store.
+                (Err(_), Some(_)) if !self.leads() => {}
+                (Err(error), Some(_)) => return Err(error),
+            }
+        }
+        self.store()?.read(selection, before, most).await
+    }
+
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()> {
+        self.check_room()?;
+        let Some(database) = self.database()? else { return self.embedded.keep_users(users).await };
+        let kept = self.embedded.keep_users(users.clone()).await;
+        database.keep_users(users).await.and(kept)
+    }
+
+    async fn users(&self) -> Result<Vec<CountedUser>> {
+        self.store()?.users(None, usize::MAX).await
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
+        self.store()?.user(subject).await
+    }
+
+    async fn counted_at(&self) -> Result<Option<Timestamp>> {
+        self.store()?.counted_at().await
+    }
+}

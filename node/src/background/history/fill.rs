@@ -1,0 +1,192 @@
+//! Fills the embedded store: from the window of the state, and from a voter where the window does not reach back.
+
+use super::{NodeHistory, Result};
+use futures::future::join_all;
+use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::ports::{Consensus as _, Vault};
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
+use passquorum_domain::types::ids::{KeyedHash, NodeId};
+use passquorum_history::{Head, Keys, Row, Store as _, peer};
+use passquorum_sites_engine::locale::audit_text;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::time::Instant;
+
+const BATCH: usize = 1_000;
+/// How long a node waits for a voter that does not answer and may have the missing entries.
+const PATIENCE: Duration = Duration::from_secs(60);
+/// The history leaves this much of the disk to Raft.
+const RESERVE: u64 = 256 << 20;
+
+pub(super) enum Progress {
+    Done,
+    More,
+    /// For a voter that does not answer.
+    Waiting,
+}
+
+/// The state of a copy from a voter.
+#[derive(Default)]
+pub(super) struct Filler {
+    source: Option<NodeId>,
+    waiting_since: Option<Instant>,
+}
+
+/// Where a store goes on.
+enum Next {
+    /// With the records of the window after this number.
+    After(u64),
+    /// The window does not reach back to the store's end, or the store is empty.
+    Gap,
+}
+
+fn next(state: &State, head: Option<&Head>) -> Next {
+    let Some(head) = head else { return Next::Gap };
+    let is_linked = |record: &AuditRecord| head.hash == record.hash || head.hash == record.previous;
+    if state.audit_after(head.seq.saturating_sub(1)).next().is_some_and(is_linked) {
+        return Next::After(head.seq);
+    }
+    let is_later_fork = |record: &&AuditRecord| {
+        matches!(record.event, AuditEvent::RealmRestored { .. } | AuditEvent::RealmRecovered { .. })
+            && record.at > head.at
+            && record.seq <= head.seq
+    };
+    match state.audit().find(is_later_fork) {
+        Some(fork) => Next::After(fork.seq.saturating_sub(1)),
+        // After a start the state is behind the store until the log is applied.
+        None if state.totals().audit_seq <= head.seq => Next::After(head.seq),
+        None => Next::Gap,
+    }
+}
+
+fn users_of(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
+    let actor = match record.actor {
+        Actor::User(user) | Actor::Helpdesk(user) | Actor::Administrator(user) => Some(user),
+        _ => None,
+    };
+    record.subject.into_iter().chain(actor)
+}
+
+/// The next rows of the window. The window keeps the details of an erased user, so they are left out here.
+fn rows(state: &State, after: u64, vault: &dyn Vault, keys: &Keys) -> Result<Vec<Row>> {
+    let erasures = state.audit().filter(|record| matches!(record.event, AuditEvent::PersonErased));
+    let erased: BTreeMap<KeyedHash, u64> =
+        erasures.filter_map(|record| Some((record.subject?, record.seq))).collect();
+    let is_erased = |record: &AuditRecord| users_of(record).any(|user| erased.get(&user) > Some(&record.seq));
+    let row = |record| {
+        let flat = state.flat(record);
+        let mut entry = audit_text::entry(vault, &flat);
+        // A record without a detail gets the note of the record that it ends.
+        if is_erased(record)
+            || flat.opening.is_some_and(|opening| record.detail.is_none() && is_erased(opening))
+        {
+            entry.note = None;
+        }
+        keys.row(entry)
+    };
+    state.audit_after(after).take(BATCH).map(row).collect()
+}
+
+impl NodeHistory {
+    /// Stores one batch.
+    pub(super) async fn fill(&self) -> Result<Progress> {
+        let mut filler = self.filler.lock().await;
+        let (head, state) = (self.embedded.head().await?, self.cluster.local());
+        let Some(first) = state.audit().next().map(|record| record.seq) else { return Ok(Progress::Done) };
+        let after = match next(&state, head.as_ref()) {
+            Next::After(seq) if seq >= state.totals().audit_seq => return Ok(Progress::Done),
+            Next::After(seq) => seq,
+            Next::Gap => {
+                self.check_room()?;
+                match self.copy(&mut filler, head.as_ref(), first).await? {
+                    Progress::Done => head.as_ref().map_or(0, |head| head.seq),
+                    progress => return Ok(progress),
+                }
+            }
+        };
+        self.check_room()?;
+        *filler = Filler::default();
+        let (vault, keys) = (Arc::clone(&self.vault), self.keys.clone());
+        let rows = tokio::task::spawn_blocking(move || rows(&state, after, &*vault, &keys)).await;
+        let rows = rows.map_err(|error| HistoryError(error.to_string()))??;
+        let is_full = rows.len() == BATCH;
+        let taken = self.embedded.append(head, rows).await?;
+        Ok(if is_full && taken > 0 { Progress::More } else { Progress::Done })
+    }
+
+    pub(super) fn check_room(&self) -> Result<()> {
+        match rustix::fs::statvfs(self.data.path()) {
+            Ok(disk) if disk.f_bavail.saturating_mul(disk.f_frsize) < RESERVE => Err(HistoryError(format!(
+                "less than {} MiB are free in {}; the history pauses until there is room",
+                RESERVE >> 20,
+                self.data.path().display()
+            ))),
+            _ => Ok(()),
+        }
+    }
+
+    async fn entries_of(&self, voter: NodeId, head: Option<&Head>) -> Option<Vec<Row>> {
+        peer::entries(head.cloned(), |question| self.cluster.ask_history(voter, question)).await
+    }
+
+    /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
+    /// `first` is the first record of the window.
+    async fn copy(&self, filler: &mut Filler, head: Option<&Head>, first: u64) -> Result<Progress> {
+        if let Some(source) = filler.source
+            && let Some(rows) = self.entries_of(source, head).await
+            && rows.first().is_some_and(|row| row.follows(head))
+        {
+            return self.take(head, rows).await;
+        }
+        let voters = self.cluster.history_sources();
+        let answers = join_all(voters.iter().map(|voter| self.entries_of(*voter, head))).await;
+        let have_all_answered = answers.iter().all(Option::is_some);
+        let offers = voters.into_iter().zip(answers).filter_map(|(voter, rows)| {
+            let rows = rows?;
+            let begin = rows.first().map(|row| (!row.follows(head), row.mark().seq))?;
+            Some((begin, voter, rows))
+        });
+        let best = offers.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(begin, ..)| *begin);
+        let is_whole = first == 1 || best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
+        if !is_whole
+            && !have_all_answered
+            && filler.waiting_since.get_or_insert_with(Instant::now).elapsed() < PATIENCE
+        {
+            return Ok(Progress::Waiting);
+        }
+        let Some((_, voter, rows)) = best else {
+            if first > 1 {
+                tracing::warn!(
+                    first,
+                    "no voter has the audit records before this one; the history goes on without them"
+                );
+            }
+            return Ok(Progress::Done);
+        };
+        tracing::info!(%voter, "copying the history from a voter");
+        self.copy_users(voter).await?;
+        filler.source = Some(voter);
+        self.take(head, rows).await
+    }
+
+    async fn take(&self, head: Option<&Head>, rows: Vec<Row>) -> Result<Progress> {
+        let taken = self.embedded.append(head.cloned(), rows).await?;
+        self.copied.fetch_add(taken, Ordering::Relaxed);
+        Ok(if taken > 0 { Progress::More } else { Progress::Done })
+    }
+
+    /// The voter knows the users who have left. If it stops answering, the next census brings the others.
+    async fn copy_users(&self, voter: NodeId) -> Result<()> {
+        let mut after = None;
+        while let Some(users) = peer::users(after, |question| self.cluster.ask_history(voter, question)).await
+            && let Some(last) = users.last()
+        {
+            after = Some(last.subject);
+            self.embedded.keep_users(users).await?;
+        }
+        Ok(())
+    }
+}

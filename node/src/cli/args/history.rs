@@ -1,0 +1,64 @@
+//! The grammar of `history`.
+
+use super::Output;
+use crate::config::HostPort;
+use clap::{Args, Subcommand};
+use std::path::PathBuf;
+
+/// `history`.
+#[derive(Debug, Subcommand)]
+pub enum HistoryCommand {
+    /// Show what this node's embedded store and the realm's database hold.
+    Status(Output),
+    /// Check that no entry was changed, added or removed. Ends with 1 if one was.
+    Verify(Output),
+    /// Destroy a user's name and the notes about them in every store, for good.
+    Erase(EraseArgs),
+    /// Copy the history to a PostgreSQL database and use that from then on. Run it again to resume.
+    Move(MoveHistoryArgs),
+}
+
+/// `history erase`.
+#[derive(Debug, Clone, Args)]
+pub struct EraseArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The user's logon name, or their subject in 64 hexadecimal digits.
+    pub user: String,
+    /// Do not ask for confirmation.
+    #[arg(long)]
+    pub yes: bool,
+}
+
+/// `history move`.
+#[derive(Debug, Clone, Args)]
+pub struct MoveHistoryArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The PostgreSQL server.
+    #[arg(long, value_name = "HOST:PORT", required_unless_present = "embedded")]
+    pub to: Option<HostPort>,
+    /// Use no database any more, only the nodes' embedded stores.
+    #[arg(long, conflicts_with = "to")]
+    pub embedded: bool,
+    /// The database. It must exist.
+    #[arg(long, value_name = "NAME", default_value = "passquorum")]
+    pub database: String,
+    /// The database user, who must be allowed to create tables.
+    #[arg(long, value_name = "NAME", default_value = "passquorum")]
+    pub user: String,
+    /// A file with the user's password in its first line; - is standard input.
+    #[arg(long, value_name = "FILE", default_value = "-")]
+    pub password_file: PathBuf,
+    /// The certificates of the authorities that may sign the server's. Without it, those of each node's host.
+    #[arg(long, value_name = "FILE")]
+    pub authorities: Option<PathBuf>,
+    /// Connect without TLS. Only a loopback address allows it.
+    #[arg(long, conflicts_with = "authorities")]
+    pub clear_text: bool,
+    /// Go on without the entries that only the present database has, for example because it is lost.
+    #[arg(long)]
+    pub abandon: bool,
+}

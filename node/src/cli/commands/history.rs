@@ -1,0 +1,155 @@
+//! `history`: the stores that keep audit records beyond the window. A database's password is sent only over the node's
+//! local socket.
+
+use super::{Failure, confirm, data_dir, day, print, secret_input, tell};
+use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, Output};
+use crate::cli::client::Client;
+use passquorum_domain::ports::history_care::{
+    ChainFinding, ChainFindingKind, Extent, HistoryStatus, MoveStep, StoreStatus, Verification,
+};
+use passquorum_text::Certificates;
+use secrecy::ExposeSecret as _;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use std::path::Path;
+
+const HISTORY: &str = "/api/v1/history";
+
+#[derive(Deserialize)]
+struct Verified {
+    stores: Vec<Verification>,
+}
+
+fn client(output: &Output) -> Result<Client, Failure> {
+    Ok(Client::of(data_dir(&output.local.dir)?))
+}
+
+pub(super) async fn run(command: HistoryCommand) -> Result<(), Failure> {
+    match command {
+        HistoryCommand::Status(output) => print(&output, client(&output)?.get(HISTORY).await?, status),
+        HistoryCommand::Verify(output) => verify(&output).await,
+        HistoryCommand::Erase(args) => erase(&args).await,
+        HistoryCommand::Move(args) => move_to(&args).await,
+    }
+}
+
+fn status(status: HistoryStatus) -> Result<Vec<String>, Failure> {
+    let HistoryStatus { retention_days, last_record, copied, embedded, database } = status;
+    let mut lines = vec![format!(
+        "The history keeps entries for {retention_days} days. The last record is {last_record}."
+    )];
+    lines.extend(store("embedded store", embedded));
+    lines.extend(
+        (copied > 0).then(|| format!("  {copied} entries were copied from voters since the node started")),
+    );
+    match database {
+        Some(database) => lines.extend(store("PostgreSQL", database)),
+        None => lines.push(
+            "No PostgreSQL database is used. To begin with one: passquorum history move --to HOST:PORT"
+                .to_owned(),
+        ),
+    }
+    Ok(lines)
+}
+
+fn store(kind: &str, StoreStatus { location, extent, problem }: StoreStatus) -> impl Iterator<Item = String> {
+    let held = extent.map(|Extent { entries, users, first, last }| match first.zip(last) {
+        Some((first, last)) => format!(
+            "  {entries} entries, from record {} of {} to record {} of {}; {users} users",
+            first.seq,
+            day(first.at),
+            last.seq,
+            day(last.at)
+        ),
+        None => format!("  no entries; {users} users"),
+    });
+    [format!("{kind}: {location}")]
+        .into_iter()
+        .chain(held)
+        .chain(problem.map(|why| format!("  WRONG: {why}")))
+}
+
+fn finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
+    match kind {
+        ChainFindingKind::Begun => format!("  the store began with record {seq}"),
+        ChainFindingKind::Expired => format!("  the entries before record {seq} have expired"),
+        ChainFindingKind::Fork => {
+            format!("  the realm was restored or recovered, and went on with record {seq}")
+        }
+        ChainFindingKind::Gap => format!("  WRONG: entries are missing before record {seq}"),
+        ChainFindingKind::Changed => format!("  WRONG: record {seq} was changed or added"),
+    }
+}
+
+async fn verify(output: &Output) -> Result<(), Failure> {
+    let answered: Value = client(output)?.post(&format!("{HISTORY}/verify"), &json!({})).await?;
+    let is_whole = Verified::deserialize(&answered)?.stores.iter().all(|store| store.faults == 0);
+    print(output, answered, |Verified { stores }| {
+        let lines = stores.iter().flat_map(|Verification { location, entries, faults, findings }| {
+            let verdict = match faults {
+                0 => "none was changed, added or removed".to_owned(),
+                _ => format!("faults: {faults}"),
+            };
+            [format!("{location}: {entries} entries; {verdict}")]
+                .into_iter()
+                .chain(findings.iter().map(finding))
+        });
+        Ok(lines.collect())
+    })?;
+    let faulty = || Failure::failed("the history has faults; docs/history.md says how to fill a store again");
+    is_whole.then_some(()).ok_or_else(faulty)
+}
+
+async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), Failure> {
+    if !yes {
+        confirm::by_name("the user's name", user, "--yes")?;
+    }
+    let erased = client(output)?.post(&format!("{HISTORY}/erase"), &json!({ "name": user })).await?;
+    print(output, erased, |_: Value| {
+        Ok(vec![format!(
+            "Each store now destroys the name of {user} and the notes about them. A stopped node does so when it starts."
+        )])
+    })
+}
+
+fn authorities(file: &Path) -> Result<String, Failure> {
+    let refused = |why: String| Failure::usage(format!("--authorities {}: {why}", file.display()));
+    let saved = std::fs::read(file).map_err(|error| refused(error.to_string()))?;
+    Ok(Certificates::read(&saved).map_err(|error| refused(error.to_string()))?.to_pem())
+}
+
+async fn move_to(args: &MoveHistoryArgs) -> Result<(), Failure> {
+    let client = client(&args.output)?;
+    let database = match &args.to {
+        Some(address) => {
+            let authorities = args.authorities.as_deref().map(authorities).transpose()?.unwrap_or_default();
+            let question = "The password of the database user, then Enter (it is not shown):";
+            let password = secret_input::from(&args.password_file, question)?;
+            json!({
+                "address": address, "name": args.database, "user": args.user, "password": password.expose_secret(),
+                "authorities": authorities, "clear_text": args.clear_text,
+            })
+        }
+        None => Value::Null,
+    };
+    let (request, mut copied) = (json!({ "database": database, "abandon": args.abandon }), 0);
+    loop {
+        let step: MoveStep = client.post(&format!("{HISTORY}/move"), &request).await?;
+        copied += step.copied;
+        if step.done {
+            break;
+        }
+        tell(&format!("{copied} entries are copied so far"));
+    }
+    print(&args.output, json!({ "copied": copied, "done": true }), |_: Value| {
+        Ok(vec![
+            match &args.to {
+                Some(address) => {
+                    format!("{copied} entries were copied. The realm uses {address}/{} now.", args.database)
+                }
+                None => "The realm uses only the embedded stores now.".to_owned(),
+            },
+            "A database that it used before is left as it is, and gets no more erasures.".to_owned(),
+        ])
+    })
+}

@@ -1,0 +1,50 @@
+//! Starts the node's Raft member.
+
+use super::StartError;
+use crate::config::NodeConfig;
+use crate::host::env::Env;
+use passquorum_domain::state::instance::Role;
+use passquorum_domain::types::feature_level::RealmTooOld;
+use passquorum_raft::{Cluster, ClusterSettings, PeerTls, Store, Tuning};
+use std::sync::Arc;
+
+/// Opens the storage and starts the Raft member.
+pub(crate) async fn start_cluster(
+    config: &NodeConfig,
+    tls: Arc<PeerTls>,
+    env: &Env,
+) -> Result<Arc<Cluster>, StartError> {
+    let identity = tls.identity();
+    let store = Store::open(&config.data.store())?;
+    check_age(&store)?;
+    let settings = ClusterSettings {
+        node: identity.node,
+        listen: config.cluster_listen.as_ref().unwrap_or(&config.cluster_address).to_string(),
+        tuning: Tuning {
+            heartbeat: config.timing.heartbeat,
+            election_min: config.timing.election_min,
+            election_max: config.timing.election_max,
+            patience: Tuning::default().patience.max(config.timing.election_max.saturating_mul(3)),
+            stabilisation: config.voters.stabilisation,
+            dead_voter_after: config.voters.dead_voter_after,
+            dead_learner_after: config.voters.dead_learner_after,
+            fewest_voters: config.voters.fewest,
+            ..Tuning::default()
+        },
+        address: config.cluster_address.clone(),
+        elections: identity.role == Role::Voter,
+    };
+    let clock = Arc::clone(&env.clock);
+    Ok(Cluster::start(settings, store, Arc::clone(&env.net), tls, clock).await?)
+}
+
+/// Refuses a realm from before the first release. A realm that is being created, or whose log is still being read,
+/// gets its level from the entries that follow.
+fn check_age(store: &Store) -> Result<(), RealmTooOld> {
+    let published = store.state.subscribe();
+    let published = published.borrow();
+    if store.log.last_log_id() > published.last_applied {
+        return Ok(());
+    }
+    published.machine.state().check_age()
+}

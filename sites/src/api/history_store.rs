@@ -1,0 +1,159 @@
+//! `/api/v1/history`: the stores of the history. Names are in bodies, so that they do not get into logs of URLs.
+
+use super::Shared;
+use super::auth::Caller;
+use super::clear_password::ClearPassword;
+use super::problem::ApiProblem;
+use super::request::Body;
+use axum::extract::State;
+use axum::{Extension, Json};
+use passquorum_domain::config::{ConfigChange, HistoryDatabase};
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::ports::VaultError;
+use passquorum_domain::ports::history_care::{HistoryStatus, MoveStep, PresentDatabase, Verification};
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::address::HostPort;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_sites_engine::configuration::editing::{Draft, Edit, Judged, Passwords};
+use passquorum_sites_engine::configuration::service_secrets::pending;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::{self, Person};
+use passquorum_sites_engine::ports::Ports;
+use serde::{Deserialize, Serialize};
+
+#[derive(Serialize)]
+pub(super) struct Verified {
+    stores: Vec<Verification>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Erasure {
+    name: String,
+}
+
+#[derive(Serialize)]
+pub(super) struct Erased {
+    subject: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Move {
+    /// Required, so that an empty body does not end the use of a database.
+    #[serde(deserialize_with = "Option::deserialize")]
+    database: Option<EnteredDatabase>,
+    #[serde(default)]
+    abandon: bool,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct EnteredDatabase {
+    address: HostPort,
+    name: String,
+    user: String,
+    password: ClearPassword,
+    #[serde(default)]
+    authorities: String,
+    #[serde(default)]
+    clear_text: bool,
+}
+
+impl EnteredDatabase {
+    fn sealed(self, ports: &Ports) -> Result<HistoryDatabase, VaultError> {
+        let Self { address, name, user, password: ClearPassword(clear), authorities, clear_text } = self;
+        let mut database =
+            HistoryDatabase { address, name, user, password: pending(), authorities, clear_text };
+        database.password =
+            ports.vault.seal(Purpose::ServiceSecret, &database.context(), clear.expose().as_bytes())?;
+        Ok(database)
+    }
+}
+
+pub(super) async fn status(State(ports): State<Shared>) -> Result<Json<HistoryStatus>, ApiProblem> {
+    Ok(Json(ports.history_care.status().await.map_err(Failure::from)?))
+}
+
+pub(super) async fn verify(State(ports): State<Shared>) -> Result<Json<Verified>, ApiProblem> {
+    Ok(Json(Verified { stores: ports.history_care.verify().await.map_err(Failure::from)? }))
+}
+
+pub(super) async fn erase(
+    State(ports): State<Shared>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<Json<Erased>, ApiProblem> {
+    let Erasure { name } = body.json()?;
+    let subject = subject_of(&ports, name.trim()).await?;
+    // The record has no note: it would keep the name.
+    ports
+        .commit(caller.actor, Action::Record { event: AuditEvent::PersonErased, subject: Some(subject) })
+        .await?;
+    Ok(Json(Erased { subject: subject.0.map(|byte| format!("{byte:02x}")).concat() }))
+}
+
+/// The user with this name in the directory, or else in a census. 64 hexadecimal digits are the subject itself.
+async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> {
+    if let Some(subject) = written_subject(name) {
+        return Ok(subject);
+    }
+    let login = LoginName::parse(name).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
+    let missing = |why: &str| Err(ApiProblem::new(ErrorCode::NotFound, why));
+    let several = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
+    let config = ports.current_config().await?;
+    match people::find(ports, &config, &login).await? {
+        Person::One(matches) => Ok(people::subject(ports, matches.guid())?),
+        Person::Several => missing(several),
+        Person::Nobody => match ports.history_care.subjects_named(name).await.map_err(Failure::from)?[..] {
+            [subject] => Ok(subject),
+            [] => missing("Neither the directory nor this node's history has a user with this name."),
+            _ => missing(several),
+        },
+    }
+}
+
+fn written_subject(text: &str) -> Option<KeyedHash> {
+    let digit = |digit: char| u8::try_from(digit.to_digit(16)?).ok();
+    let digits: Vec<u8> = text.chars().map(digit).collect::<Option<_>>().filter(|_| text.len() == 64)?;
+    let bytes: Vec<u8> =
+        digits.chunks(2).map(|pair| pair.iter().fold(0, |byte, digit| byte << 4 | digit)).collect();
+    bytes.try_into().ok().map(KeyedHash)
+}
+
+/// One step of a move. The last step changes the configuration.
+pub(super) async fn move_to(
+    State(ports): State<Shared>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<Json<MoveStep>, ApiProblem> {
+    let Move { database, abandon } = body.secret_json()?;
+    let database = database.map(|entered| entered.sealed(&ports)).transpose()?;
+    let judged = with_database(&ports, database).await?;
+    let database = judged.next.general.history.database;
+    if database.is_none() && judged.present.general.history.database.is_none() {
+        return Ok(Json(MoveStep { copied: 0, done: true }));
+    }
+    let target = database.as_ref().map_or_else(|| "the embedded stores".to_owned(), HistoryDatabase::label);
+    // The record comes first, since entries leave the realm even if the move is never finished.
+    ports.record(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;
+    let present = if abandon { PresentDatabase::Abandoned } else { PresentDatabase::Needed };
+    let step = ports.history_care.copy_to(database.as_ref(), present).await.map_err(Failure::from)?;
+    if step.done {
+        let note = format!("history moved to {target}");
+        with_database(&ports, database).await?.commit(&ports, caller.actor, &note).await?;
+    }
+    Ok(Json(step))
+}
+
+/// The present configuration with this database.
+async fn with_database(ports: &Ports, database: Option<HistoryDatabase>) -> Result<Judged, ApiProblem> {
+    let present = ports.current_config().await?;
+    let mut general = present.general.clone();
+    general.history.database = database;
+    let edit = Edit::new(present.revision, ConfigChange::SetGeneral(general), Passwords::SealedHere);
+    Ok(Draft::of(ports, edit).await?.judge(ports).await?)
+}
