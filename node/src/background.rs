@@ -1,8 +1,9 @@
 //! A node's work apart from answering requests: while it leads it sends mails and webhook messages and looks after the
-//! domain controllers. It runs administrators' scripts and commands in separate processes, and makes backups.
+//! domain controllers. It runs administrators' scripts and commands in separate processes, makes backups, and keeps the history.
 
 pub mod backup;
 pub mod controllers;
 pub mod extensions;
+pub(crate) mod history;
 pub mod mail;
 pub(crate) mod webhooks;

@@ -12,6 +12,7 @@ mod demo;
 mod disks;
 mod drill;
 mod earlier;
+mod history;
 mod joined;
 mod keys;
 mod live_drill;

@@ -16,6 +16,7 @@ mod entered;
 pub mod factors;
 mod fault;
 mod general;
+mod history;
 mod known_as;
 mod leavers;
 pub mod log_rule;
@@ -36,6 +37,7 @@ pub use difference::{FieldDifference, ObjectChange, ObjectDifference, difference
 pub use entered::{NamedObject, WRITE_A_BASE};
 pub use fault::{Fault, InvalidField, Named, Things};
 pub use general::{GeneralSettings, MirrorSettings};
+pub use history::{HistoryDatabase, HistorySettings};
 pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, ShownAttribute};
 pub use looks::{Accent, Colour, Logo, LogoFault, Looks, LowContrast, Mode, NotAColour, Picture};
 pub use offline::OfflineSettings;
@@ -314,6 +316,7 @@ impl RealmConfig {
         check.leavers("general.leavers", &self.general.leavers);
         check.passwords("general.passwords", self);
         check.offline(&self.general);
+        check.history(&self.general.history);
         check.at_most_100("general.monitors", self.general.monitors.len());
         check.at_most_100("general.logging", self.general.logging.len());
         let (mut aliases, mut ids) = (BTreeSet::new(), BTreeSet::new());

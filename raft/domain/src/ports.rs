@@ -9,6 +9,7 @@ mod container;
 mod directory;
 mod extensions;
 pub mod history;
+pub mod history_care;
 mod key_care;
 mod leadership;
 mod points;

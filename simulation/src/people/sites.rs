@@ -144,6 +144,7 @@ impl Sites {
             bundles,
             services: Arc::new(self.services.clone()),
             history: Arc::new(NoHistory),
+            history_care: Arc::new(NoHistory),
         };
         let mut settings = SiteSettings::new(format!("node-{}", ports.node));
         settings.hashing = Hashing::InPlace;

@@ -17,6 +17,7 @@ use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::History;
+use passquorum_domain::ports::history_care::HistoryCare;
 use passquorum_domain::ports::{
     Admission, Backups, BreachList, Bundles, Clock, Consensus, Consistency, Directories, Entropy, Extensions,
     KeyCare, Membership, Services, Upgrades, Vault, VaultError, fresh_uuid,
@@ -64,6 +65,8 @@ pub struct Ports {
     pub services: Arc<dyn Services>,
     /// Audit records beyond the window, and the census.
     pub history: Arc<dyn History>,
+    /// The stores behind the history.
+    pub history_care: Arc<dyn HistoryCare>,
 }
 
 /// The node's settings for its sites.

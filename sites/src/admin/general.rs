@@ -22,6 +22,7 @@ const AT: &str = "general";
 const SOURCE_LIMIT: &str = "general.source_limit";
 const MIRROR: &str = "general.mirror";
 const OFFLINE: &str = "general.offline";
+const HISTORY: &str = "general.history";
 
 fn sections(config: &RealmConfig) -> Vec<Section> {
     let general = &config.general;
@@ -45,6 +46,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
             "A computer that is away from the network takes a new password by challenge and response. Also allow it in the activity Reset password, or for the helpdesk of a policy.",
             described::inputs(OFFLINE, settings::OFFLINE, &general.offline),
         ),
+        Section::new("History", "", described::inputs(HISTORY, settings::HISTORY, &general.history)),
     ]);
     sections.extend(leavers_form::sections(config));
     sections
@@ -145,6 +147,7 @@ fn read(fields: &mut Fields, present: &RealmConfig) -> GeneralSettings {
         source_limit: described::read(fields, SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
         mirror: read_mirror(fields, present),
         offline: described::read(fields, OFFLINE, settings::OFFLINE, &general.offline),
+        history: described::read(fields, HISTORY, settings::HISTORY, &general.history),
         daily_tasks: read_time(fields, general.daily_tasks),
         logon: persons::read_logon(fields, &general.logon),
         leavers: leavers_form::read(fields, present),

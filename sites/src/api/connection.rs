@@ -171,6 +171,8 @@ pub(super) async fn put_portable(
     });
     let stored = present.map(|present| present.factors.clone()).unwrap_or_default();
     service_secrets::adopt(&ports, &mut config.general.factors, &stored)?;
+    // A database holds the history of one realm, so this realm keeps its own.
+    config.general.history.database = present.and_then(|present| present.history.database.clone());
     let kept = present.and_then(|present| present.mail.as_ref());
     for server in config.general.mail.iter_mut().flat_map(|mail| &mut mail.servers) {
         let host = &server.host;

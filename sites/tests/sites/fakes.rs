@@ -172,6 +172,7 @@ impl World {
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
             history: Arc::new(passquorum_domain::ports::history::NoHistory),
+            history_care: Arc::new(passquorum_domain::ports::history::NoHistory),
         }
     }
 

@@ -110,7 +110,10 @@ fn of_general(general: &mut GeneralSettings) -> Found<'_> {
     let issuers = factors.issuers.iter_mut().enumerate().map(|(place, issuer)| {
         (format!("general.factors.issuers[{place}].authorities"), &mut issuer.authorities)
     });
-    servers.chain(webhooks).chain(providers).chain(issuers).collect()
+    let database = general.history.database.iter_mut();
+    let database =
+        database.map(|one| ("general.history.database.authorities".to_owned(), &mut one.authorities));
+    servers.chain(webhooks).chain(providers).chain(issuers).chain(database).collect()
 }
 
 #[cfg(test)]

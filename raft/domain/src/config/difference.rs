@@ -23,7 +23,7 @@ const SPANS: [&str; 8] =
     ["session", "duration", "reset_after", "life", "valid_for", "pause", "timeout", "fresh_for"];
 
 /// Fields whose text is a sealed value.
-const SEALED: [&str; 4] = ["bind_password", "login.password", "].secret", "].password"];
+const SEALED: [&str; 5] = ["bind_password", "login.password", "database.password", "].secret", "].password"];
 
 /// The maximum number of fields in a summary.
 const SUMMARY_FIELDS: usize = 20;

@@ -311,4 +311,8 @@ pub enum Fault {
         "computers find the realm's key in its service connection points: name a storage container for legacy clients first"
     )]
     OfflineWithoutMirror,
+    #[error("use 1 to 3660 days")]
+    Retention,
+    #[error("only a server at a loopback address, such as 127.0.0.1, may be used without TLS")]
+    DatabaseInClear,
 }

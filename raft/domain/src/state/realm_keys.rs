@@ -7,7 +7,7 @@
 //! that, each value that is sealed under an older key is sealed again. Sealed values name their generation, so they
 //! show what is left to do, and no other record of the progress exists.
 
-use crate::config::{DirectoryEndpoint, Fault, InvalidField, RealmConfig};
+use crate::config::{DirectoryEndpoint, Fault, HistoryDatabase, InvalidField, RealmConfig};
 use crate::mail::MailServer;
 use crate::state::State;
 use crate::state::offline::OfflineKey;
@@ -154,13 +154,20 @@ impl State {
         let services = configs.flat_map(|config| config.general.factors.secrets()).map(|secret| {
             SealedValue { purpose: Purpose::ServiceSecret, context: secret.context, sealed: secret.sealed }
         });
+        let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
+        let databases =
+            configs.flat_map(|config| &config.general.history.database).map(|database| SealedValue {
+                purpose: Purpose::ServiceSecret,
+                context: database.context(),
+                sealed: &database.password,
+            });
         let offline = self.offline.keys().iter().map(|key| SealedValue {
             purpose: Purpose::OfflineKey,
             context: OfflineKey::context(key.public),
             sealed: &key.secret,
         });
         let others = passwords.chain(notes).chain(accounts).chain(mails).chain(webhooks).chain(services);
-        authority.chain(others).chain(offline)
+        authority.chain(others).chain(databases).chain(offline)
     }
 
     /// What each generation seals.
@@ -212,7 +219,11 @@ pub(crate) fn unopenable(keys: &RealmKeys, config: &RealmConfig) -> Vec<InvalidF
     let services = services
         .filter(|secret| secret.sealed.generation().is_some_and(|generation| !keys.has(generation)))
         .map(|secret| format!("general.factors.{}", secret.field));
-    let lost = connections.chain(accounts).chain(secrets).chain(services);
+    let database = config.general.history.database.iter();
+    let database = database
+        .filter(|database| database.password.generation().is_some_and(|generation| !keys.has(generation)))
+        .map(|_| HistoryDatabase::PASSWORD.to_owned());
+    let lost = connections.chain(accounts).chain(secrets).chain(services).chain(database);
     lost.map(|field| InvalidField { field, fault: Fault::LostKey }).collect()
 }
 
@@ -237,6 +248,10 @@ pub(crate) fn with_resealed(config: &RealmConfig, old: &Sealed, new: &Sealed) ->
     }
     for secret in next.general.factors.secrets_mut().filter(|secret| **secret == *old) {
         *secret = new.clone();
+        found = true;
+    }
+    for database in next.general.history.database.iter_mut().filter(|database| database.password == *old) {
+        database.password = new.clone();
         found = true;
     }
     if !found {

@@ -284,6 +284,7 @@ pub const ALL: &[Described] = &[
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),
     described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
+    described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY]),
     described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
     described("Mail", "Mail", "mail.toml", &[mail::MAIL]),

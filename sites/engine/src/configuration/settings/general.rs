@@ -79,6 +79,13 @@ pub const OFFLINE: &[Setting] = &[
     ),
 ];
 
+pub const HISTORY: &[Setting] = &[setting(
+    "retention_days",
+    "Days that the history keeps entries",
+    "1 to 3660. Older entries, and users whom no census has found since then, are deleted for good.",
+    Entry::Number,
+)];
+
 /// How users identify themselves.
 pub const LOGON: &[Setting] = &[setting(
     "list_domains",
