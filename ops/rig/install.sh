@@ -18,6 +18,7 @@ packages=(
     python3-aiosmtpd                                                      # the mail server
     rsyslog rsyslog-openssl                                               # the syslog server
     freeradius                                                            # the RADIUS server
+    postgresql                                                            # the database of the history
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider
     libcrypt-openssl-bignum-perl libio-socket-ssl-perl libio-string-perl  # its keys and its TLS
     libstring-random-perl                                                 # its codes

@@ -491,6 +491,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     passwords: Box::default(),
                     offline: Box::default(),
                     reports: Box::default(),
+                    history: Box::default(),
                 },
                 connections,
             }

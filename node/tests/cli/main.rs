@@ -13,6 +13,7 @@ mod disks;
 mod doctor;
 mod drill;
 mod earlier;
+mod history;
 mod joined;
 mod keys;
 mod live_drill;

@@ -183,6 +183,7 @@ impl World {
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
             history: self.history.clone(),
+            history_care: Arc::new(passquorum_domain::ports::history::NoHistory),
         }
     }
 

@@ -319,4 +319,8 @@ pub enum Fault {
         "the native format does not go to syslog and holds no names or notes; choose flat, ocsf-1.8 or cef"
     )]
     NativeFormat,
+    #[error("use 1 to 3660 days")]
+    Retention,
+    #[error("only a server at a loopback address, such as 127.0.0.1, may be used without TLS")]
+    DatabaseInClear,
 }

@@ -1,7 +1,7 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
 use super::{LogonSettings, Looks, PersonalData};
-use super::{OfflineSettings, ReportSettings};
+use super::{HistorySettings, OfflineSettings, ReportSettings};
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::FactorSettings;
@@ -79,6 +79,9 @@ pub struct GeneralSettings {
     /// Which reports are mailed, and the allowance of users.
     #[serde(default, with = "document::only", skip_serializing_if = "ReportSettings::is_usual")]
     pub reports: Box<ReportSettings>,
+    /// How long the history keeps its entries, and the company's database for it.
+    #[serde(default, with = "document::only", skip_serializing_if = "HistorySettings::is_usual")]
+    pub history: Box<HistorySettings>,
 }
 
 fn certificate_life() -> Span {
@@ -122,6 +125,7 @@ impl GeneralSettings {
             passwords: Box::default(),
             offline: Box::default(),
             reports: Box::default(),
+            history: Box::default(),
         }
     }
 
@@ -139,6 +143,7 @@ impl GeneralSettings {
             && self.reports.is_usual()
             && !self.schedules.contains_key(&TaskKind::Reports)
             && self.webhooks.iter().all(|webhook| webhook.needs() == FeatureLevel::START)
+            && self.history.is_usual()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)

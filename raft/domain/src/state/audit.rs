@@ -261,10 +261,6 @@ pub enum AuditEvent {
     PersonErased,
     /// The history was copied to another database; the detail names it.
     HistoryMoved,
-    /// Records of another product were added to the history.
-    HistoryImported {
-        records: u64,
-    },
     /// An administrator made this record to test a webhook.
     WebhookTested(WebhookId),
     /// An operator made another link to the set-up in the browser.
@@ -311,7 +307,6 @@ impl AuditEvent {
             | Self::SetupLinkMade
             | Self::PersonErased
             | Self::HistoryMoved
-            | Self::HistoryImported { .. }
             | Self::WebhookTested(_)
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,

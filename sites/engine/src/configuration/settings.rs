@@ -286,6 +286,7 @@ pub const ALL: &[Described] = &[
     ),
     described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
     described("ReportSettings", "Reports", "general.toml, [reports]", &[reports::MAILED, reports::ALLOWANCE]),
+    described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY]),
     described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
     described("Mail", "Mail", "mail.toml", &[mail::MAIL]),

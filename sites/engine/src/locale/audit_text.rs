@@ -173,7 +173,6 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::ReportRead => "Report read".to_owned(),
         AuditEvent::PersonErased => "Personal data erased from the history".to_owned(),
         AuditEvent::HistoryMoved => "History copied to another database".to_owned(),
-        AuditEvent::HistoryImported { records } => format!("{records} records imported into the history"),
         AuditEvent::WebhookTested(_) => "Webhook tested".to_owned(),
     }
 }

@@ -171,7 +171,6 @@ impl AuditEvent {
             Self::ReportRead => "report.read",
             Self::PersonErased => "history.erase",
             Self::HistoryMoved => "history.move",
-            Self::HistoryImported { .. } => "history.import",
             Self::WebhookTested(_) => "webhook.test",
             Self::Refused(_) => "command.refuse",
         }

@@ -57,7 +57,6 @@ impl AuditEvent {
             | Self::SetupLinkMade
             | Self::PersonErased
             | Self::HistoryMoved
-            | Self::HistoryImported { .. }
             | Self::WebhookTested(_)
             | Self::WorkflowRehearsed(_) => EventGroup::Configuration,
             Self::RealmCreated
