@@ -10,6 +10,7 @@ mod lists;
 mod names;
 mod passwords;
 mod profiles;
+mod search;
 
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{DistinguishedName, DomainPasswordRules, LoginName, UserRecord};
@@ -74,6 +75,7 @@ pub async fn verify(directory: &dyn Directory, fixture: &Fixture) -> Result<(), 
     let suite = Suite { directory, fixture };
     seen("a directory that works passes its own check", directory.check().await)?;
     suite.names().await?;
+    suite.searches().await?;
     suite.groups().await?;
     suite.containers().await?;
     suite.lists().await?;

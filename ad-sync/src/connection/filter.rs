@@ -33,15 +33,27 @@ pub(crate) fn user_named(name: &LoginName, domain: Option<&str>) -> String {
     }
 }
 
-/// The users with one of these names, or with this mail address.
+/// The users who match a search. For a telephone number it matches more: those who have its digits in this order, with
+/// anything between them.
 pub(crate) fn users_like(query: &PersonQuery) -> String {
-    let begins = |word: &String| {
-        let names = ["givenName", "sn", "displayName"];
-        any_of(names.iter().map(|name| format!("({name}={}*)", value(word))))
+    let each = |words: &[String], attributes: &[&str], before: &str| -> Vec<String> {
+        let has = |word: &String| {
+            any_of(attributes.iter().map(|attribute| format!("({attribute}={before}{}*)", value(word))))
+        };
+        words.iter().map(has).collect()
     };
     match query {
         PersonQuery::Mail(address) => users_that(&[format!("(mail={})", value(address))]),
-        PersonQuery::Names(words) => users_that(&words.iter().map(begins).collect::<Vec<_>>()),
+        PersonQuery::Names(words) => users_that(&each(words, &["givenName", "sn", "displayName"], "")),
+        PersonQuery::Beginnings(words) => users_that(&each(words, &PersonQuery::INDEXED, "")),
+        PersonQuery::Parts { words, digits } => {
+            let named = format!("(&{})", each(words, &PersonQuery::SCANNED, "*").concat());
+            let called = digits.iter().flat_map(|digits| {
+                let spaced: String = digits.bytes().map(|digit| value([digit]) + "*").collect();
+                PersonQuery::TELEPHONES.map(|attribute| format!("({attribute}=*{spaced})"))
+            });
+            users_that(&[any_of(std::iter::once(named).chain(called))])
+        }
     }
 }
 
@@ -178,7 +190,13 @@ mod tests {
                 prop_assert_eq!(shape(&filter), shape(&user_named(&plain, None)));
                 prop_assert!(ldap3::parse_filter(&filter).is_ok(), "{}", filter);
             }
-            for query in [PersonQuery::Mail, |word| PersonQuery::Names(vec![word])] {
+            let queries: [fn(String) -> PersonQuery; 4] = [
+                PersonQuery::Mail,
+                |word| PersonQuery::Names(vec![word]),
+                |word| PersonQuery::Beginnings(vec![word]),
+                |word| PersonQuery::Parts { words: vec![word], digits: Some("123".to_owned()) },
+            ];
+            for query in queries {
                 let (filter, plain) = (users_like(&query(text.clone())), users_like(&query("x".to_owned())));
                 prop_assert_eq!(shape(&filter), shape(&plain));
                 prop_assert_eq!(filter.matches('*').count(), plain.matches('*').count());

@@ -49,6 +49,10 @@ pub(super) struct User {
     pub(super) upn: String,
     pub(super) display_name: String,
     pub(super) mail: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) department: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) telephone: Option<String>,
     pub(super) primary_group: DistinguishedName,
     pub(super) password: PasswordHash,
     /// Earlier passwords, the latest first.
@@ -150,6 +154,8 @@ impl User {
             "userprincipalname" => Some(&self.upn),
             "displayname" => Some(&self.display_name),
             "mail" => self.mail.as_deref(),
+            "department" => self.department.as_deref(),
+            "telephonenumber" => self.telephone.as_deref(),
             _ => None,
         }
     }

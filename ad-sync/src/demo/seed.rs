@@ -35,6 +35,8 @@ pub struct Person {
     pub display_name: String,
     /// The mail address, if it differs from the UPN.
     pub mail: Option<String>,
+    pub department: Option<String>,
+    pub telephone: Option<String>,
     /// The initial password. It need not obey the password rules.
     pub password: SecretString,
     /// The names of the user's groups in [`GROUPS`]. Missing groups are created.
@@ -53,12 +55,20 @@ impl Person {
             account: account.to_owned(),
             display_name: display_name.to_owned(),
             mail: None,
+            department: None,
+            telephone: None,
             password: SecretString::from(password),
             groups: groups.iter().map(|&group| group.to_owned()).collect(),
             disabled: false,
             protected: false,
             strict: false,
         }
+    }
+
+    /// The same user with a department and a telephone number.
+    #[must_use]
+    pub fn working_in(self, department: &str, telephone: &str) -> Self {
+        Self { department: Some(department.to_owned()), telephone: Some(telephone.to_owned()), ..self }
     }
 }
 
@@ -83,10 +93,11 @@ impl Seed {
         let mut ada = Person::new("ada", "Ada Field", "Marble-Lantern-5", &["SSPR-Admins"]);
         ada.protected = true;
         let people = vec![
-            Person::new("alice", "Alice Marsh", "Winter-Harbor-1", staff),
-            Person::new("bob", "Bob Wood", "Amber-Bridge-2", staff),
-            carol,
-            dave,
+            Person::new("alice", "Alice Marsh", "Winter-Harbor-1", staff)
+                .working_in("Sales", "+44 20 7946 0101"),
+            Person::new("bob", "Bob Wood", "Amber-Bridge-2", staff).working_in("Sales", "+44 20 7946 0102"),
+            carol.working_in("Finance", "+44 20 7946 0203"),
+            dave.working_in("Warehouse", "+44 20 7946 0304"),
             ada,
             Person::new("hugo", "Hugo Hill", "Velvet-Anchor-6", &["SSPR-Helpdesk"]),
         ];
@@ -165,6 +176,8 @@ fn user(person: &Person) -> Result<User, SeedError> {
         account: person.account.clone(),
         display_name: person.display_name.clone(),
         mail: Some(person.mail.clone().unwrap_or_else(|| upn.clone())),
+        department: person.department.clone(),
+        telephone: person.telephone.clone(),
         upn,
         primary_group: DistinguishedName::parse(USERS)?,
         password: PasswordHash::of(&password).map_err(|_| SeedError::Hash)?,

@@ -12,6 +12,7 @@ use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::facts::Attribute;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 const ATTRIBUTES: &[&str] = &[
     "objectGUID",
@@ -75,14 +76,22 @@ pub(crate) async fn search(
     (query, shown): (&PersonQuery, &[&'static str]),
     most: u32,
 ) -> Result<Vec<Candidate>, Fault> {
-    let more = shown.iter().filter(|name| !ATTRIBUTES.contains(name));
-    let attributes: Vec<&str> = ATTRIBUTES.iter().chain(more).copied().collect();
+    let mut attributes: BTreeSet<&str> = ATTRIBUTES.iter().chain(shown).copied().collect();
     let most = i32::try_from(most).unwrap_or(i32::MAX);
     let filter = filter::users_like(query);
+    let entries = if let PersonQuery::Parts { digits, .. } = query {
+        attributes.extend(PersonQuery::SCANNED.into_iter().chain(PersonQuery::TELEPHONES));
+        // No filter can say that only spaces and signs may stand between the digits of a number.
+        let is_meant = |entry: &Entry| digits.is_none() || query.matches(|attribute| entry.text(attribute));
+        let (attributes, limit) =
+            (Vec::from_iter(attributes), Duration::from_millis(PersonQuery::SCAN_LIMIT.0));
+        connection.scan((base.as_str(), &filter, &attributes), (most, limit), is_meant).await?
+    } else {
+        // Reads one page, since Samba ignores the size limit of a search.
+        connection.page(base.as_str(), &filter, &Vec::from_iter(attributes), most, Vec::new()).await?.entries
+    };
     let mut found = Vec::new();
-    // Reads one page, since Samba ignores the size limit of a search.
-    let page = connection.page(base.as_str(), &filter, &attributes, most, Vec::new()).await?;
-    for entry in page.entries {
+    for entry in entries {
         let record = record(connection, origin, &entry).await?;
         let values = shown.iter().filter_map(|name| entry.text(name)).filter(|value| !value.is_empty());
         found.push(Candidate { record, shown: values.map(str::to_owned).collect() });

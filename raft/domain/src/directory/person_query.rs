@@ -1,14 +1,20 @@
-//! What a visitor types to find themselves among the users of a domain.
+//! What a visitor types to find themselves among the users of a domain, and what an operator types to find a caller.
 
 use super::NameError;
+use crate::types::time::Span;
 
-/// A search for a user by name or mail address.
+/// A search for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PersonQuery {
     /// The user with this mail address.
     Mail(String),
     /// Users whose names start with these words.
     Names(Vec<String>),
+    /// For operators: each word begins one of [`Self::INDEXED`].
+    Beginnings(Vec<String>),
+    /// For operators: each word is a part of one of [`Self::SCANNED`], or the digits are a part of one of
+    /// [`Self::TELEPHONES`]. No index helps here, so a directory returns what it has found after [`Self::SCAN_LIMIT`].
+    Parts { words: Vec<String>, digits: Option<String> },
 }
 
 impl PersonQuery {
@@ -16,12 +22,39 @@ impl PersonQuery {
     pub const MAX: usize = 100;
     /// The most words that are searched for.
     const MOST_WORDS: usize = 5;
+    /// The attributes with names for which Active Directory has an index by default.
+    pub const INDEXED: [&'static str; 6] =
+        ["displayName", "givenName", "sn", "sAMAccountName", "userPrincipalName", "mail"];
+    pub const SCANNED: [&'static str; 7] =
+        ["displayName", "givenName", "sn", "sAMAccountName", "userPrincipalName", "mail", "department"];
+    pub const TELEPHONES: [&'static str; 2] = ["telephoneNumber", "mobile"];
+    pub const SCAN_LIMIT: Span = Span(3000);
 
     /// Accepts a mail address or names, with at least two letters or digits in all. Keeps the first five words.
     ///
     /// # Errors
     /// The text is too short, too long, or has a control character.
     pub fn parse(text: &str) -> Result<Self, NameError> {
+        let text = Self::checked(text)?;
+        if text.contains('@') {
+            return Ok(Self::Mail(text.to_owned()));
+        }
+        Ok(Self::Names(text.split_whitespace().take(Self::MOST_WORDS).map(str::to_owned).collect()))
+    }
+
+    /// The two searches for what an operator typed: the quick one, then the slow one, which finds more.
+    ///
+    /// # Errors
+    /// As for [`Self::parse`].
+    pub fn for_operator(text: &str) -> Result<[Self; 2], NameError> {
+        let text = Self::checked(text)?;
+        // Many directories write names as "Stone, Carol", and operators copy them.
+        let words = text.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty());
+        let words: Vec<_> = words.take(Self::MOST_WORDS).map(str::to_owned).collect();
+        Ok([Self::Beginnings(words.clone()), Self::Parts { words, digits: telephone_digits(text) }])
+    }
+
+    fn checked(text: &str) -> Result<&str, NameError> {
         let text = text.trim();
         if text.chars().nth(Self::MAX).is_some() {
             return Err(NameError::TooLong { max: Self::MAX });
@@ -32,23 +65,58 @@ impl PersonQuery {
         if text.chars().filter(|c| c.is_alphanumeric()).count() < 2 {
             return Err(NameError::Empty);
         }
-        if text.contains('@') {
-            return Ok(Self::Mail(text.to_owned()));
-        }
-        Ok(Self::Names(text.split_whitespace().take(Self::MOST_WORDS).map(str::to_owned).collect()))
+        Ok(text)
     }
 
-    /// Whether it matches a user, for directories that have no search of their own.
+    /// Whether it matches a user, for directories that have no search of their own and know only these two attributes.
     #[must_use]
     pub fn means(&self, display_name: &str, mail: Option<&str>) -> bool {
+        self.matches(|attribute| match attribute {
+            "displayName" => Some(display_name),
+            "mail" => mail,
+            _ => None,
+        })
+    }
+
+    /// Whether it matches the user who has these values. The words of the display name stand for first and last name.
+    #[must_use]
+    pub fn matches<'v>(&self, value: impl Fn(&str) -> Option<&'v str>) -> bool {
+        let lower = |attributes: &[&str]| -> Vec<String> {
+            attributes.iter().filter_map(|attribute| value(attribute)).map(str::to_lowercase).collect()
+        };
+        let names = || value("displayName").unwrap_or_default().split_whitespace().map(str::to_lowercase);
+        let each = |words: &[String], own: Vec<String>, has: fn(&str, &str) -> bool| {
+            words.iter().all(|word| own.iter().any(|own| has(own, &word.to_lowercase())))
+        };
         match self {
-            Self::Mail(wanted) => mail.is_some_and(|mail| mail.to_lowercase() == wanted.to_lowercase()),
-            Self::Names(words) => words.iter().all(|word| {
-                let mut names = display_name.split_whitespace();
-                names.any(|name| name.to_lowercase().starts_with(&word.to_lowercase()))
-            }),
+            Self::Mail(wanted) => lower(&["mail"]).contains(&wanted.to_lowercase()),
+            Self::Names(words) => each(words, names().collect(), |own, word| own.starts_with(word)),
+            Self::Beginnings(words) => {
+                each(words, names().chain(lower(&Self::INDEXED)).collect(), |own, word| own.starts_with(word))
+            }
+            Self::Parts { words, digits } => {
+                let is_called = |digits: &String| {
+                    lower(&Self::TELEPHONES).iter().any(|own| digits_of(own).contains(digits.as_str()))
+                };
+                each(words, lower(&Self::SCANNED), |own, word| own.contains(word))
+                    || digits.as_ref().is_some_and(is_called)
+            }
         }
     }
+}
+
+fn digits_of(text: &str) -> String {
+    text.chars().filter(char::is_ascii_digit).collect()
+}
+
+/// The digits to look for, if the text is written like a telephone number. Leading zeros are dropped and only the last
+/// nine digits kept, so that the national and the international form of a number find each other.
+fn telephone_digits(text: &str) -> Option<String> {
+    let is_number = text.chars().all(|c| c.is_ascii_digit() || c.is_whitespace() || "+-./()".contains(c));
+    let digits = digits_of(&text.replace("(0)", ""));
+    let digits = digits.trim_start_matches('0');
+    let last = digits.get(digits.len().saturating_sub(9)..)?;
+    (is_number && last.len() >= 3).then(|| last.to_owned())
 }
 
 #[cfg(test)]

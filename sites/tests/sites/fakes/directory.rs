@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
 use super::legacy_objects::Legacy;
-use super::{CONNECTION, SECOND, lock};
+use super::{CONNECTION, FakeClock, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
@@ -76,6 +76,12 @@ pub(crate) struct FakeDirectory {
     /// What is kept for legacy clients.
     pub(crate) legacy: Arc<Legacy>,
     pub(crate) computers: Mutex<BTreeMap<ComputerName, Computer>>,
+    /// Further attributes for the searches of operators, by account and attribute.
+    pub(crate) details: Mutex<BTreeMap<(String, String), String>>,
+    /// How many searches had no index.
+    pub(crate) scans: Mutex<usize>,
+    /// A clock that each of these moves forward by its time limit.
+    pub(crate) slow_by: Mutex<Option<Arc<FakeClock>>>,
 }
 
 impl FakeDirectory {
@@ -89,6 +95,9 @@ impl FakeDirectory {
             tried: Mutex::default(),
             legacy: Arc::default(),
             computers: Mutex::default(),
+            details: Mutex::default(),
+            scans: Mutex::default(),
+            slow_by: Mutex::default(),
         }
     }
 
@@ -227,11 +236,29 @@ impl Directory for FakeDirectory {
         most: u32,
     ) -> Result<Vec<Candidate>, DirectoryError> {
         self.reach("search")?;
-        let users = lock(&self.users);
-        let records = users.values().map(|user| user.record.clone());
-        let found = records.filter(|record| query.means(&record.display_name, record.mail.as_deref()));
-        let about = shown.iter().map(|name| format!("{name}!")).collect::<Vec<_>>();
-        Ok(found.take(most as usize).map(|record| Candidate { record, shown: about.clone() }).collect())
+        if matches!(query, PersonQuery::Parts { .. }) {
+            *lock(&self.scans) += 1;
+            lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_LIMIT));
+        }
+        let (users, details) = (lock(&self.users), lock(&self.details));
+        let detail = |account: &str, name: &str| {
+            details.get(&(account.to_owned(), name.to_owned())).map(String::as_str)
+        };
+        let is_meant = |record: &&UserRecord| {
+            query.matches(|name| record.attribute(name).or(detail(&record.account, name)))
+        };
+        let candidate = |record: &UserRecord| {
+            let value =
+                |name: &&str| detail(&record.account, name).map_or_else(|| format!("{name}!"), str::to_owned);
+            Candidate { record: record.clone(), shown: shown.iter().map(value).collect() }
+        };
+        Ok(users
+            .values()
+            .map(|user| &user.record)
+            .filter(is_meant)
+            .take(most as usize)
+            .map(candidate)
+            .collect())
     }
 
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {

@@ -1,0 +1,46 @@
+//! A search that no index serves. The controller gets a time limit, so that it stops working when this node stops
+//! waiting.
+
+use super::{Connection, Entry, PAGED_RESULTS, collect, paging};
+use crate::error::Fault;
+use ldap3::controls::{Control, PagedResults, RawControl};
+use ldap3::{Scope, SearchOptions};
+use std::time::Duration;
+use tokio::time::Instant;
+
+const TIME_LIMIT_EXCEEDED: u32 = 3;
+
+impl Connection {
+    /// Up to `most` entries below `base` that match the filter and are wanted. After `limit` it returns those that it has.
+    pub(crate) async fn scan(
+        &self,
+        (base, filter, attributes): (&str, &str, &[&str]),
+        (most, limit): (i32, Duration),
+        is_wanted: impl Fn(&Entry) -> bool,
+    ) -> Result<Vec<Entry>, Fault> {
+        let (end, enough) = (Instant::now() + limit, usize::try_from(most).unwrap_or_default());
+        let (mut found, mut cookie) = (Vec::new(), Vec::new());
+        loop {
+            // Controllers count whole seconds, so one may stop up to a second early.
+            let left = end.saturating_duration_since(Instant::now()).as_secs() + 2;
+            let mut ldap = self.ldap.clone();
+            ldap.with_controls(RawControl { crit: true, ..PagedResults { size: most, cookie }.into() });
+            ldap.with_search_options(SearchOptions::new().timelimit(i32::try_from(left).unwrap_or(i32::MAX)));
+            let answer = collect(&mut ldap, base, Scope::Subtree, filter, attributes, most);
+            let Ok(Ok((entries, result))) = tokio::time::timeout(self.left(), answer).await else {
+                return Err(Fault::NotDone);
+            };
+            if ![0, TIME_LIMIT_EXCEEDED].contains(&result.rc) {
+                return Err(Fault::Refused(result));
+            }
+            found.extend(entries.into_iter().filter(&is_wanted));
+            let controls = result.ctrls.into_iter().map(|Control(_, control)| control);
+            let place = controls.filter(|one| one.ctype == PAGED_RESULTS).find_map(|one| one.val);
+            cookie = place.as_deref().and_then(paging::cookie).unwrap_or_default().to_vec();
+            if result.rc != 0 || cookie.is_empty() || found.len() >= enough || Instant::now() >= end {
+                found.truncate(enough);
+                return Ok(found);
+            }
+        }
+    }
+}
