@@ -2,6 +2,7 @@
 
 mod desk;
 mod pages;
+mod search;
 
 use crate::extract::Checked;
 use crate::extract::Visit;
@@ -33,10 +34,10 @@ pub const ROUTES: &[Route] = &[
             staff::sign_out(app, visit, form, Site::Helpdesk)
         })
     }),
-    Route::get("/helpdesk/", || routing::get(pages::start)),
+    Route::get("/helpdesk/", || routing::get(search::start)),
     // A search is a POST, so that no name gets into a URL, the browser's history or a proxy's log.
-    Route::post("/helpdesk/find", || routing::post(pages::find)),
-    Route::get("/helpdesk/user/{bookmark}", || routing::get(pages::find_again)),
+    Route::post("/helpdesk/find", || routing::post(search::find)),
+    Route::get("/helpdesk/user/{user}", || routing::get(search::open)),
     Route::post("/helpdesk/verify", || routing::post(pages::verify)),
     Route::post("/helpdesk/answers", || routing::post(pages::show_answers)),
     Route::post("/helpdesk/workflow", || routing::post(pages::show_workflow)),

@@ -430,7 +430,19 @@ sign-in = Anmelden
 sign-in-lead = Verwenden Sie Ihr Konto im Verzeichnis. Ihre Gruppen entscheiden, ob Sie hier arbeiten dürfen.
 sign-out = Abmelden
 find-user = Benutzer suchen
-find-hint = Zum Beispiel jdoe, CORP\jdoe oder jdoe@example.com.
+find-label = Name, Mailadresse, Telefon oder Abteilung
+find-hint = Ein Teil genügt. Ein ganzer Anmeldename oder eine ganze Mailadresse öffnet den Benutzer sofort.
+find-invalid = Geben Sie mindestens zwei Buchstaben oder Ziffern und höchstens 100 Zeichen ein.
+find-nobody = Kein Benutzer, dem Sie helfen dürfen, wurde gefunden.
+find-count = Gefundene Benutzer: { $count }
+find-more = Es passen noch mehr Konten. Geben Sie mehr ein, etwa Vor- und Nachnamen.
+find-untold = Wenn der Benutzer fehlt, geben Sie mehr ein, etwa Vor- und Nachnamen.
+find-unfinished = Das Verzeichnis hat zu lange gebraucht, daher können Benutzer fehlen. Der Anfang eines Namens wird schneller gefunden.
+find-further = Auch innerhalb von Namen, Abteilungen und Nummern suchen
+fact-name = Name
+fact-department = Abteilung
+fact-mail = Mailadresse
+own-address = Link zu dieser Seite
 find = Suchen
 not-served = Kein Benutzer, dem Sie helfen dürfen, hat diesen Namen.
 several = Mehr als ein Benutzer hat diesen Namen. Verwenden Sie DOMÄNE\Name oder den User Principal Name.
@@ -529,9 +541,74 @@ events = Letzte Ereignisse
 events-none = Keine.
 events-earlier = Frühere Ereignisse anzeigen
 events-table = Tabelle
-event-when = Wann
 event-who = Von
+event-when = Wann
 event-what = Ereignis
+events-cut = Frühere Ereignisse sind gerade nicht lesbar. Laden Sie die Seite später neu.
+
+## Was geschehen ist, in Sätzen
+
+who-user = Ein Benutzer
+who-operator = Ein Helpdesk-Mitarbeiter
+who-administrator = Ein Administrator
+who-program = Ein Programm
+who-service = Der Dienst
+who-visitor = Ein Besucher
+did-reset = { $who } hat ein neues Kennwort gesetzt
+did-change = { $who } hat das Kennwort geändert
+did-force-change = { $who } hat eine Kennwortänderung bei der nächsten Anmeldung verlangt
+did-unlock = { $who } hat das Konto entsperrt
+did-enable = { $who } hat das Konto aktiviert
+did-save-questions = { $who } hat Sicherheitsfragen gespeichert
+did-enforce-update = { $who } hat neue Sicherheitsfragen verlangt
+did-change-address = { $who } hat die private Mailadresse geändert
+did-run-workflow = { $who } hat einen Ablauf ausgeführt
+to-reset = ein neues Kennwort zu setzen
+to-change = das Kennwort zu ändern
+to-force-change = eine Kennwortänderung zu verlangen
+to-unlock = das Konto zu entsperren
+to-enable = das Konto zu aktivieren
+to-save-questions = Sicherheitsfragen zu speichern
+to-enforce-update = neue Sicherheitsfragen zu verlangen
+to-change-address = die private Mailadresse zu ändern
+to-run-workflow = einen Ablauf auszuführen
+did-begin = { $who } hat begonnen, { $task }
+did-fail = { $who } hat vergeblich versucht, { $task }
+did-perhaps = { $who } hat versucht, { $task }; der Ausgang ist unbekannt
+attempt-right = { $who } hat Antwort, Kennwort oder Code richtig eingegeben
+attempt-right-at-desk = Die anrufende Person hat { $who } Antwort oder Code richtig genannt
+attempt-wrong = Antwort, Kennwort oder Code falsch
+attempt-wrong-used = Antwort, Kennwort oder Code falsch: { $used } von { $all } Versuchen verbraucht
+attempt-wrong-left = Antwort, Kennwort oder Code falsch: { $count ->
+    [one] noch 1 Versuch
+   *[other] noch { $count } Versuche
+}
+attempt-locks = Nach zu vielen Versuchen gesperrt
+attempt-counted = Ein Versuch wurde gezählt
+attempt-at-desk = { $what } (im Gespräch mit { $who })
+did-lift-lock = { $who } hat den Self-Service entsperrt
+did-assign-passcode = { $who } hat einen Passcode zugeteilt
+did-use-passcode = { $who } hat den Passcode verwendet
+did-ask-for-code = { $who } hat einen Code per Mail angefordert
+did-use-code = { $who } hat den Code aus einer Mail verwendet
+did-verify = { $who } hat die anrufende Person bestätigt
+did-verify-another-way = { $who } hat die anrufende Person auf andere Weise bestätigt
+did-see-answers = { $who } hat Antworten auf Sicherheitsfragen gesehen
+did-refuse-profile = Die Sicherheitsfragen wurden abgelehnt: Sie wurden außerhalb dieses Dienstes ersetzt
+did-choose-notifications = { $who } hat Benachrichtigungen gewählt
+did-add-method = { $who } hat eine Methode registriert
+did-remove-method = { $who } hat eine Methode entfernt
+did-use-method = Eine Methode wurde verwendet
+did-get-response = { $who } hat einen Antwortcode für einen Computer ohne Netz erhalten
+did-get-no-response = { $who } hat keinen Antwortcode für einen Computer ohne Netz erhalten
+did-send-mail = Eine Mail wurde gesendet
+did-queue-mail = Eine Mail wurde zum Senden eingereiht
+did-sign-in = { $who } hat sich angemeldet
+did-search = { $who } hat nach Benutzern gesucht
+did-dry-run = { $who } hat einen Ablauf erprobt, ohne etwas zu ändern
+did-ask-service = Ein externer Dienst wurde gefragt
+did-miss-service = Ein externer Dienst hat keine brauchbare Antwort gegeben
+did-with-detail = { $what } ({ $detail })
 
 ## Womit ein neuer Realm beginnt, solange es niemand anders sagt
 

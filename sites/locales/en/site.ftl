@@ -407,7 +407,19 @@ sign-in = Sign in
 sign-in-lead = Use your directory account. Your group memberships decide whether you may work here.
 sign-out = Sign out
 find-user = Find a user
-find-hint = Such as jdoe, CORP\jdoe or jdoe@example.com.
+find-label = Name, mail, telephone or department
+find-hint = A part is enough. A whole logon name or mail address opens the user at once.
+find-invalid = Type at least two letters or digits, and at most 100 characters.
+find-nobody = No user whom you may help was found.
+find-count = Users found: { $count }
+find-more = More accounts match. Type more, such as the first and the last name.
+find-untold = If the user is missing, type more, such as the first and the last name.
+find-unfinished = The directory took too long, so users may be missing. The beginning of a name is found more quickly.
+find-further = Also search inside names, departments and numbers
+fact-name = Name
+fact-department = Department
+fact-mail = Mail address
+own-address = Link to this page
 find = Find
 not-served = No user whom you may help has this name.
 several = More than one user has this name. Use DOMAIN\name or the user principal name.
@@ -506,9 +518,74 @@ events = Latest events
 events-none = None.
 events-earlier = Show earlier events
 events-table = Table
-event-when = When
 event-who = By
+event-when = When
 event-what = Event
+events-cut = Earlier events cannot be read now. Load the page again later.
+
+## What happened, in sentences. Each "to-" text completes the three texts that take $task
+
+who-user = A user
+who-operator = An operator
+who-administrator = An administrator
+who-program = A program
+who-service = The service
+who-visitor = A visitor
+did-reset = { $who } set a new password
+did-change = { $who } changed the password
+did-force-change = { $who } required a password change at the next logon
+did-unlock = { $who } unlocked the account
+did-enable = { $who } enabled the account
+did-save-questions = { $who } saved security questions
+did-enforce-update = { $who } required new security questions
+did-change-address = { $who } changed the private mail address
+did-run-workflow = { $who } ran a workflow
+to-reset = set a new password
+to-change = change the password
+to-force-change = require a password change
+to-unlock = unlock the account
+to-enable = enable the account
+to-save-questions = save security questions
+to-enforce-update = require new security questions
+to-change-address = change the private mail address
+to-run-workflow = run a workflow
+did-begin = { $who } began to { $task }
+did-fail = { $who } tried to { $task }, but it failed
+did-perhaps = { $who } tried to { $task }; the outcome is unknown
+attempt-right = { $who } gave a right answer, password or code
+attempt-right-at-desk = The caller gave { $who } a right answer or code
+attempt-wrong = Wrong answer, password or code
+attempt-wrong-used = Wrong answer, password or code: { $used } of { $all } attempts used
+attempt-wrong-left = Wrong answer, password or code: { $count ->
+    [one] 1 attempt left
+   *[other] { $count } attempts left
+}
+attempt-locks = Locked after too many attempts
+attempt-counted = An attempt was counted
+attempt-at-desk = { $what } (in a call with { $who })
+did-lift-lock = { $who } unlocked self-service
+did-assign-passcode = { $who } assigned a passcode
+did-use-passcode = { $who } used the passcode
+did-ask-for-code = { $who } asked for a code by mail
+did-use-code = { $who } used the code from a mail
+did-verify = { $who } verified the caller
+did-verify-another-way = { $who } verified the caller in another way
+did-see-answers = { $who } saw answers to security questions
+did-refuse-profile = The security questions were refused: they were replaced outside this service
+did-choose-notifications = { $who } chose notifications
+did-add-method = { $who } registered a method
+did-remove-method = { $who } removed a method
+did-use-method = A method was used
+did-get-response = { $who } got a response for an offline reset
+did-get-no-response = { $who } was refused a response for an offline reset
+did-send-mail = A mail was sent
+did-queue-mail = A mail was queued
+did-sign-in = { $who } signed in
+did-search = { $who } searched for users
+did-dry-run = { $who } tried a workflow without changing anything
+did-ask-service = An outside service was asked
+did-miss-service = An outside service gave no usable answer
+did-with-detail = { $what } ({ $detail })
 
 ## What a new realm begins with, as long as nobody says it otherwise
 

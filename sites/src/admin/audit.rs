@@ -1,5 +1,5 @@
-//! Lists the audit records of all users or of one, latest first. Details are decrypted if this node holds the realm
-//! key.
+//! Lists what happened in sentences, latest first: for all users or one, by period and by group of events. Details are
+//! decrypted if this node holds the realm key.
 //!
 //! A URL identifies a user by the prefix of their keyed hash that pages and logs show, never by name. So any record
 //! about a user leads to the others, even after the user has left the directory.
@@ -12,28 +12,41 @@ use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
+use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::LoginName;
-use passquorum_domain::ports::Vault;
-use passquorum_domain::state::audit::{Actor, AuditRecord, verify_chain};
+use passquorum_domain::ports::history::Entry;
+use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::webhook::EventGroup;
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::helpdesk::history::{Joiner, Names, Sentence, sentence};
 use passquorum_sites_engine::locale::Message;
 use passquorum_sites_engine::locale::audit_text;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::people::{self, Person};
 use passquorum_sites_engine::visitor::Form;
+use time::{Date, Month};
 
 const PART: &str = "/admin/audit";
-/// Records on a page.
+/// Rows on a page.
 const MOST: usize = 200;
+const GROUPS: [(EventGroup, &str); 6] = [
+    (EventGroup::Everything, "All events"),
+    (EventGroup::Accounts, "Passwords, accounts and profiles"),
+    (EventGroup::Lockouts, "Attempts and locks"),
+    (EventGroup::SignIns, "Sign-ins and searches"),
+    (EventGroup::Configuration, "Configuration"),
+    (EventGroup::Nodes, "Nodes, keys and backups"),
+];
 
 #[derive(Template)]
 #[template(path = "admin/audit.html")]
 struct AuditPage {
     page: Page,
     part: &'static str,
-    /// The user whose records are shown, if the list is filtered.
+    wanted: Wanted,
+    /// The name of the user whose records are shown, if it is known.
     whose: Option<String>,
     /// The first record at which the hash chain is broken.
     broken_at: Option<u64>,
@@ -47,45 +60,46 @@ struct AuditPage {
 struct Row {
     seq: u64,
     at: String,
+    sentence: Sentence,
     actor: String,
     /// The actor, if it was a person.
     by: Option<KeyedHash>,
-    event: String,
-    subjects: Vec<KeyedHash>,
+    /// The users whom it concerns, with their names where these are known.
+    subjects: Vec<(KeyedHash, Option<String>)>,
     detail: String,
 }
 
-fn row(vault: &dyn Vault, record: &AuditRecord) -> Row {
-    let opened = record.detail.as_ref().map(|sealed| vault.open(Purpose::AuditDetail, &[], sealed));
+fn row(flat: &FlatRecord<'_>, entry: &Entry, names: &Names) -> Row {
+    let by = Names::person(&entry.actor);
+    let sealed = flat.record.detail.as_ref().map(|_| "(sealed)".to_owned());
     Row {
-        seq: record.seq,
-        at: text::utc(record.at),
-        actor: audit_text::actor(&record.actor),
-        by: by(record),
-        event: audit_text::event(&record.event),
-        subjects: record.subjects().collect(),
-        detail: match opened {
-            None => String::new(),
-            Some(Ok(clear)) => String::from_utf8_lossy(&clear).into_owned(),
-            Some(Err(_)) => "(sealed)".to_owned(),
-        },
+        seq: entry.seq,
+        at: text::utc(entry.at),
+        sentence: sentence(entry, Some(flat), names, None),
+        actor: by.and_then(|by| names.get(by)).cloned().unwrap_or_else(|| audit_text::actor(&entry.actor)),
+        by,
+        subjects: flat.record.subjects().map(|person| (person, names.get(person).cloned())).collect(),
+        detail: entry.note.clone().or(sealed).unwrap_or_default(),
     }
 }
 
-fn by(record: &AuditRecord) -> Option<KeyedHash> {
-    match record.actor {
-        Actor::User(person) | Actor::Helpdesk(person) | Actor::Administrator(person) => Some(person),
-        Actor::Realm
-        | Actor::LocalOperator(_)
-        | Actor::ApiToken(_)
-        | Actor::JoinToken(_)
-        | Actor::Anonymous => None,
-    }
+/// The person in a record whose keyed hash has the prefix that pages show.
+fn person_in(record: &AuditRecord, prefix: u64) -> Option<KeyedHash> {
+    let mut people = record.subjects().chain(Names::person(&record.actor));
+    people.find(|person| person.0.starts_with(&prefix.to_be_bytes()))
 }
 
-/// The prefix of a keyed hash that pages show, as a number.
-fn shown(person: KeyedHash) -> Option<u64> {
-    person.0.first_chunk::<8>().copied().map(u64::from_be_bytes)
+/// Reads a day such as `2026-03-04`.
+fn day(text: &str) -> Option<Date> {
+    let (year, rest) = text.split_once('-')?;
+    let (month, day) = rest.split_once('-')?;
+    let month = Month::try_from(month.parse::<u8>().ok()?).ok()?;
+    Date::from_calendar_date(year.parse().ok()?, month, day.parse().ok()?).ok()
+}
+
+/// The first instant of a day in UTC.
+fn start_of(day: Date) -> Timestamp {
+    Timestamp(u64::try_from(day.midnight().assume_utc().unix_timestamp()).unwrap_or_default() * 1000)
 }
 
 /// The filter for the records.
@@ -95,47 +109,95 @@ struct Wanted {
     of: Option<u64>,
     /// Only records before this sequence number.
     before: Option<u64>,
+    /// The first and the last day.
+    from: Option<Date>,
+    to: Option<Date>,
+    group: Option<EventGroup>,
+    /// Whether a record that only began something gets a row too.
+    each: bool,
 }
 
 impl Wanted {
     fn read(query: &str) -> Result<Self, Failure> {
         let asked = Form::parse(query.as_bytes())?;
+        let given = |field: &str| asked.text(field).filter(|text| !text.is_empty());
         let number = |field: &str, radix: u32| {
-            let number = asked.text(field).map(|text| u64::from_str_radix(text, radix)).transpose();
+            let number = given(field).map(|text| u64::from_str_radix(text, radix)).transpose();
             number.map_err(|_| Failure::bad_input("This address names no user and no record."))
         };
-        Ok(Self { of: number("of", 16)?, before: number("before", 10)? })
+        let date = |field: &str| match given(field).map(day) {
+            Some(None) => Err(Failure::bad_input("Write a day as year, month and day, such as 2026-03-04.")),
+            date => Ok(date.flatten()),
+        };
+        let group =
+            match given("group").map(|name| EventGroup::ALL.into_iter().find(|one| one.name() == name)) {
+                Some(None) => return Err(Failure::bad_input("This address names no group of events.")),
+                group => group.flatten().filter(|group| *group != EventGroup::Everything),
+            };
+        let (of, before, each) = (number("of", 16)?, number("before", 10)?, given("each").is_some());
+        Ok(Self { of, before, from: date("from")?, to: date("to")?, group, each })
     }
 
     fn include(&self, record: &AuditRecord) -> bool {
-        let is_theirs = |of: u64| record.subjects().chain(by(record)).any(|one| shown(one) == Some(of));
-        self.before.is_none_or(|before| record.seq < before) && self.of.is_none_or(is_theirs)
+        self.before.is_none_or(|before| record.seq < before)
+            && self.of.is_none_or(|of| person_in(record, of).is_some())
+            && self.from.is_none_or(|from| start_of(from) <= record.at)
+            && self.to.and_then(Date::next_day).is_none_or(|next| record.at < start_of(next))
+            && self.group.is_none_or(|group| record.event.group() == group)
+    }
+
+    fn person(&self) -> Option<String> {
+        self.of.map(|of| format!("{of:016x}"))
+    }
+
+    /// The groups to choose from: name, label, and whether it is the chosen one.
+    fn groups(&self) -> Vec<(&'static str, &'static str, bool)> {
+        GROUPS.iter().map(|(group, label)| (group.name(), *label, self.group == Some(*group))).collect()
     }
 
     /// The URL of the page with the records before `seq`.
     fn earlier(&self, seq: u64) -> String {
-        let of = self.of.map(|of| format!("of={of:016x}&")).unwrap_or_default();
-        format!("{PART}?{of}before={seq}")
+        let filters = [
+            self.person().map(|of| format!("of={of}&")),
+            self.from.map(|from| format!("from={from}&")),
+            self.to.map(|to| format!("to={to}&")),
+            self.group.map(|group| format!("group={}&", group.name())),
+            self.each.then(|| "each=on&".to_owned()),
+        ];
+        format!("{PART}?{}before={seq}", filters.into_iter().flatten().collect::<String>())
     }
 }
 
-fn show(desk: &Desk, wanted: &Wanted, nobody: Option<(String, Message)>) -> Result<Response, PageError> {
-    let state = desk.app.ports.consensus.local();
-    let found = state.audit().rev().filter(|record| wanted.include(record));
-    let mut records: Vec<&AuditRecord> = found.take(MOST + 1).collect();
-    let has_earlier = records.len() > MOST;
-    records.truncate(MOST);
-    let rows = records.iter().map(|record| row(&*desk.app.ports.vault, record)).collect();
-    let earlier = records.last().filter(|_| has_earlier).map(|last| wanted.earlier(last.seq));
-    records.reverse();
+async fn show(desk: &Desk, wanted: Wanted, nobody: Option<(String, Message)>) -> Result<Response, PageError> {
+    let ports = &desk.app.ports;
+    let (state, mut joiner) = (ports.consensus.local(), Joiner::default());
+    // Records are joined before they are filtered, since a result may be on another page than its beginning.
+    let mut found: Vec<FlatRecord<'_>> = state
+        .audit()
+        .rev()
+        .map(|record| state.flat(record))
+        .filter(|flat| wanted.each || joiner.keeps(flat.event, flat.outcome, flat.record.subject))
+        .filter(|flat| wanted.include(flat.record))
+        .take(MOST + 1)
+        .collect();
+    // The check covers all records that the page spans, also those without a row, and overlaps with its neighbours.
+    let beyond = found.get(MOST).map(|flat| flat.record.seq);
+    let spanned = state.audit_after(beyond.unwrap_or(0).saturating_sub(1));
+    let broken_at =
+        verify_chain(spanned.take_while(|one| wanted.before.is_none_or(|last| one.seq <= last))).err();
+    found.truncate(MOST);
+    let entries: Vec<Entry> = found.iter().map(|flat| audit_text::entry(&*ports.vault, flat)).collect();
+    // The details beside them show names whatever the realm's setting is.
+    let names = Names::of(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
+    let person = found.first().zip(wanted.of).and_then(|(flat, of)| person_in(flat.record, of));
     let page = AuditPage {
         page: desk.page("Audit")?,
         part: PART,
-        whose: wanted.of.map(|of| format!("{of:016x}")),
-        // The records of one user have gaps, so their chain cannot be verified.
-        broken_at: if wanted.of.is_none() { verify_chain(records).err() } else { None },
-        rows,
-        earlier,
+        whose: person.and_then(|person| names.get(person)).cloned(),
+        broken_at,
+        rows: found.iter().zip(&entries).map(|(flat, entry)| row(flat, entry, &names)).collect(),
+        earlier: beyond.and(entries.last()).map(|last| wanted.earlier(last.seq)),
+        wanted,
         nobody,
     };
     let status = if page.nobody.is_none() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
@@ -143,7 +205,7 @@ fn show(desk: &Desk, wanted: &Wanted, nobody: Option<(String, Message)>) -> Resu
 }
 
 pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
-    show(&desk, &Wanted::read(uri.query().unwrap_or(""))?, None)
+    show(&desk, Wanted::read(uri.query().unwrap_or(""))?, None).await
 }
 
 /// Looks up a user by name and redirects to their records.
@@ -166,5 +228,5 @@ pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response,
         },
     };
     let name = name.chars().take(LoginName::MAX).collect();
-    show(&desk, &Wanted::default(), Some((name, why)))
+    show(&desk, Wanted::default(), Some((name, why))).await
 }

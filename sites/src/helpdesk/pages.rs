@@ -1,4 +1,4 @@
-//! The handlers of the Helpdesk site: each passes a form to the engine and draws the result.
+//! The handlers of a user's page on the Helpdesk site: each passes a form to the engine and draws the result.
 
 use super::desk::Desk;
 use crate::extract::Checked;
@@ -6,47 +6,31 @@ use crate::extract::computer::{Computer, OfflineFields};
 use crate::extract::cookies;
 use crate::page_error::{self, PageError};
 use crate::view::input_kind::InputKind;
-use crate::view::{Page, go, render, render_as, status_with};
+use crate::view::{Page, render_as, status_with};
 use askama::Template;
-use axum::extract::Path;
 use axum::response::Response;
-use http::{StatusCode, header};
+use http::header;
 use passquorum_domain::authentication::passcode::PasscodeText;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChange};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::helpdesk::by_method::Asking;
 use passquorum_sites_engine::helpdesk::caller::Caller;
 use passquorum_sites_engine::helpdesk::desk::Said;
+use passquorum_sites_engine::helpdesk::history::{self, UserHistory};
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
 use passquorum_sites_engine::helpdesk::workflow::{self, Offer};
-use passquorum_sites_engine::helpdesk::{another_way, bookmark, errand, first, passcode, reset, verify};
+use passquorum_sites_engine::helpdesk::{address, another_way, errand, first, passcode, reset, verify};
 use passquorum_sites_engine::locale::Key;
 use passquorum_sites_engine::people::methods::credentials::{self, Listed};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
 use std::sync::Arc;
 
-const START: &str = "/helpdesk/";
-
-#[derive(Template)]
-#[template(path = "helpdesk/start.html")]
-struct StartPage {
-    page: Page,
-    name: String,
-    problems: Problems,
-}
-
-impl StartPage {
-    fn new(desk: &Desk, name: &str, problems: Problems) -> Result<Self, Failure> {
-        let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("find-user"))?
-            .reloaded_from(START.to_owned());
-        Ok(Self { page, name: name.to_owned(), problems })
-    }
-}
+pub(super) const START: &str = "/helpdesk/";
 
 #[derive(Template)]
 #[template(path = "helpdesk/user.html")]
@@ -55,6 +39,8 @@ struct UserPage {
     said: Said,
     problems: Problems,
     user: PersonStatus,
+    address: Option<String>,
+    history: UserHistory,
     /// The workflows that the operator may run for the user.
     workflows: Vec<Offer>,
     /// The id of this page's forms. A repeated form does not make its change again.
@@ -121,33 +107,10 @@ fn described(page: &Page, listed: &Listed) -> String {
     if called == kind { kind } else { format!("{kind}: {called}") }
 }
 
-pub(super) async fn start(desk: Desk) -> Result<Response, PageError> {
-    render(&StartPage::new(&desk, "", Problems::default())?)
-}
-
-pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    match desk.search(&form).await? {
-        Ok(user) => person(&desk, user, Said::default()),
-        Err(message) => {
-            let mut problems = Problems::default();
-            problems.add("name", message);
-            let page = StartPage::new(&desk, form.text("name").unwrap_or(""), problems)?;
-            render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
-        }
-    }
-}
-
-pub(super) async fn find_again(desk: Desk, Path(sealed): Path<String>) -> Result<Response, PageError> {
-    match bookmark::open(&desk, &sealed).await? {
-        Some(user) => person(&desk, user, Said::default()),
-        None => Ok(go(START, None)),
-    }
-}
-
 pub(super) async fn verify(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let (user, mut said) = verify::verify(&desk, &form).await?;
-    let Some(Asking { form, run }) = said.asking.take() else { return person(&desk, user, said) };
-    let (back, problems) = (address(&desk, &user)?, said.problems);
+    let Some(Asking { form, run }) = said.asking.take() else { return person(&desk, user, said).await };
+    let (back, problems) = (reload_address(&desk, &user), said.problems);
     let page =
         Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("verify-title"))?.reloaded_from(back.clone());
     render_as(status_with(&problems), &MethodPage { page, problems, user, form, run, back })
@@ -155,14 +118,14 @@ pub(super) async fn verify(desk: Desk, Checked(form): Checked) -> Result<Respons
 
 pub(super) async fn show_answers(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let (user, said) = verify::show_answers(&desk, &form).await?;
-    person(&desk, user, said)
+    person(&desk, user, said).await
 }
 
 pub(super) async fn act(desk: Desk, form: Form, task: HelpdeskTask) -> Result<Response, PageError> {
     let (user, said) = errand::act(&desk, &form, task).await?;
     // After an error the operator need not ask the caller for the challenge again.
     let offline = Computer::in_form(&form).offline.filter(|_| !said.problems.is_empty());
-    person_with(&desk, user, said, offline.unwrap_or_default())
+    person_with(&desk, user, said, offline.unwrap_or_default(), history::LATEST).await
 }
 
 pub(super) async fn show_workflow(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
@@ -179,30 +142,35 @@ pub(super) async fn run_workflow(desk: Desk, Checked(form): Checked) -> Result<R
         Some(workflow) if !said.problems.is_empty() => {
             form_for(&desk, user, &workflow, Some(&form), said.problems).await
         }
-        _ => person(&desk, user, said),
+        _ => person(&desk, user, said).await,
     }
+}
+
+/// The address of a user's page. Nodes of the release before have no such page, so there is none until the upgrade is finished.
+pub(super) fn own_address(desk: &Desk, user: &UserRef) -> Option<String> {
+    let is_known = desk.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
+    is_known.then(|| format!("{START}user/{}", address::of(user)))
 }
 
 /// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
-fn address(desk: &Desk, user: &PersonStatus) -> Result<String, Failure> {
-    // Nodes of the release before have no page for a bookmark.
-    if desk.app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
-        return Ok(START.to_owned());
-    }
-    Ok(format!("{START}user/{}", bookmark::seal(desk, user)?))
+fn reload_address(desk: &Desk, user: &PersonStatus) -> String {
+    own_address(desk, &user.record.user).unwrap_or_else(|| START.to_owned())
 }
 
 /// Draws the page of a user with the result of the request.
-fn person(desk: &Desk, user: PersonStatus, said: Said) -> Result<Response, PageError> {
-    person_with(desk, user, said, OfflineFields::default())
+async fn person(desk: &Desk, user: PersonStatus, said: Said) -> Result<Response, PageError> {
+    person_with(desk, user, said, OfflineFields::default(), history::LATEST).await
 }
 
-fn person_with(
+/// The same with what the operator typed about a computer, and with this many events.
+pub(super) async fn person_with(
     desk: &Desk,
     user: PersonStatus,
     mut said: Said,
     offline: OfflineFields,
+    events: usize,
 ) -> Result<Response, PageError> {
+    let history = history::of_user(desk, &user, events).await;
     // The browser's history keeps the title, so it contains no name.
     let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("account"))?;
     let (problems, proof) = (std::mem::take(&mut said.problems), said.proof.take());
@@ -212,8 +180,10 @@ fn person_with(
     };
     let workflows = user.workflows().map(|workflow| Offer::new(workflow, &desk.texts)).collect();
     let once = fresh_uuid(&*desk.app.ports.entropy).to_string();
-    let page = page.reloaded_from(address(desk, &user)?);
-    let mut response = render_as(status, &UserPage { page, said, problems, user, workflows, once, offline })?;
+    let page = page.reloaded_from(reload_address(desk, &user));
+    let address = own_address(desk, &user.record.user);
+    let template = UserPage { page, said, problems, user, address, history, workflows, once, offline };
+    let mut response = render_as(status, &template)?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
     }
@@ -233,7 +203,7 @@ async fn form_for(
     let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, offer.name.clone())?;
     let status = status_with(&problems);
     let template = WorkflowPage {
-        page: page.reloaded_from(address(desk, &user)?),
+        page: page.reloaded_from(reload_address(desk, &user)),
         problems,
         user,
         offer,

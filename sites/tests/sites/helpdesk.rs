@@ -1,5 +1,8 @@
 //! The Helpdesk site: who gets in, who can be seen, and how a lock is lifted.
 
+mod history;
+mod search;
+
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
 use crate::fakes::{World, policy};
 use crate::staff::{location, look, sign_in};
@@ -81,7 +84,7 @@ async fn a_user_is_shown_with_where_they_stand() {
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let page = browser.submit("/helpdesk/find", &[("name", "alice@example.com")]).await;
     assert!(page.html.contains("<dd>Registered</dd>"), "{}", page.html);
-    assert!(page.html.contains("Disabled") && page.html.contains("Profile write started"));
+    assert!(page.html.contains("Disabled") && page.html.contains("Alice Ames saved security questions"));
 }
 
 #[tokio::test]
@@ -95,12 +98,16 @@ async fn the_latest_events_are_shown_and_the_earlier_ones_on_request() {
     }
     let mut browser = operator(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
-    assert!(!page.html.contains("Profile write started"), "{}", page.html);
+    assert!(!page.html.contains("Alice Ames saved security questions"), "{}", page.html);
     let asked = "action=\"/helpdesk/find#events\"";
     assert!(page.html.contains(asked) && page.html.contains("id=\"events\""), "{}", page.html);
     let name = page.hidden("name").unwrap();
     let page = browser.submit("/helpdesk/find", &[("name", name.as_str()), ("events", "all")]).await;
-    assert!(page.html.contains("Profile write started") && !page.html.contains(asked), "{}", page.html);
+    assert!(
+        page.html.contains("Alice Ames saved security questions") && !page.html.contains(asked),
+        "{}",
+        page.html
+    );
 }
 
 #[tokio::test]
@@ -169,23 +176,31 @@ async fn address_of(browser: &mut Browser, name: &str) -> String {
 }
 
 #[tokio::test]
-async fn the_address_of_a_page_shows_the_same_user_again_and_only_in_the_same_browser() {
+async fn the_address_of_a_page_has_no_name_and_shows_the_same_user_to_any_operator() {
     let world = World::raised();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
+    assert!(!alice.to_lowercase().contains("alice"), "{alice}");
     address_of(&mut browser, "bob").await;
     assert_eq!(browser.get(&alice).await.heading(), "Alice Ames");
-    assert_eq!(location(&look(&mut operator(&world).await, &alice).await), "/helpdesk/");
-    assert_eq!(location(&look(&mut browser, "/helpdesk/user/alice").await), "/helpdesk/");
+    let page = operator(&world).await.get(&format!("{alice}?lang=de")).await;
+    assert!(page.heading() == "Alice Ames" && page.html.contains("Nicht registriert"), "{}", page.html);
+    assert_eq!(location(&look(&mut Browser::new(world.node("n1")), &alice).await), "/helpdesk/sign-in");
 }
 
 #[tokio::test]
-async fn the_address_of_a_page_shows_nothing_once_no_policy_serves_the_user() {
+async fn the_address_of_a_user_who_is_not_served_answers_like_that_of_nobody() {
     let world = World::raised();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
+    let (olga, unknown) = (alice.replace("01", "03"), alice.replace("01", "77"));
+    let nobody = look(&mut browser, &unknown).await;
+    assert!(nobody.html.contains("This user does not exist, or you may not help"), "{}", nobody.html);
     world.consensus.configure(ConfigChange::RemovePolicy(policy().id));
-    assert_eq!(location(&look(&mut browser, &alice).await), "/helpdesk/");
+    for address in [&olga, &alice, &alice.replace("c0_", "c7_"), "/helpdesk/user/alice"] {
+        let page = look(&mut browser, address).await;
+        assert_eq!((page.status, &page.html), (StatusCode::NOT_FOUND, &nobody.html), "{address}");
+    }
 }
 
 #[tokio::test]

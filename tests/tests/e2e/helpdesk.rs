@@ -11,6 +11,7 @@ use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::seeded_password;
 use serde_json::{Value, json};
 
+const SEARCH: &str = "Name, mail, telephone or department";
 const NO_TICKET: &str = "Every call has a ticket, such as INC-4711.";
 
 /// What an operator fills in before anything is done.
@@ -75,7 +76,7 @@ async fn verify_by(world: &mut World, dead: &mut Option<u64>, how: Value) {
 
 async fn find_alice(browser: &Browser, site: &str) {
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
-    browser.fill("User name", "alice").await.unwrap();
+    browser.fill(SEARCH, "alice").await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
 }
@@ -106,8 +107,12 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.wait_for_text("Find a user").await.unwrap();
     let mut dead = None;
     next_death(&mut world, &mut dead).await;
-    browser.fill("User name", "alice").await.unwrap();
+    assert_eq!(browser.execute("return document.activeElement.id").await.unwrap(), "name");
+    browser.fill(SEARCH, "test").await.unwrap();
     browser.submit().await.unwrap();
+    browser.wait_for_text("Users found").await.unwrap();
+    look(&browser, "19-helpdesk-results").await;
+    browser.press("Alice Test").await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
     assert!(!browser.text().await.unwrap().contains("Unlock the account"));
     picture(&browser, "20-helpdesk-verify").await;
@@ -188,7 +193,14 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     assert!(text.contains("There was nothing to do."), "the account was not locked: {text}");
     let shown = browser.texts("code.passcode").await.unwrap();
     assert!(world.domain.bind_works("alice", &shown[0]).await.unwrap(), "what was shown binds");
+    assert!(text.contains("Hugo Test set a new password"), "{text}");
     picture(&browser, "26-helpdesk-workflow-done").await;
+    browser.press("العربية").await.unwrap();
+    browser.wait_for_text("البحث عن مستخدم").await.unwrap();
+    browser.fill("name", "alice").await.unwrap();
+    browser.submit().await.unwrap();
+    browser.wait_for_text("آخر الأحداث").await.unwrap();
+    look(&browser, "26-helpdesk-history-arabic").await;
 
     browser.stop().await.unwrap();
     balancer.stop().await.unwrap();

@@ -33,7 +33,7 @@ async fn add_app(browser: &Browser, site: &str, user: &str) -> String {
 
 async fn find(browser: &Browser, site: &str, user: &str) {
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
-    browser.fill("User name", user).await.unwrap();
+    browser.fill("Name, mail, telephone or department", user).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
 }

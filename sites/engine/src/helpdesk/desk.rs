@@ -2,7 +2,7 @@
 
 use super::by_method::Asking;
 use super::passcode::Given;
-use super::person_status::{ALL, LATEST, PersonStatus, Search, Wanted, look_up};
+use super::person_status::{PersonStatus, Search, Wanted, look_up};
 use super::workflow::Run;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -72,6 +72,7 @@ impl Said {
 }
 
 pub const NOT_SERVED: Key = Key("not-served");
+pub const NOT_THERE: Key = Key("not-there");
 const SEVERAL: Key = Key("several");
 
 impl Desk {
@@ -80,8 +81,7 @@ impl Desk {
         let Ok(name) = LoginName::parse(form.text("name").unwrap_or("")) else {
             return Ok(Err(text::NAME_INVALID));
         };
-        let records = if form.text("events") == Some("all") { ALL } else { LATEST };
-        Ok(match look_up(self, Wanted::Named(&name), records).await? {
+        Ok(match look_up(self, Wanted::Named(&name)).await? {
             Search::Served(user) => Ok(*user),
             Search::NotServed => Err(NOT_SERVED),
             Search::Several => Err(SEVERAL),
@@ -101,7 +101,7 @@ impl Desk {
             .await?
             .ok()
             .filter(same)
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(Key("not-there")))
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(NOT_THERE))
     }
 
     /// Looks the user up again after a task. If that fails, the operator still reads the result, beside the earlier status.
@@ -121,7 +121,7 @@ impl Desk {
         Ok(user)
     }
 
-    /// The note for the audit: the user, the operator and, if there was one, the program.
+    /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.
     pub fn note(&self, user: &PersonStatus) -> String {
         let note = format!("{}, by {}", user.name, self.staff.display_name);
         match self.visitor.origin().by_way_of {

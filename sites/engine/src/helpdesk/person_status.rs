@@ -3,6 +3,7 @@
 use super::by_method::{self, Offered};
 use super::caller::{self, Caller, Person as Asked};
 use super::desk::Desk;
+use super::history::LATEST;
 use crate::failure::Failure;
 use crate::locale::audit_text;
 use crate::locale::text;
@@ -10,7 +11,7 @@ use crate::locale::{Key, Message, Texts};
 use crate::people::methods::credentials::{self, Listed};
 use crate::people::passwords::UserRules;
 use crate::people::passwords::wording::Reader;
-use crate::people::sign_in;
+use crate::people::sign_in::{self, Member};
 use crate::people::{self, DirectoryMatch, DirectoryMatches, Person};
 use crate::profiles::profile_store::{self, Stored};
 use crate::profiles::user_methods;
@@ -20,8 +21,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
+use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::State;
-use passquorum_domain::state::apply::AUDIT_WINDOW;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
@@ -74,10 +75,8 @@ pub struct PersonStatus {
     pub credentials: Vec<Listed>,
     /// The rules for a new password. None if the operator may not set one.
     pub rules: Option<UserRules>,
-    /// The latest audit records about the user: time, actor, event.
+    /// The latest audit records about the user, for programs: time, actor, event.
     pub history: Vec<(Timestamp, String, String)>,
-    /// Whether the audit has earlier records.
-    pub has_earlier: bool,
     pub record: UserRecord,
 }
 
@@ -130,14 +129,8 @@ impl Registration {
     }
 }
 
-/// The number of audit records that the page shows at first.
-pub const LATEST: usize = 15;
-/// The number of records that the page shows on request: all that the audit keeps.
-pub const ALL: usize = AUDIT_WINDOW as usize;
-
-/// Looks a user up for an operator in the linearizable state, with this many audit records. A user whom the operator may not help looks
-/// like an unknown name.
-pub async fn look_up(desk: &Desk, wanted: Wanted<'_>, records: usize) -> Result<Search, Failure> {
+/// Looks a user up for an operator in the linearizable state. A user whom the operator may not help looks like an unknown name.
+pub async fn look_up(desk: &Desk, wanted: Wanted<'_>) -> Result<Search, Failure> {
     let ports = &desk.app.ports;
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -161,15 +154,28 @@ pub async fn look_up(desk: &Desk, wanted: Wanted<'_>, records: usize) -> Result<
     let Some((policy, matched)) = people::serving(config, &matches).await? else {
         return Ok(Search::NotServed);
     };
-    if !helps_all && !operator.is_in(&policy.helpdesk.groups).await? {
+    if !may_help(&operator, helps_all, policy).await? {
         return Ok(Search::NotServed);
     }
-    if operator.is_kept_out(&policy.helpdesk.denied).await? {
-        return Ok(Search::NotServed);
-    }
-    let status =
-        status_of(desk, &state, policy, (matched, &matches), (&operator.matches, helps_all), records).await?;
+    let status = status_of(desk, &state, policy, (matched, &matches), (&operator.matches, helps_all)).await?;
     Ok(Search::Served(Box::new(status)))
+}
+
+/// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
+pub(super) async fn may_help(
+    operator: &Member,
+    helps_all: bool,
+    policy: &ManagementPolicy,
+) -> Result<bool, DirectoryError> {
+    let is_named = helps_all || operator.is_in(&policy.helpdesk.groups).await?;
+    Ok(is_named && !operator.is_kept_out(&policy.helpdesk.denied).await?)
+}
+
+/// `ALIAS\account`.
+pub(super) fn logon_name(config: &RealmConfig, record: &UserRecord) -> String {
+    let connection = config.connection(record.user.connection);
+    let alias = connection.map_or("", |connection| connection.alias.as_str());
+    format!("{alias}\\{}", record.account)
 }
 
 async fn status_of(
@@ -178,7 +184,6 @@ async fn status_of(
     policy: &ManagementPolicy,
     (matched, matches): (&DirectoryMatch, &DirectoryMatches),
     (operator, helps_all): (&DirectoryMatches, bool),
-    records: usize,
 ) -> Result<PersonStatus, Failure> {
     let (ports, now) = (&desk.app.ports, desk.app.ports.now());
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -190,25 +195,18 @@ async fn status_of(
     let is_staff = sign_in::is_staff(config, matches).await?;
     let target = AttemptTarget::User(subject);
     let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
-    let logon_name = |record: &UserRecord| {
-        let connection = config.connection(record.user.connection);
-        let alias = connection.map_or("", |connection| connection.alias.as_str());
-        format!("{alias}\\{}", record.account)
-    };
-    let mut history: Vec<_> = state
+    let history = state
         .audit_of(subject)
-        .take(records + 1)
+        .take(LATEST)
         .map(|record| (record.at, audit_text::actor(&record.actor), audit_text::event(&record.event)))
         .collect();
-    let has_earlier = history.len() > records;
-    history.truncate(records);
     let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
     let asked = |stored: Stored| stored.profile().map(|profile| Asked { subject, guid, profile });
     let mut status = PersonStatus {
         config: Arc::clone(config),
         policy: policy.clone(),
         subject,
-        name: logon_name(record),
+        name: logon_name(config, record),
         guid: record.user.guid.to_string(),
         registration: Registration::of(policy, &stored, has_other_methods),
         may_be_outdated: matches!(
@@ -219,14 +217,13 @@ async fn status_of(
         failures: state.counter(target).map_or(0, |counter| counter.failures),
         passcode: state.passcode(subject, now).map(|passcode| passcode.until),
         is_staff,
-        operator: logon_name(&operator.first.record),
+        operator: logon_name(config, &operator.first.record),
         helps_all,
         caller: caller::caller(desk, policy, subject, is_staff, asked(stored))?,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
         rules: None,
         history,
-        has_earlier,
         record: (**record).clone(),
     };
     status.caller_methods = by_method::offered(desk, &status).await?;

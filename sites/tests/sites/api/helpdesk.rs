@@ -165,10 +165,10 @@ async fn a_program_is_told_what_the_page_of_the_person_says() {
         &person["policy"]["name"],
         &person["caller"]["questions"][0]["name"],
         &person["caller"]["questions"][0]["label"],
-        &person["events"][0]["what"],
     ] {
         assert!(page.html.contains(told.as_str().unwrap()), "{told} is not in {}", page.html);
     }
+    assert_eq!(person["events"][1]["what"], "Profile write started", "programs get each record");
 }
 
 #[tokio::test]

@@ -1,0 +1,32 @@
+//! The part of an address that identifies a user's page: the connection and the `objectGUID`. It holds no name, because browsers and
+//! proxies keep addresses. It gives no rights: each use is judged like a search.
+
+use super::desk::Desk;
+use super::person_status::{PersonStatus, Search, Wanted, look_up};
+use crate::failure::Failure;
+use passquorum_domain::directory::{ObjectGuid, UserRef};
+use passquorum_domain::types::ids::ConnectionId;
+use uuid::Uuid;
+
+pub fn of(user: &UserRef) -> String {
+    format!("{}_{}", user.connection.0, user.guid)
+}
+
+fn parse(text: &str) -> Option<UserRef> {
+    let (connection, guid) = text.split_once('_')?;
+    let (connection, guid) = (Uuid::try_parse(connection).ok()?, Uuid::try_parse(guid).ok()?);
+    Some(UserRef {
+        connection: ConnectionId(connection),
+        guid: ObjectGuid(guid.to_bytes_le()),
+        dc: String::new(),
+    })
+}
+
+/// Finds the user again. Returns none if there is no such user, or if the operator may not help the user now.
+pub async fn open(desk: &Desk, text: &str) -> Result<Option<PersonStatus>, Failure> {
+    let Some(user) = parse(text) else { return Ok(None) };
+    Ok(match look_up(desk, Wanted::Known(&user)).await? {
+        Search::Served(user) => Some(*user),
+        Search::NotServed | Search::Several => None,
+    })
+}

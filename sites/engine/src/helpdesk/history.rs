@@ -1,0 +1,119 @@
+//! What happened, in sentences with names: for a user's page at the helpdesk, and for the audit on the Admin site.
+//!
+//! Invariants: a sentence holds no part of a record's note but a name; a history store that fails or is slow fails no page.
+
+mod names;
+mod sentence;
+
+pub use names::Names;
+pub use sentence::{Sentence, sentence};
+
+use super::desk::Desk;
+use super::person_status::PersonStatus;
+use crate::locale::audit_text;
+use passquorum_domain::ports::history::{Entry, Selection};
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{AuditEvent, EventOutcome, FlatRecord};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+/// The rows that a user's page shows at first.
+pub const LATEST: usize = 15;
+/// The rows that it shows on request.
+pub const ALL: usize = 1000;
+/// How long a page waits for the history store.
+const PATIENCE: Duration = Duration::from_secs(2);
+/// The events whose result is a record of its own, besides attempts.
+const IN_TWO_RECORDS: [&str; 11] = [
+    "password.reset",
+    "password.change",
+    "password.expire",
+    "account.unlock",
+    "account.enable",
+    "profile.write",
+    "profile.outdate",
+    "profile.address",
+    "workflow.command",
+    "workflow.helpdesk",
+    "mail.send",
+];
+
+/// Leaves one record for each thing that happened. It must be given the records latest first.
+#[derive(Default)]
+pub struct Joiner(BTreeMap<(&'static str, Option<KeyedHash>), usize>);
+
+impl Joiner {
+    /// Whether the record gets a row. One that only began something gets none if its result has been seen.
+    pub fn keeps(&mut self, event: &str, outcome: EventOutcome, subject: Option<KeyedHash>) -> bool {
+        let event = match event {
+            // Each started task counts against its network address, and never gets a result.
+            "attempt.check" if subject.is_none() => return false,
+            "attempt.check" | "attempt.last" => Some("attempt"),
+            _ => IN_TWO_RECORDS.into_iter().find(|known| *known == event),
+        };
+        let Some(event) = event else { return true };
+        let results = self.0.entry((event, subject)).or_default();
+        let is_ended = outcome == EventOutcome::Begun && *results > 0;
+        *results = if outcome == EventOutcome::Begun { results.saturating_sub(1) } else { *results + 1 };
+        !is_ended
+    }
+}
+
+/// The history of one user, latest first.
+pub struct UserHistory {
+    pub rows: Vec<(Timestamp, Sentence)>,
+    pub has_earlier: bool,
+    /// Whether earlier events may be missing, because the history store did not answer.
+    pub is_cut: bool,
+}
+
+/// Up to `most` things that happened to a user: from the audit window, then from the history store.
+pub async fn of_user(desk: &Desk, user: &PersonStatus, most: usize) -> UserHistory {
+    let ports = &desk.app.ports;
+    let state = ports.consensus.local();
+    let mut joiner = Joiner::default();
+    let mut events: Vec<(Entry, Option<FlatRecord<'_>>)> = state
+        .audit_of(user.subject)
+        .map(|record| state.flat(record))
+        .filter(|flat| joiner.keeps(flat.event, flat.outcome, flat.record.subject))
+        .take(most + 1)
+        .map(|flat| (audit_text::entry(&*ports.vault, &flat), Some(flat)))
+        .collect();
+    let mut is_cut = false;
+    if events.len() <= most {
+        let stored = before_the_window(desk, &state, user.subject, most).await;
+        is_cut = stored.is_none() && state.audit().next().is_some_and(|first| first.seq > 1);
+        let stored = stored.into_iter().flatten();
+        let kept = stored.filter(|entry| joiner.keeps(&entry.event, entry.outcome, entry.subject));
+        events.extend(kept.map(|entry| (entry, None)));
+    }
+    let has_earlier = events.len() > most && most < ALL;
+    events.truncate(most);
+    let entries: Vec<&Entry> = events.iter().map(|(entry, _)| entry).collect();
+    let mut names = Names::of(ports, &state, &entries, ports.personal_data()).await;
+    // The heading of the page shows this name in any case.
+    names.set(user.subject, user.record.display_name.clone());
+    // A record has only the attempts that are left. The policy's threshold fits those since the last change.
+    let changed = state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));
+    let row = |(entry, flat): &(Entry, Option<FlatRecord<'_>>)| {
+        let threshold =
+            changed.is_none_or(|changed| changed.seq < entry.seq).then_some(user.policy.lockout.threshold);
+        (entry.at, sentence(entry, flat.as_ref(), &names, threshold))
+    };
+    UserHistory { rows: events.iter().map(row).collect(), has_earlier, is_cut }
+}
+
+/// The stored entries about a user that the window no longer has; none if the store does not answer.
+async fn before_the_window(desk: &Desk, state: &State, user: KeyedHash, most: usize) -> Option<Vec<Entry>> {
+    let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
+    let selection = Selection { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
+    // Most rows stand for two entries.
+    let read = desk.app.ports.history.read(&selection, None, 3 * (most + 1));
+    let stored = tokio::time::timeout(PATIENCE, read).await.ok()?.ok()?;
+    let in_window: BTreeSet<_> = state.audit_of(user).map(|record| record.hash).collect();
+    // The store also returns what the user did to others, which is not for this page.
+    let is_meant = |entry: &Entry| entry.subject == Some(user) && !in_window.contains(&entry.hash);
+    Some(stored.into_iter().map(|(_, entry)| entry).filter(is_meant).collect())
+}

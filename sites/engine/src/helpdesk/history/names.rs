@@ -1,0 +1,108 @@
+//! The names of the people in audit records, which have only keyed hashes. No directory is asked, so the names are there when it is down.
+
+use super::PATIENCE;
+use crate::locale::{Key, Message, audit_text};
+use crate::ports::Ports;
+use passquorum_domain::config::PersonalData;
+use passquorum_domain::ports::history::Entry;
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::types::ids::KeyedHash;
+use std::collections::{BTreeMap, BTreeSet};
+
+pub struct Names(BTreeMap<KeyedHash, String>);
+
+impl Names {
+    /// Finds names for the actors and subjects of these entries: an operator's display name in the notes of their tasks, or else the
+    /// logon name in the census, or else the name with which the person last proved who they are.
+    pub async fn of(ports: &Ports, state: &State, entries: &[&Entry], shown: PersonalData) -> Self {
+        let mut names = BTreeMap::new();
+        for (operator, name) in entries.iter().filter_map(|entry| operator_in(entry)) {
+            names.entry(operator).or_insert_with(|| shown.display_name(name).into_owned());
+        }
+        let mut unnamed = BTreeSet::new();
+        for entry in entries {
+            unnamed.extend(Self::person(&entry.actor).into_iter().chain(entry.subject));
+        }
+        unnamed.retain(|person| !names.contains_key(person));
+        let deadline = tokio::time::Instant::now() + PATIENCE;
+        for person in unnamed.clone() {
+            let Ok(Ok(counted)) = tokio::time::timeout_at(deadline, ports.history.user(person)).await else {
+                break;
+            };
+            if let Some(counted) = counted {
+                names.insert(person, shown.account(&counted.name).into_owned());
+                unnamed.remove(&person);
+            }
+        }
+        for record in state.audit().rev() {
+            let (Actor::User(person), AuditEvent::SignedIn(_) | AuditEvent::AttemptSucceeded) =
+                (&record.actor, &record.event)
+            else {
+                continue;
+            };
+            if unnamed.remove(person) {
+                let note = audit_text::entry(&*ports.vault, &state.flat(record)).note;
+                let name = note.as_deref().and_then(typed_in);
+                names.extend(name.map(|name| (*person, shown.account(&name).into_owned())));
+            }
+        }
+        Self(names)
+    }
+
+    pub(super) fn set(&mut self, person: KeyedHash, name: String) {
+        self.0.insert(person, name);
+    }
+
+    pub fn get(&self, person: KeyedHash) -> Option<&String> {
+        self.0.get(&person)
+    }
+
+    /// The actor, if it is a person.
+    pub fn person(actor: &Actor) -> Option<KeyedHash> {
+        match actor {
+            Actor::User(person) | Actor::Helpdesk(person) | Actor::Administrator(person) => Some(*person),
+            Actor::Realm
+            | Actor::LocalOperator(_)
+            | Actor::ApiToken(_)
+            | Actor::JoinToken(_)
+            | Actor::Anonymous => None,
+        }
+    }
+
+    /// The words for an actor at the beginning of a sentence.
+    pub(super) fn who(&self, actor: &Actor) -> Message {
+        let name = Self::person(actor).and_then(|person| self.get(person));
+        name.map_or_else(|| role(actor).into(), |name| name.clone().into())
+    }
+}
+
+/// The kind of an actor, in words.
+pub(super) fn role(actor: &Actor) -> Key {
+    match actor {
+        Actor::User(_) => Key("who-user"),
+        Actor::Helpdesk(_) => Key("who-operator"),
+        Actor::Administrator(_) | Actor::LocalOperator(_) => Key("who-administrator"),
+        Actor::ApiToken(_) | Actor::JoinToken(_) => Key("who-program"),
+        Actor::Realm => Key("who-service"),
+        Actor::Anonymous => Key("who-visitor"),
+    }
+}
+
+/// The operator of a task and their display name, from a note that begins as `Desk::note` writes it. A logon name has no comma, so
+/// nothing that somebody typed stands before the name.
+fn operator_in(entry: &Entry) -> Option<(KeyedHash, &str)> {
+    let Actor::Helpdesk(operator) = entry.actor else { return None };
+    entry.subject.filter(|subject| *subject != operator)?;
+    let (_, rest) = entry.note.as_deref()?.split_once(", by ")?;
+    let name = [": ", " by way of ", ", for the computer "]
+        .into_iter()
+        .try_fold(rest, |name, end| name.split(end).next())?;
+    Some((operator, name))
+}
+
+/// The name in a note such as `jdoe from 192.0.2.1`. The Self-Service site quotes it.
+fn typed_in(note: &str) -> Option<String> {
+    let (name, _) = note.split_once(" from ")?;
+    Some(name.trim_matches('"').replace("\\\\", "\\"))
+}

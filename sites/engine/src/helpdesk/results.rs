@@ -1,0 +1,171 @@
+//! The list of users who match a part of a name, mail address, telephone number or department.
+//!
+//! Invariants: the list has only users whom the operator may help; the slow search runs only if the quick one lists nobody, or on request;
+//! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
+
+use super::desk::Desk;
+use super::person_status::{logon_name, may_help};
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::people::sign_in::Member;
+use crate::people::{self, sign_in};
+use crate::ports::Ports;
+use futures::future::try_join_all;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{PersonQuery, UserRecord};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::{Candidate, DirectoryError, DirectoryReason};
+use passquorum_domain::state::audit::AuditEvent;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The most users in the list.
+const MOST: usize = 20;
+/// The most accounts that one search reads from a connection. Each costs a few requests, to find its policy.
+const MOST_CANDIDATES: u32 = 100;
+/// How many accounts are checked at the same time. Other requests need connections to the controller too.
+const AT_ONCE: usize = 4;
+
+pub struct Listed {
+    /// `ALIAS\account`.
+    pub name: String,
+    pub department: Option<String>,
+    pub record: UserRecord,
+}
+
+#[derive(Default)]
+pub struct Results {
+    pub users: Vec<Listed>,
+    /// Why a matching user may be missing.
+    pub gap: Option<Gap>,
+    /// Whether only the beginnings of names were searched.
+    pub was_quick: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Gap {
+    /// More accounts match than the list takes or the search checks.
+    More,
+    /// The directory did not finish in time.
+    Unfinished,
+    /// The operator may not learn whether more accounts match.
+    Untold,
+}
+
+impl Gap {
+    pub fn words(self) -> Key {
+        match self {
+            Self::More => Key("find-more"),
+            Self::Unfinished => Key("find-unfinished"),
+            Self::Untold => Key("find-untold"),
+        }
+    }
+}
+
+/// How far a search goes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Depth {
+    QuickFirst,
+    Full,
+}
+
+/// Lists the users who match what the operator typed. Returns none if the text is no search.
+pub async fn list(desk: &Desk, typed: &str, depth: Depth) -> Result<Option<Results>, Failure> {
+    let ports = &desk.app.ports;
+    let config = ports.current_config().await?;
+    let (connections, text) = match typed.trim().split_once('\\') {
+        Some((domain, text)) => (config.connections_called(domain), text),
+        None => (config.connections.iter().collect(), typed),
+    };
+    let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };
+    let Some(operator) = sign_in::in_use(ports, &config, &desk.staff).await? else {
+        return Ok(Some(Results::default()));
+    };
+    let note = format!("{:?}, by {}", text.trim(), desk.staff.display_name);
+    ports.record(desk.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let helps_all = operator.is_in(&config.helpdesk).await?;
+    let search = Search { ports, config: &config, connections, operator, helps_all };
+    let first = search.candidates(&quick).await?;
+    if depth == Depth::QuickFirst {
+        let results = search.among(first.clone()).await?;
+        if !results.users.is_empty() {
+            return Ok(Some(Results { was_quick: true, ..results }));
+        }
+    }
+    let began = ports.now();
+    let mut all = search.candidates(&slow).await?;
+    let is_late = ports.now().since(began) >= PersonQuery::SCAN_LIMIT;
+    if depth == Depth::Full {
+        // A scan that stops early may miss what the index has found.
+        all.extend(first);
+    }
+    let results = search.among(all).await?;
+    Ok(Some(if is_late { Results { gap: Some(Gap::Unfinished), ..results } } else { results }))
+}
+
+struct Search<'s> {
+    ports: &'s Ports,
+    config: &'s RealmConfig,
+    connections: Vec<&'s DomainConnection>,
+    operator: Member,
+    helps_all: bool,
+}
+
+impl<'s> Search<'s> {
+    /// The matching accounts of each connection.
+    async fn candidates(&self, query: &PersonQuery) -> Result<Vec<Vec<Candidate>>, DirectoryError> {
+        let mut asked = Vec::new();
+        for connection in &self.connections {
+            asked.push(async move {
+                let directory = self.ports.directories.open(connection.id).await?;
+                directory.search(query, &["department"], MOST_CANDIDATES).await
+            });
+        }
+        try_join_all(asked).await
+    }
+
+    /// The first users by name whom the operator may help.
+    async fn among(&self, found: Vec<Vec<Candidate>>) -> Result<Results, DirectoryError> {
+        let is_cut = found.iter().any(|candidates| candidates.len() >= MOST_CANDIDATES as usize);
+        let (mut candidates, mut seen) = (found.concat(), BTreeSet::new());
+        candidates.retain(|candidate| seen.insert(candidate.record.user.guid));
+        candidates.sort_by_cached_key(|candidate| candidate.record.display_name.to_lowercase());
+        let (mut users, mut allowed) = (Vec::new(), BTreeMap::new());
+        for some in candidates.chunks(AT_ONCE) {
+            let asked: Vec<_> = some.iter().map(|candidate| self.served(candidate)).collect();
+            for (policy, listed) in try_join_all(asked).await?.into_iter().flatten() {
+                let may = match allowed.get(&policy.id) {
+                    Some(may) => *may,
+                    None => may_help(&self.operator, self.helps_all, policy).await?,
+                };
+                allowed.insert(policy.id, may);
+                users.extend(may.then_some(listed));
+            }
+            if users.len() > MOST {
+                users.truncate(MOST);
+                return Ok(Results { users, gap: Some(Gap::More), was_quick: false });
+            }
+        }
+        let gap = if self.helps_all { is_cut.then_some(Gap::More) } else { Some(Gap::Untold) };
+        Ok(Results { users, gap, was_quick: false })
+    }
+
+    /// The policy that serves an account, and the account as that policy sees it.
+    async fn served(
+        &self,
+        candidate: &Candidate,
+    ) -> Result<Option<(&'s ManagementPolicy, Listed)>, DirectoryError> {
+        let Some(matches) = people::matches_of(self.ports, self.config, &candidate.record.user).await? else {
+            return Ok(None);
+        };
+        let serving = match people::serving(self.config, &matches).await {
+            // One account that is gone, or whose scope cannot be decided, must not hide the others.
+            Err(error) if error.reason == DirectoryReason::NotFound => None,
+            serving => serving?,
+        };
+        Ok(serving.map(|(policy, matched)| {
+            let (name, department) =
+                (logon_name(self.config, &matched.record), candidate.shown.first().cloned());
+            (policy, Listed { name, department, record: (*matched.record).clone() })
+        }))
+    }
+}

@@ -1,0 +1,89 @@
+//! The ways to a user's page on the Helpdesk site: the search with its list of results, and the page's own address.
+
+use super::desk::Desk;
+use super::pages::{START, own_address, person_with};
+use crate::extract::Checked;
+use crate::extract::computer::OfflineFields;
+use crate::page_error::PageError;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::state::audit::Site;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::helpdesk::desk::{NOT_THERE, Said};
+use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
+use passquorum_sites_engine::helpdesk::results::{self, Depth, Listed};
+use passquorum_sites_engine::helpdesk::{address, history};
+use passquorum_sites_engine::locale::Key;
+
+#[derive(Template)]
+#[template(path = "helpdesk/start.html")]
+struct StartPage {
+    page: Page,
+    name: String,
+    /// Why the page shows no user.
+    nobody: Option<Key>,
+    /// The users, each with the address of their page if there is one.
+    users: Vec<(Listed, Option<String>)>,
+    /// Why a matching user may be missing.
+    gap: Option<Key>,
+    /// Whether to offer the slow search.
+    was_quick: bool,
+}
+
+impl StartPage {
+    fn new(desk: &Desk, name: &str, nobody: Option<Key>) -> Result<Self, Failure> {
+        let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("find-user"))?
+            .reloaded_from(START.to_owned());
+        Ok(Self { page, name: name.to_owned(), nobody, users: Vec::new(), gap: None, was_quick: false })
+    }
+}
+
+pub(super) async fn start(desk: Desk) -> Result<Response, PageError> {
+    render_as(StatusCode::OK, &StartPage::new(&desk, "", None)?)
+}
+
+/// A whole logon name or mail address leads to the user. Anything else gives a list, also of one user: the operator chooses.
+pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let depth = if form.text("depth") == Some("full") { Depth::Full } else { Depth::QuickFirst };
+    if depth == Depth::QuickFirst
+        && let Ok(user) = desk.search(&form).await?
+    {
+        let events = if form.text("events") == Some("all") { history::ALL } else { history::LATEST };
+        return show(&desk, user, events).await;
+    }
+    let typed = form.text("name").unwrap_or("");
+    let Some(found) = results::list(&desk, typed, depth).await? else {
+        let page = StartPage::new(&desk, typed, Some(Key("find-invalid")))?;
+        return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    };
+    let (status, nobody) = if found.users.is_empty() {
+        (StatusCode::UNPROCESSABLE_ENTITY, Some(Key("find-nobody")))
+    } else {
+        (StatusCode::OK, None)
+    };
+    let with_address = |listed: Listed| {
+        let address = own_address(&desk, &listed.record.user);
+        (listed, address)
+    };
+    let page = StartPage {
+        users: found.users.into_iter().map(with_address).collect(),
+        gap: found.gap.map(results::Gap::words),
+        was_quick: found.was_quick,
+        ..StartPage::new(&desk, typed, nobody)?
+    };
+    render_as(status, &page)
+}
+
+pub(super) async fn open(desk: Desk, Path(user): Path<String>) -> Result<Response, PageError> {
+    match address::open(&desk, &user).await? {
+        Some(user) => show(&desk, user, history::LATEST).await,
+        None => render_as(StatusCode::NOT_FOUND, &StartPage::new(&desk, "", Some(NOT_THERE))?),
+    }
+}
+
+async fn show(desk: &Desk, user: PersonStatus, events: usize) -> Result<Response, PageError> {
+    person_with(desk, user, Said::default(), OfflineFields::default(), events).await
+}

@@ -1,0 +1,153 @@
+//! The history on a user's page: one sentence for each thing that happened, with names.
+
+#![expect(clippy::unwrap_used, reason = "a page without what it must have stops the test")]
+
+use super::{lock_out, operator};
+use crate::browser::{Browser, Page, register};
+use crate::fakes::{CONNECTION, Controller, World};
+use crate::helpdesk_tasks::{act, all, configure, named};
+use async_trait::async_trait;
+use passquorum_domain::config::PersonalData;
+use passquorum_domain::ports::history::{
+    CountedUser, Entry, History, HistoryError, Place, Registration, Selection,
+};
+use passquorum_domain::state::audit::{Actor, EventOutcome};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_sites::{Ports, SiteSettings, Sites};
+use passquorum_sites_engine::locale::audit_text;
+use passquorum_sites_engine::people;
+use std::sync::Arc;
+
+fn sentences(page: &Page) -> Vec<&str> {
+    let (_, history) = page.html.split_once("id=\"events\"").unwrap();
+    let spans = history.split_once("</section>").unwrap().0.split("<span").skip(1);
+    spans.map(|span| span.split_once('>').unwrap().1.split_once("</span>").unwrap().0).collect()
+}
+
+async fn alice(browser: &mut Browser) -> Page {
+    browser.submit("/helpdesk/find", &[("name", "alice")]).await
+}
+
+#[tokio::test]
+async fn each_thing_that_happened_is_one_sentence() {
+    let world = World::raised();
+    configure(&world, all());
+    lock_out(&world, "alice", "Alice-0ld-Secret").await;
+    let mut browser = operator(&world).await;
+    act(&mut browser, "/helpdesk/unlock", &named(&world, "alice", "1"), &[]).await;
+    world.directory.set_controller(Controller::Forbids);
+    act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
+    let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "3"), &[("how", "made")]).await;
+    let expected = [
+        "Hilda Help set a new password",
+        "Hilda Help tried to set a new password, but it failed",
+        "Hilda Help unlocked self-service",
+        "Locked after too many attempts",
+        "Wrong answer, password or code: 4 of 5 attempts used",
+        "Wrong answer, password or code: 3 of 5 attempts used",
+        "Wrong answer, password or code: 2 of 5 attempts used",
+        "Wrong answer, password or code: 1 of 5 attempts used",
+        "Alice Ames saved security questions",
+        "Alice Ames gave a right answer, password or code",
+    ];
+    assert_eq!(sentences(&page), expected);
+    assert!(page.html.contains("<code>PQ-DIRECTORY-REFUSED</code>"), "{}", page.html);
+
+    // The threshold of that time is not known after a change of the configuration.
+    crate::personal_data::show(&world, PersonalData::Hidden);
+    let page = alice(&mut browser).await;
+    assert_eq!(sentences(&page)[0], "H**** H*** set a new password");
+    assert_eq!(sentences(&page)[4], "Wrong answer, password or code: 1 attempt left");
+    assert!(!page.html.contains("Hilda"), "{}", page.html);
+
+    for (language, locked) in
+        [("de", "Nach zu vielen Versuchen gesperrt"), ("ar", "تم القفل بعد محاولات كثيرة")]
+    {
+        browser.get(&format!("/helpdesk/?lang={language}")).await;
+        let page = alice(&mut browser).await;
+        let said = sentences(&page);
+        assert_eq!((said.len(), said[3]), (expected.len(), locked));
+        assert!(said.iter().all(|one| !one.is_empty() && !one.contains("password")), "{said:?}");
+    }
+}
+
+/// A history store with these entries, whose census knows every user as `EXAMPLE\former`.
+struct Stored(Vec<Entry>);
+
+#[async_trait]
+impl History for Stored {
+    async fn read(
+        &self,
+        wanted: &Selection,
+        _: Option<Place>,
+        _: usize,
+    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+        let entries = self.0.iter().filter(|entry| entry.at < wanted.until);
+        Ok(entries.map(|entry| (Place(entry.seq), entry.clone())).collect())
+    }
+
+    async fn keep_users(&self, _: Vec<CountedUser>) -> Result<(), HistoryError> {
+        Ok(())
+    }
+
+    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+        Ok(Vec::new())
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+        Ok(Some(CountedUser {
+            subject,
+            connection: CONNECTION,
+            name: "EXAMPLE\\former".into(),
+            unit: None,
+            policy: None,
+            registration: Registration::Missing,
+            password_expires: None,
+            seen: Timestamp(0),
+        }))
+    }
+
+    async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError> {
+        Ok(None)
+    }
+}
+
+#[tokio::test]
+async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_other_users() {
+    let world = World::raised();
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let (ports, state) = (world.ports(), world.consensus.state());
+    let user = people::subject(&ports, world.directory.user("alice").record.user.guid).unwrap();
+    let mut entries: Vec<_> =
+        state.audit_of(user).map(|one| audit_text::entry(&*ports.vault, &state.flat(one))).collect();
+    let (model, other) = (entries[0].clone(), KeyedHash([9; 32]));
+    for (event, outcome, actor, subject) in [
+        ("account.enable", EventOutcome::Success, Actor::Helpdesk(user), other),
+        ("account.unlock", EventOutcome::Success, Actor::Helpdesk(other), user),
+        ("account.unlock", EventOutcome::Begun, Actor::Helpdesk(other), user),
+        ("password.change", EventOutcome::Begun, Actor::User(user), user),
+    ] {
+        let (event, subject, at) = (event.to_owned(), Some(subject), Timestamp(1000));
+        entries.push(Entry {
+            event,
+            outcome,
+            actor,
+            subject,
+            at,
+            note: None,
+            hash: [0; 32],
+            ..model.clone()
+        });
+    }
+    let mut browser = operator(&world).await;
+    let ports = Ports { history: Arc::new(Stored(entries)), ..ports };
+    browser.node = Sites::new(ports, SiteSettings::new("n2")).router();
+    let expected = [
+        "Alice Ames saved security questions",
+        "Alice Ames gave a right answer, password or code",
+        "EXAMPLE\\former unlocked the account",
+        "Alice Ames began to change the password",
+    ];
+    assert_eq!(sentences(&alice(&mut browser).await), expected);
+}

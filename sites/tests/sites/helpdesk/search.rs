@@ -1,0 +1,171 @@
+//! The search of the Helpdesk site: what it finds, what it costs, and what it keeps from an operator.
+
+#![expect(clippy::unwrap_used, reason = "a page without what it must have stops the test")]
+
+use super::operator;
+use crate::browser::{Browser, Page};
+use crate::fakes::{CONNECTION, World, policy};
+use crate::staff::sign_in;
+use http::StatusCode;
+use passquorum_domain::config::ConfigChange;
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
+use passquorum_domain::policy::scope::RoleScope;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::types::ids::PolicyId;
+use uuid::Uuid;
+
+const STAFF: &str = "CN=Staff,DC=example,DC=com";
+const MORE: &str = "More accounts match";
+
+fn dn(text: &str) -> DistinguishedName {
+    DistinguishedName::parse(text).unwrap()
+}
+
+/// Adds the user `uNUMBER`.
+fn add(world: &World, number: u8, name: &str, group: &str) {
+    let mut user = world.directory.user("bob");
+    user.record.user.guid = ObjectGuid([number; 16]);
+    (user.record.account, user.record.display_name) = (format!("u{number}"), name.to_owned());
+    (user.record.upn, user.groups) = (None, vec![dn(group)]);
+    world.directory.add(user);
+}
+
+async fn find(browser: &mut Browser, typed: &str) -> Page {
+    browser.submit("/helpdesk/find", &[("name", typed)]).await
+}
+
+/// The names in the list.
+fn listed(page: &Page) -> Vec<&str> {
+    let rows = page.html.split("<th scope=\"row\">").skip(1);
+    rows.map(|row| row.split_once("<bdi>").unwrap().1.split_once("</bdi>").unwrap().0).collect()
+}
+
+#[tokio::test]
+async fn any_part_of_a_name_mail_number_or_department_finds_a_user() {
+    let world = World::raised();
+    world.directory.edit("alice", |user| user.record.mail = Some("a.ames@post.example".into()));
+    for (attribute, value) in [("department", "R&D <Labs>"), ("mobile", "+49 (171) 555-0199")] {
+        world.directory.details.lock().unwrap().insert(("alice".into(), attribute.into()), value.into());
+    }
+    let mut browser = operator(&world).await;
+    assert!(browser.get("/helpdesk/").await.html.contains(" autofocus "));
+    for typed in ["Alice Ames", "ames, al", "LIC", "@post", "labs", "0171 5550199", "55 01", "EXAMPLE\\ali"] {
+        assert_eq!(listed(&find(&mut browser, typed).await), ["Alice Ames"], "{typed}");
+    }
+    for typed in ["alice burns", "al*", "OTHER\\ali", "0171 5550198", "a", ""] {
+        let page = find(&mut browser, typed).await;
+        assert_eq!((page.status, listed(&page).len()), (StatusCode::UNPROCESSABLE_ENTITY, 0), "{typed}");
+    }
+    let page = find(&mut browser, "ames").await;
+    for text in ["EXAMPLE\\alice", "R&#38;D &#60;Labs&#62;", "a.ames@post.example"] {
+        assert!(page.html.contains(text), "{text} is missing in {}", page.html);
+    }
+    let (_, link) = page.html.split_once("<th scope=\"row\"><a href=\"").unwrap();
+    assert_eq!(browser.get(link.split('"').next().unwrap()).await.heading(), "Alice Ames");
+    assert_eq!(find(&mut browser, "a.ames@post.example").await.heading(), "Alice Ames");
+}
+
+#[tokio::test]
+async fn the_list_has_forms_instead_of_links_until_the_upgrade_is_finished() {
+    let page = find(&mut operator(&World::new()).await, "ames").await;
+    assert!(page.html.contains("name=\"name\" value=\"EXAMPLE\\alice\""), "{}", page.html);
+    assert!(!page.html.contains("/helpdesk/user/"), "{}", page.html);
+}
+
+#[tokio::test]
+async fn the_slow_search_runs_on_request_and_says_when_it_did_not_finish() {
+    let world = World::raised();
+    add(&world, 10, "Zoe James", STAFF);
+    let mut browser = operator(&world).await;
+    assert_eq!(listed(&find(&mut browser, "ames").await), ["Alice Ames"]);
+    assert_eq!(*world.directory.scans.lock().unwrap(), 0);
+    let further = [("name", "ames"), ("depth", "full")];
+    let page = browser.submit("/helpdesk/find", &further).await;
+    assert_eq!(listed(&page), ["Alice Ames", "Zoe James"]);
+    assert!(!page.html.contains("took too long") && !page.html.contains(MORE), "{}", page.html);
+    *world.directory.slow_by.lock().unwrap() = Some(world.clock.clone());
+    assert!(browser.submit("/helpdesk/find", &further).await.html.contains("took too long"));
+}
+
+#[tokio::test]
+async fn the_list_is_bounded_and_says_when_there_are_more() {
+    let world = World::raised();
+    let mut browser = operator(&world).await;
+    for number in 10..30 {
+        add(&world, number, &format!("Sam Smith {number}"), STAFF);
+    }
+    let page = find(&mut browser, "smith").await;
+    assert_eq!((listed(&page).len(), page.html.contains(MORE)), (20, false));
+    add(&world, 30, "Ann Smith", STAFF);
+    let page = find(&mut browser, "smith").await;
+    assert_eq!((listed(&page).len(), listed(&page)[0], page.html.contains(MORE)), (20, "Ann Smith", true));
+    for number in 100..200 {
+        add(&world, number, "Joe Jones", "CN=Others,DC=example,DC=com");
+    }
+    add(&world, 200, "Zed Jones", STAFF);
+    let page = find(&mut browser, "jones").await;
+    assert_eq!((listed(&page).len(), page.html.contains(MORE)), (0, true), "only 100 accounts are checked");
+}
+
+#[tokio::test]
+async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
+    let world = World::raised();
+    let (branch, desk) = ("CN=Branch,DC=example,DC=com", "CN=Branch Desk,DC=example,DC=com");
+    let mut own = policy();
+    (own.id, own.name) = (PolicyId(Uuid::from_u128(0xb1)), "Branch".into());
+    own.scope[0].allowed_groups = vec![dn(branch)];
+    own.helpdesk.groups = vec![RoleScope { connection: CONNECTION, group: dn(desk) }];
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(own)));
+    world.directory.edit("olga", |user| user.groups = vec![dn(desk)]);
+    add(&world, 10, "Sam Smith", branch);
+    let mut olga = Browser::new(world.node("n1"));
+    sign_in(&mut olga, "helpdesk", "olga", "Olga-0ld-Secret").await;
+    olga.get("/helpdesk/").await;
+    let mut pages = async || {
+        let mut pages = Vec::new();
+        for typed in ["smith", "mit", "Sue", "u11", "u12"] {
+            let page = find(&mut olga, typed).await;
+            pages.push((page.status, page.html));
+        }
+        pages
+    };
+    let before = pages().await;
+    assert!(before[0].1.contains("Sam Smith") && before[1].1.contains("Sam Smith"), "{}", before[1].1);
+    for number in 11..150 {
+        add(
+            &world,
+            number,
+            "Sue Mitsmith Smith",
+            if number % 2 == 0 { STAFF } else { "CN=None,DC=example,DC=com" },
+        );
+    }
+    assert_eq!(pages().await, before);
+}
+
+#[tokio::test]
+async fn an_operator_who_is_denied_or_disabled_finds_nobody() {
+    let world = World::raised();
+    let mut browser = operator(&world).await;
+    let mut denying = policy();
+    denying.helpdesk.denied = crate::fakes::config().helpdesk;
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(denying)));
+    assert!(!find(&mut browser, "ames").await.html.contains("Alice"));
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy())));
+    assert_eq!(listed(&find(&mut browser, "ames").await), ["Alice Ames"]);
+    world.directory.edit("hilda", |user| user.record.status.disabled = true);
+    assert!(!find(&mut browser, "ames").await.html.contains("Alice"));
+}
+
+#[tokio::test]
+async fn a_search_is_in_the_audit_with_its_operator() {
+    let world = World::new();
+    find(&mut operator(&world).await, "ames").await;
+    let state = world.consensus.state();
+    let last = state.audit().next_back().unwrap();
+    assert!(last.event == AuditEvent::PeopleSearched && matches!(last.actor, Actor::Helpdesk(_)), "{last:?}");
+    let audit = crate::staff::administrator(&world).await.get("/admin/audit").await.html;
+    assert!(
+        audit.contains("hilda searched for users") && audit.contains("ames&#34;, by Hilda Help"),
+        "{audit}"
+    );
+}
