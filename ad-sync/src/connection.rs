@@ -8,6 +8,7 @@ pub(crate) mod filter;
 mod guard;
 pub(crate) mod names;
 mod paging;
+mod scan;
 pub(crate) mod tls;
 
 pub(crate) use entry::Entry;

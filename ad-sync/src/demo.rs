@@ -152,7 +152,7 @@ impl Directory for DemoDirectory {
     ) -> Result<Vec<Candidate>, DirectoryError> {
         let (query, shown, connection) = (query.clone(), shown.to_vec(), self.connection);
         self.run("search users", move |domain, now| {
-            let means = |user: &&User| query.means(&user.display_name, user.mail.as_deref());
+            let means = |user: &&User| query.matches(|attribute| user.value(attribute));
             let candidate = |user: &User| Candidate {
                 record: user.record(Self::reference(connection, user.guid()), &domain.rules, now),
                 shown: shown.iter().filter_map(|name| user.value(name)).map(str::to_owned).collect(),

@@ -82,7 +82,9 @@ impl Visit {
     /// A link to this page in another language. It is relative, so that no path from a visitor gets into a link.
     pub(crate) fn in_language(&self, language: &Language) -> String {
         // A helpdesk page that answers a POST cannot be loaded by GET.
-        let is_posted = self.path.starts_with("/helpdesk/") && self.path != "/helpdesk/sign-in";
+        let is_posted = self.path.starts_with("/helpdesk/")
+            && self.path != "/helpdesk/sign-in"
+            && !self.path.starts_with("/helpdesk/user/");
         let query = if is_posted { "/helpdesk/".to_owned() } else { self.tab.onto(self.computer.query()) };
         let mark = if !query.contains('?') { '?' } else { '&' };
         format!("{query}{mark}{LANGUAGE}={language}")

@@ -8,6 +8,7 @@ mod domain_controller;
 mod fake_controller;
 mod hostile;
 mod mirror;
+mod operator_search;
 mod people;
 mod points;
 mod relay;

@@ -52,6 +52,8 @@ async fn a_real_domain_controller_conforms() {
     conformance::verify(directory.as_ref(), &fixture(&layout)).await.unwrap();
 
     nothing_typed_is_filter_syntax(directory.as_ref()).await;
+    crate::operator_search::a_domain_controller_finds_by_department_and_number(&samba, directory.as_ref())
+        .await;
     a_foreign_value_is_never_overwritten(&samba, directory.as_ref()).await;
     an_account_expires_by_the_controllers_clock(&samba, directory.as_ref()).await;
     a_group_that_contains_the_primary_group_counts(&samba, directory.as_ref()).await;

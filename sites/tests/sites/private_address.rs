@@ -292,7 +292,7 @@ async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() 
     let opened = |event: &AuditEvent| matches!(event, AuditEvent::TicketOpened(_, kind) if *kind == TicketKind::WritePrivateAddress);
     assert_eq!(state.audit().filter(|record| opened(&record.event)).count(), 1);
     let audit = administrator(&world).await.get("/admin/audit").await;
-    assert!(audit.html.contains("Change of the private mail address"), "{}", audit.html);
+    assert!(audit.html.contains("changed the private mail address"), "{}", audit.html);
     assert!(!audit.html.contains("home.example"), "{}", audit.html);
 }
 

@@ -105,7 +105,7 @@ impl Inspector {
         self.look("helpdesk, find").await;
         for (name, page) in [("no-such-person", "helpdesk, nobody"), (person, "helpdesk, a person")] {
             self.browser.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
-            self.browser.fill("User name", name).await.unwrap();
+            self.browser.fill("Name, mail, telephone or department", name).await.unwrap();
             self.submit().await;
             self.look(page).await;
         }

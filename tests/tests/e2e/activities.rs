@@ -205,7 +205,7 @@ impl Walk<'_> {
     /// Has the operator assign a passcode, and returns it.
     async fn passcode(&self) -> String {
         self.operator.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
-        self.operator.fill("User name", self.person).await.unwrap();
+        self.operator.fill("Name, mail, telephone or department", self.person).await.unwrap();
         self.operator.submit().await.unwrap();
         self.operator.wait_for_text("Security questions").await.unwrap();
         self.operator.press("Assign a passcode").await.unwrap();

@@ -158,7 +158,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     desk.fill("Password", &seeded_password("hugo")).await.unwrap();
     desk.submit().await.unwrap();
     desk.wait_for_text("Find a user").await.unwrap();
-    desk.fill("User name", "alice").await.unwrap();
+    desk.fill("Name, mail, telephone or department", "alice").await.unwrap();
     desk.submit().await.unwrap();
     for (command, text) in
         [("revoke", "has revoked offline reset"), ("reinstate", "Response for the computer")]

@@ -106,7 +106,7 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     browser.fill("Password", &seeded_password("hugo")).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Find a user").await.unwrap();
-    browser.fill("User name", "alice").await.unwrap();
+    browser.fill("Name, mail, telephone or department", "alice").await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Not registered").await.unwrap();
     browser.press("Assign a passcode").await.unwrap();

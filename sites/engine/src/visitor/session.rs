@@ -86,8 +86,6 @@ pub enum SealedCookie {
     Found,
     /// An operator who is signed in through a program. Never a cookie.
     Operator,
-    /// The user in the address of a page of the Helpdesk site. Never a cookie.
-    Bookmark,
 }
 
 impl SealedCookie {
@@ -104,7 +102,6 @@ impl SealedCookie {
             Self::Typed => "__Host-pq-typed",
             Self::Found => "__Host-pq-found",
             Self::Operator => "__Host-pq-operator",
-            Self::Bookmark => "__Host-pq-bookmark",
         }
     }
 
@@ -114,7 +111,6 @@ impl SealedCookie {
             Self::Progress => PADDED,
             Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => 2_800,
             Self::SignIn => 2_200,
-            Self::Bookmark => 140,
             Self::Verified => 600,
             Self::Shown | Self::Asking | Self::Found => 1_100,
         }
