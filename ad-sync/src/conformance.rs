@@ -8,6 +8,7 @@ mod accounts;
 pub mod container;
 mod lists;
 mod names;
+mod objects;
 mod passwords;
 mod profiles;
 
@@ -76,6 +77,7 @@ pub async fn verify(directory: &dyn Directory, fixture: &Fixture) -> Result<(), 
     suite.names().await?;
     suite.groups().await?;
     suite.containers().await?;
+    suite.objects().await?;
     suite.lists().await?;
     suite.rules().await?;
     suite.profiles().await?;

@@ -27,7 +27,7 @@ use passquorum_domain::directory::{
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::{
-    Candidate, Clock, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing,
+    Candidate, Clock, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, ObjectQuery,
     PasswordCheck, ResetOptions, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
@@ -186,6 +186,19 @@ impl Directory for DemoDirectory {
                 belonging.add(container, domain.holds(container).then(|| user.dn.is_within(container)));
             }
             Ok(belonging)
+        })
+        .await
+    }
+
+    async fn objects(
+        &self,
+        query: &ObjectQuery,
+        most: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        let query = query.clone();
+        self.run("search groups and OUs", move |domain, _| {
+            let groups = domain.groups.iter().map(|group| &group.dn);
+            Ok(query.among(groups, domain.users.iter().map(|user| &user.dn), most))
         })
         .await
     }

@@ -12,7 +12,7 @@ use crate::rights::{self, Question};
 use crate::users::find::{self, Origin};
 use crate::users::list::List;
 use crate::users::profile::ProfileAttributes;
-use crate::users::{computers, password, password_rules, profile, scope};
+use crate::users::{computers, objects, password, password_rules, profile, scope};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::LdapsSettings;
@@ -24,8 +24,8 @@ use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
-    Candidate, ControllerCheck, Directory, DirectoryError, Found, Listing, PasswordCheck, PushReport,
-    ResetOptions, RightsAsked, RightsReport, UserPages,
+    Candidate, ControllerCheck, Directory, DirectoryError, Found, Listing, ObjectQuery, PasswordCheck,
+    PushReport, ResetOptions, RightsAsked, RightsReport, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::facts::Attribute;
@@ -196,6 +196,18 @@ impl Directory for Ldaps {
         self.pool
             .run("read groups", Prefer::This(&user.user.dc), |lease| async move {
                 scope::belonging(&lease.connection, user, groups, containers).await
+            })
+            .await
+    }
+
+    async fn objects(
+        &self,
+        query: &ObjectQuery,
+        most: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        self.pool
+            .run("search groups and OUs", Prefer::First, |lease| async move {
+                objects::search(&lease.connection, query, most).await
             })
             .await
     }

@@ -16,8 +16,8 @@ use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
     Candidate, ClusterStatus, ConnectionPoints, Consensus, Consistency, Container, ContainerError,
-    ControllerCheck, Directories, Directory, DirectoryError, Found, Listing, PasswordCheck, ProposeError,
-    PushReport, ReadError, ResetOptions, RightsAsked, RightsReport, UserPages,
+    ControllerCheck, Directories, Directory, DirectoryError, Found, Listing, ObjectQuery, PasswordCheck,
+    ProposeError, PushReport, ReadError, ResetOptions, RightsAsked, RightsReport, UserPages,
 };
 use passquorum_domain::state::State;
 use passquorum_domain::state::command::{Action, Command};
@@ -230,6 +230,14 @@ impl Directory for ObservedDirectory {
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError> {
         self.count("belonging", self.inner.belonging(user, groups, containers)).await
+    }
+
+    async fn objects(
+        &self,
+        query: &ObjectQuery,
+        most: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        self.count("search", self.inner.objects(query, most)).await
     }
 
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {

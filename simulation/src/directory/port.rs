@@ -14,7 +14,7 @@ use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::{
     Candidate, Directories, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing,
-    PasswordCheck, ResetOptions, UserPages,
+    ObjectQuery, PasswordCheck, ResetOptions, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -171,6 +171,18 @@ impl Directory for SimulatedDirectory {
                 belonging.add(container, domain.holds(container).then(|| user.dn.is_within(container)));
             }
             Ok(belonging)
+        })
+        .await
+    }
+
+    async fn objects(
+        &self,
+        query: &ObjectQuery,
+        most: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        let query = query.clone();
+        self.call("search groups and OUs", Kind::Reads, move |domain, _, _| {
+            Ok(query.among(domain.groups.keys(), domain.users.values().map(|user| &user.dn), most))
         })
         .await
     }

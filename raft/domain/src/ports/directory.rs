@@ -10,7 +10,7 @@ use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
 use crate::policy::scope::Belonging;
 use crate::policy::workflow::UserAttribute;
 use crate::ports::rights::{RightsAsked, RightsReport};
-use crate::ports::{ConnectionPoints, Container, ContainerError};
+use crate::ports::{ConnectionPoints, Container, ContainerError, ObjectQuery};
 use crate::types::error_code::ErrorCode;
 use crate::types::ids::ConnectionId;
 use async_trait::async_trait;
@@ -323,6 +323,11 @@ pub trait Directory: Send + Sync {
 
     /// Returns the names that match no object in this directory.
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError>;
+
+    /// Returns up to `most` matching groups or OUs of the whole domain. The default implementation knows none.
+    async fn objects(&self, _: &ObjectQuery, _most: u32) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        Ok(Vec::new())
+    }
 
     /// Tries a password by a bind as the user. A wrong one counts in the domain's own lockout.
     async fn check_password(

@@ -1,0 +1,35 @@
+//! Conformance rules for the search of groups and OUs.
+
+use super::{Suite, Violation, same, seen};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::{ObjectKind, ObjectQuery};
+
+fn own_name(dn: &DistinguishedName) -> &str {
+    dn.as_str().split(['=', ',']).nth(1).unwrap_or_default()
+}
+
+impl Suite<'_> {
+    pub(super) async fn objects(&self) -> Result<(), Violation> {
+        let ou = self.user(&self.fixture.ordinary).await?.dn.parent();
+        let ou = ou.ok_or(Violation { rule: "a user is in an OU", seen: String::new() })?;
+        let group = &self.fixture.outer_group;
+        for (object, kind, other) in
+            [(group, ObjectKind::Group, ObjectKind::Ou), (&ou, ObjectKind::Ou, ObjectKind::Group)]
+        {
+            let name = own_name(object);
+            let part: String = name.chars().skip(1).collect();
+            for (rule, kind, name, is_whole, expected) in [
+                ("a group or OU is found by its name in any case", kind, name.to_uppercase(), true, true),
+                ("a group or OU is found by a part of its name", kind, part.clone(), false, true),
+                ("a part is not the whole name", kind, part, true, false),
+                ("groups and OUs are searched apart", other, name.to_owned(), true, false),
+                ("a star in a name is only text", kind, format!("{name}*"), false, false),
+            ] {
+                let found =
+                    seen(rule, self.directory.objects(&ObjectQuery { kind, name, is_whole }, 50).await)?;
+                same(rule, &found.iter().any(|dn| dn.is_same(object)), &expected)?;
+            }
+        }
+        Ok(())
+    }
+}

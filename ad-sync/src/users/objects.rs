@@ -1,0 +1,19 @@
+//! Searches the domain for the groups and OUs by which administrators select users.
+
+use crate::connection::{Connection, filter};
+use crate::error::Fault;
+use ldap3::Scope;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::ObjectQuery;
+
+/// Searches the whole domain, since groups are often outside the search base of the users.
+pub(crate) async fn search(
+    connection: &Connection,
+    query: &ObjectQuery,
+    most: u32,
+) -> Result<Vec<DistinguishedName>, Fault> {
+    let (filter, most) = (filter::objects_like(query), i32::try_from(most).unwrap_or(i32::MAX));
+    let found =
+        connection.search(connection.domain(), Scope::Subtree, &filter, &["objectGUID"], most).await?;
+    Ok(found.iter().filter_map(|entry| DistinguishedName::parse(entry.dn()).ok()).collect())
+}

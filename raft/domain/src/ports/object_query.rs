@@ -1,0 +1,54 @@
+//! What the directory is asked when an administrator looks for a group or an OU.
+
+use crate::directory::DistinguishedName;
+use std::collections::BTreeSet;
+
+/// The kinds of object that select users.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ObjectKind {
+    Group,
+    /// An OU, or a container such as `CN=Users`.
+    Ou,
+}
+
+/// A search for groups or OUs by their own name, without case.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ObjectQuery {
+    pub kind: ObjectKind,
+    /// Plain text: no character is a wildcard.
+    pub name: String,
+    /// Whether the text is the whole name. Otherwise it may be any part of it.
+    pub is_whole: bool,
+}
+
+impl ObjectQuery {
+    /// Returns up to `most` matching objects, for directories that have no search of their own. Such a directory
+    /// passes its groups and its users. Its OUs are the parents of these.
+    #[must_use]
+    pub fn among<'a>(
+        &self,
+        groups: impl IntoIterator<Item = &'a DistinguishedName>,
+        users: impl IntoIterator<Item = &'a DistinguishedName>,
+        most: u32,
+    ) -> Vec<DistinguishedName> {
+        let objects: BTreeSet<DistinguishedName> = match self.kind {
+            ObjectKind::Group => groups.into_iter().cloned().collect(),
+            ObjectKind::Ou => {
+                let above =
+                    |dn: &DistinguishedName| std::iter::successors(dn.parent(), DistinguishedName::parent);
+                groups.into_iter().chain(users).flat_map(above).collect()
+            }
+        };
+        objects.into_iter().filter(|dn| self.means(dn)).take(most as usize).collect()
+    }
+
+    fn means(&self, dn: &DistinguishedName) -> bool {
+        let parent = dn.parent();
+        let first =
+            parent.and_then(|parent| dn.as_str().strip_suffix(parent.as_str())).unwrap_or(dn.as_str());
+        let (first, wanted) = (first.trim_end_matches([',', ' ']).to_lowercase(), self.name.to_lowercase());
+        first.split_once('=').is_some_and(|(kind, own)| {
+            kind != "dc" && if self.is_whole { own == wanted } else { own.contains(&wanted) }
+        })
+    }
+}
