@@ -1,9 +1,9 @@
 //! The Admin site: shows the state of the cluster and edits the realm's configuration.
 //!
-//! Invariants: every edit names the revision that it is based on. An edit of an older revision is refused, and both
-//! versions are shown side by side. All problems are shown at once, each beside its field. The passwords of access
-//! accounts can be entered but never read. The site must not know Raft or LDAP, and knows of sessions only who is
-//! signed in.
+//! Invariants: every edit names the revision that it is based on. An edit of an older revision is merged with the later
+//! ones. If they changed the same field, it is refused and both versions are shown side by side. All problems are shown
+//! at once, each beside its field. The passwords of access accounts can be entered but never read. The site must not
+//! know Raft or LDAP, and knows of sessions only who is signed in.
 
 mod audit;
 pub(crate) mod bundles;
@@ -14,6 +14,7 @@ mod connections;
 mod described;
 mod designer;
 mod directory;
+mod duration;
 mod edit;
 mod enforcement_form;
 mod factor_trial;
@@ -29,8 +30,10 @@ mod inputs;
 mod instances;
 mod leavers_form;
 mod looks;
+mod lookup;
 mod mail;
 mod mail_texts;
+mod manual;
 mod password_form;
 mod passwords;
 mod persons;
@@ -63,29 +66,29 @@ use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::app::App;
 
-/// The path and label of each entry in the navigation.
-const NAVIGATION: [(&str, &str); 16] = [
-    ("/admin/", "Cluster"),
-    ("/admin/instances", "Realm Instances"),
-    ("/admin/policies", "Policies"),
-    (passwords::PART, "Passwords"),
-    ("/admin/scripts", "Scripts"),
-    ("/admin/connections", "Domains"),
-    ("/admin/directory", "Legacy clients"),
-    ("/admin/roles", "Roles"),
-    (factors::PART, "Factors"),
-    ("/admin/general", "General"),
-    ("/admin/mail", "Mail"),
-    ("/admin/webhooks", "Webhooks"),
-    (tokens::PART, "Tokens"),
-    ("/admin/tasks", "Tasks"),
-    ("/admin/history", "History"),
-    ("/admin/audit", "Audit"),
+/// The group, path and label of each entry in the navigation.
+const NAVIGATION: &[(&str, &str, &str)] = &[
+    ("Overview", "/admin/", "Cluster"),
+    ("Overview", "/admin/tasks", "Tasks"),
+    ("Overview", "/admin/history", "History"),
+    ("Overview", "/admin/audit", "Audit"),
+    ("Self-service", "/admin/policies", "Policies"),
+    ("Self-service", passwords::PART, "Passwords"),
+    ("Self-service", factors::PART, "Factors"),
+    ("Self-service", "/admin/scripts", "Scripts"),
+    ("Connections", "/admin/connections", "Domains"),
+    ("Connections", "/admin/mail", "Mail"),
+    ("Connections", "/admin/webhooks", "Webhooks"),
+    ("Connections", "/admin/directory", "Legacy clients"),
+    ("Realm", "/admin/general", "General"),
+    ("Realm", "/admin/roles", "Roles"),
+    ("Realm", tokens::PART, "Tokens"),
+    ("Realm", "/admin/instances", "Realm Instances"),
 ];
 
 /// The pages of the site.
 static MAP: SiteMap = SiteMap {
-    parts: &NAVIGATION,
+    parts: NAVIGATION,
     is_open: |method, address, rights| staff::is_open(ROUTES, method, address, rights),
 };
 
@@ -247,6 +250,10 @@ pub const ROUTES: &[Route] = &[
     Route::post("/admin/history/{id}/undo", || routing::post(history::undo))
         .takes(Permission::TakeBack)
         .fresh(),
+    Route::get("/admin/manual", || routing::get(manual::page)).takes(Permission::Enter),
+    Route::post("/admin/lookup", || routing::post(lookup::suggest)).takes(Permission::Administer),
+    Route::post("/admin/policies/{id}/lookup", || routing::post(lookup::suggest))
+        .takes(Permission::EditPolicy),
     Route::get("/admin/search", || routing::get(search::page)).takes(Permission::SeePolicies),
     Route::get("/admin/audit", || routing::get(audit::page)).takes(Permission::SeeAudit),
     // A POST, so that no user name appears in a URL.

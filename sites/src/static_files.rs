@@ -6,7 +6,7 @@ use axum::routing::get;
 use http::header;
 use passquorum_sites_engine::ports::app::App;
 
-const FILES: [(&str, &str, &[u8]); 13] = [
+const FILES: [(&str, &str, &[u8]); 16] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
     ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
     ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
@@ -26,6 +26,9 @@ const FILES: [(&str, &str, &[u8]); 13] = [
     ("/static/factors.js", "text/javascript; charset=utf-8", include_bytes!("../static/factors.js")),
     ("/static/admin.css", "text/css; charset=utf-8", include_bytes!("../static/admin.css")),
     ("/static/admin.js", "text/javascript; charset=utf-8", include_bytes!("../static/admin.js")),
+    ("/static/forms.js", "text/javascript; charset=utf-8", include_bytes!("../static/forms.js")),
+    ("/static/lists.js", "text/javascript; charset=utf-8", include_bytes!("../static/lists.js")),
+    ("/static/lookup.js", "text/javascript; charset=utf-8", include_bytes!("../static/lookup.js")),
     ("/static/designer.js", "text/javascript; charset=utf-8", include_bytes!("../static/designer.js")),
     ("/static/logo.svg", "image/svg+xml", include_bytes!("../static/logo.svg")),
 ];

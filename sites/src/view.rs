@@ -55,8 +55,8 @@ pub(crate) struct Page {
 
 /// The pages of a site, and which of them a signed-in user may open.
 pub(crate) struct SiteMap {
-    /// The path and label of each entry in the navigation.
-    pub(crate) parts: &'static [(&'static str, &'static str)],
+    /// The group, path and label of each entry in the navigation.
+    pub(crate) parts: &'static [(&'static str, &'static str, &'static str)],
     /// Whether a user with these rights may request a URL of the site.
     pub(crate) is_open: fn(&Method, &str, &Rights) -> bool,
 }
@@ -155,10 +155,17 @@ impl Page {
         Self { address: Some(address), ..self }
     }
 
-    /// The parts of the Admin site that its reader may see.
-    pub(crate) fn parts(&self) -> Vec<(&'static str, &'static str)> {
+    /// The parts of the Admin site that its reader may see: each group with its paths and labels.
+    pub(crate) fn parts(&self) -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
         let parts = self.map.into_iter().flat_map(|map| map.parts).copied();
-        parts.filter(|(address, _)| self.opens(address)).collect()
+        let mut groups: Vec<(&str, Vec<_>)> = Vec::new();
+        for (group, path, label) in parts.filter(|(_, path, _)| self.opens(path)) {
+            match groups.iter_mut().find(|(known, _)| *known == group) {
+                Some((_, entries)) => entries.push((path, label)),
+                None => groups.push((group, vec![(path, label)])),
+            }
+        }
+        groups
     }
 
     /// Whether the user may open a URL of the Admin site.

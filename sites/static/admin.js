@@ -1,6 +1,8 @@
 // Refreshes the cluster page with a fragment from the server, unless the keyboard focus is inside that fragment.
 // Without scripts the page reloads itself.
 
+import { labelCells } from "/static/lists.js";
+
 const PAUSE = 2000;
 
 async function refresh(region) {
@@ -13,6 +15,7 @@ async function refresh(region) {
     if (answer.ok && !region.contains(document.activeElement)) {
       const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
       region.replaceChildren(...fresh.body.children);
+      labelCells(region);
     }
     region.classList.toggle("stale", !answer.ok);
   } catch {

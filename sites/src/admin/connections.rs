@@ -188,7 +188,7 @@ pub(super) async fn save(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let present = config.connection(id);
     let mut fields = confirm::opened(&desk, form);
     let connection = read(&desk.app.ports, &mut fields, id, present)?;
@@ -200,7 +200,7 @@ pub(super) async fn save(
     // A form with invalid values is refused anyway, so it needs no copy.
     let copied_for = if fields.is_readable() { ticked.as_slice() } else { &[] };
     let (change, left) = change(&desk, &config, connection, copied_for).await?;
-    let mut edit = Edit::new(&mut fields, change)?;
+    let mut edit = Edit::new(&mut fields, change)?.merging();
     edit.problems.extend(left);
     editor(&config, id).save(&desk, &fields, edit, located).await
 }

@@ -1,5 +1,6 @@
 //! Builds and reads the inputs of settings, using only their descriptions.
 
+use super::duration;
 use super::fields::Fields;
 use super::inputs::{Control, Input};
 use passquorum_domain::types::time::Span;
@@ -26,6 +27,7 @@ pub(super) fn own(at: &str, setting: &Setting, control: Control) -> Input {
         (Control::File { .. }, _) => "Choose no file to keep the current one.",
         (_, Entry::Lines) => "One per line.",
         (_, Entry::NumberOrNone) => "Leave empty for no limit.",
+        (_, Entry::Seconds) => "In s, min, hours or days.",
         _ => "",
     };
     Input::new(name(at, setting.field), setting.label, setting.hint, control).saying(how)
@@ -39,12 +41,7 @@ fn inputs_of(at: &str, setting: &Setting, value: Option<&Value>) -> Vec<Input> {
         Entry::Lines | Entry::Block => Control::Lines(text()),
         Entry::Paragraphs => Control::Text(text()),
         Entry::Number | Entry::NumberOrNone => Control::Number(text()),
-        Entry::Seconds => {
-            let seconds = whole_seconds(value);
-            let mut input = own(at, setting, Control::Number(seconds.to_string()));
-            input.label.push_str(" (seconds)");
-            return vec![input.saying(&in_words(seconds))];
-        }
+        Entry::Seconds => Control::Line(duration::shown(whole_seconds(value))),
         Entry::Check => Control::Check(value.and_then(Value::as_bool).unwrap_or_default()),
         Entry::Choice(options) => {
             let first = options.first().map(|first| first.value);
@@ -72,16 +69,6 @@ fn shown(value: &Value) -> String {
         Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join("\n"),
         other => other.to_string(),
     }
-}
-
-/// Expresses seconds in the largest unit that divides them evenly.
-fn in_words(seconds: u64) -> String {
-    let units = [(86_400, "day"), (3600, "hour"), (60, "minute")];
-    let whole = units.iter().find(|(unit, _)| seconds > 0 && seconds.is_multiple_of(*unit));
-    whole.map_or_else(String::new, |(unit, name)| match seconds / unit {
-        1 => format!("{seconds} is 1 {name}."),
-        count => format!("{seconds} is {count} {name}s."),
-    })
 }
 
 fn whole_seconds(value: Option<&Value>) -> u64 {

@@ -60,7 +60,10 @@ struct DesignerPage {
     kind: &'static str,
     /// The URL at which users start the workflow, if it is a custom one.
     address: Option<String>,
-    about: Vec<Input>,
+    /// The settings of the workflow as a whole.
+    section: Section,
+    /// Whether the draft differs from the saved workflow.
+    is_unsaved: bool,
     tester: Vec<Input>,
     offers: Vec<(&'static str, Vec<Kind>)>,
     /// Custom activities of other workflows.
@@ -217,7 +220,9 @@ fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Resu
         path: subject.path(),
         kind: kind_label(draft.kind),
         address: (draft.kind == WorkflowKind::Custom).then(|| format!("/self-service/start/{}", draft.id)),
-        about,
+        section: Section::new("", "", about)
+            .with_rare(|input| !["name", "description", "enabled"].contains(&input.name.as_str())),
+        is_unsaved: *draft != subject.workflow,
         tester,
         offers: offers(),
         copies: elsewhere.offers(origins),
@@ -337,7 +342,7 @@ pub(super) async fn press(
     let mut fields = Fields::new(form);
     let mut draft = draft::read(&mut fields, &subject.workflow);
     let (after, place) = subject.with(&draft.workflow);
-    let mut edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?;
+    let mut edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?.merging();
     let revision = edit.base;
     if !edit.problems.is_empty() && press != Press::Save {
         let status = StatusCode::UNPROCESSABLE_ENTITY;

@@ -29,8 +29,11 @@ use passquorum_sites_engine::people::permission::Rights;
 use passquorum_sites_engine::people::sign_in;
 use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::profiles::former_profiles;
+use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::Staff;
 use std::sync::Arc;
+
+const MERGED: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
 
 /// The administrator and their request. Every handler behind the guard takes one.
 pub(super) struct Desk {
@@ -112,6 +115,16 @@ impl Desk {
         self.app.ports.current_config().await
     }
 
+    /// The configuration that a form was built from, or the present one if that is no longer kept. Inputs are named by
+    /// their places in its lists.
+    pub(super) async fn seen(&self, form: &Form) -> Result<Arc<RealmConfig>, Failure> {
+        let state = self.app.ports.current().await?;
+        let base = form.text("revision").and_then(|number| number.parse().ok()).map(Revision);
+        let kept = base.filter(|base| state.config().is_some_and(|present| present.revision != *base));
+        let kept = kept.and_then(|base| state.revision(base)).map(|kept| &kept.config);
+        Ok(Arc::clone(kept.or(state.config()).ok_or(Rejection::NoRealm)?))
+    }
+
     /// Proposes an edit if it is confirmed. `note` describes it in the audit.
     pub(super) async fn propose(&self, edit: &Edit, note: &str) -> Result<Verdict, Failure> {
         if edit.step == Step::Back {
@@ -125,7 +138,11 @@ impl Desk {
             source: if edit.is_kept { Source::Earlier } else { Source::New },
             ..editing::Edit::new(edit.base, edit.change.clone(), Passwords::SealedHere)
         };
-        let draft = match Draft::of(ports, wanted).await {
+        let drafted = async {
+            let wanted = if edit.merges { editing::merged(ports, wanted).await? } else { wanted };
+            Draft::of(ports, wanted).await
+        };
+        let draft = match drafted.await {
             Ok(draft) => draft,
             Err(refusal) => return refused(refusal),
         };
@@ -137,10 +154,15 @@ impl Desk {
             Ok(judged) => judged,
             Err(refusal) => return refused(refusal),
         };
-        if edit.step != Step::Confirmed {
+        let is_merged = judged.present.revision != edit.base;
+        // A confirmation that is sent twice must not make an empty revision.
+        if edit.step != Step::Confirmed
+            || (is_merged && differences(&judged.present, &judged.next).is_empty())
+        {
             let mut outlook = self.outlook(&judged.present, &judged.next).await?;
             outlook.warnings.extend(judged.key_left_out());
-            return Ok(Verdict::Unconfirmed(Outlook { notes: edit.notes.clone(), ..outlook }));
+            let notes = edit.notes.iter().cloned().chain(is_merged.then(|| MERGED.to_owned())).collect();
+            return Ok(Verdict::Unconfirmed(Outlook { notes, ..outlook }));
         }
         let note = format!("{note}, by {}", self.staff.display_name);
         judged
@@ -178,16 +200,23 @@ pub(super) struct Edit {
     pub(super) is_kept: bool,
     /// What the administrator has asked to know before confirming.
     pub(super) notes: Vec<String>,
+    /// Whether it may be saved on top of later revisions that changed other fields.
+    pub(super) merges: bool,
 }
 
 impl Edit {
+    /// Lets the edit merge with later revisions. A form with numbered sections must be read with [`Desk::seen`].
+    pub(super) fn merging(self) -> Self {
+        Self { merges: true, ..self }
+    }
+
     /// Creates an edit from a form. Call it after all fields are read, since it takes their problems.
     pub(super) fn new(fields: &mut Fields, change: ConfigChange) -> Result<Self, Failure> {
         let base = fields.raw("revision").parse().map(Revision);
         let base =
             base.map_err(|_| Failure::bad_input("The form does not say which revision it is based on."))?;
         let (problems, step) = (fields.take_problems(), Step::of(fields));
-        Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new() })
+        Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new(), merges: false })
     }
 }
 
@@ -227,6 +256,8 @@ pub(super) enum Notice {
     None,
     /// An edit was saved as this revision.
     Saved(Revision),
+    /// The administrator returned to a form without saving it.
+    Unsaved,
     /// The action succeeded.
     Good(String),
     /// The action failed.
@@ -262,6 +293,8 @@ struct EditPage {
     editor: Editor,
     /// Whether the administrator may submit the form.
     may_save: bool,
+    /// Whether the form shows typed values that are not saved.
+    is_unsaved: bool,
     revision: Revision,
     notice: Notice,
     /// Problems with the ids of their inputs, where there is one.
@@ -319,7 +352,7 @@ impl Editor {
                 let where_to = (self.part, self.action.as_str());
                 confirm::page(desk, where_to, &self.title, (edit.base, outlook), carried)
             }
-            Verdict::Back => self.show(desk, edit.base, Notice::None),
+            Verdict::Back => self.show(desk, edit.base, Notice::Unsaved),
             Verdict::Invalid(problems) => {
                 let problems = locate(problems);
                 mark(&mut self.sections, &problems);
@@ -359,10 +392,14 @@ impl Editor {
         stale: Option<Vec<ObjectDifference>>,
     ) -> Result<Response, PageError> {
         let page = desk.page(self.title.clone())?;
+        let is_unsaved = matches!(notice, Notice::Unsaved) || !problems.is_empty() || stale.is_some();
         let problems = self.summary(problems);
         let may_save = self.lock(&page);
         let part = self.part;
-        render_as(status, &EditPage { page, part, editor: self, may_save, revision, notice, problems, stale })
+        render_as(
+            status,
+            &EditPage { page, part, editor: self, may_save, is_unsaved, revision, notice, problems, stale },
+        )
     }
 
     fn summary(&self, problems: &[Problem]) -> Vec<(String, String)> {

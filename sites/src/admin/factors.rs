@@ -176,19 +176,20 @@ pub(super) async fn save(
     Path(part): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&posted).await?;
     let stored = &config.general.factors;
     let form = form_at(stored, &part, None)?;
     let mut reading =
         Reading { fields: confirm::opened(&desk, posted), entered: BTreeMap::new(), places: Vec::new() };
+    let editor = form.editor(&config);
+    super::lookup::resolve(&desk, &config, &editor.sections, &mut reading.fields).await;
     let mut next = stored.clone();
     form.read(&mut reading, &config, &mut next);
     let missing = service_secrets::fill(&desk.app.ports, &mut next, stored, &reading.entered);
     for Problem { field, message } in missing.map_err(Failure::from)? {
         reading.fields.refuse(&format!("general.factors.{field}"), &message);
     }
-    let edit = Edit::new(&mut reading.fields, change(&config, next))?;
-    let editor = form.editor(&config);
+    let edit = Edit::new(&mut reading.fields, change(&config, next))?.merging();
     let inputs = editor.sections.iter().flat_map(|section| &section.inputs);
     let inputs: Vec<_> = inputs.map(|input| input.name.clone()).collect();
     let locate =

@@ -2,6 +2,7 @@
 //! show all problems at once.
 
 use super::confirm::Step;
+use super::duration;
 use super::inputs::{Input, Section};
 use passquorum_domain::config::Problem;
 use passquorum_domain::directory::DistinguishedName;
@@ -106,11 +107,16 @@ impl Fields {
         number
     }
 
-    /// Parses a span in whole seconds. An unchanged span keeps its milliseconds.
+    /// Parses a length of time. An unchanged one keeps its milliseconds.
     pub(super) fn seconds(&mut self, name: &str, present: Span) -> Span {
-        let whole = present.0 / 1000;
-        let typed = self.number(name, whole);
-        if typed == whole { present } else { Span::seconds(typed) }
+        match duration::seconds(self.raw(name)) {
+            Some(typed) if typed == present.0 / 1000 => present,
+            Some(typed) => Span::seconds(typed),
+            None => {
+                self.refuse(name, "use a whole number and a unit, such as 30 s, 15 min, 8 hours or 90 days");
+                present
+            }
+        }
     }
 
     /// The lines that are not empty.
@@ -120,9 +126,18 @@ impl Fields {
 
     /// Parses one DN per line.
     pub(super) fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
+        // The search for a short name has already said what is wrong.
+        if self.problems.iter().any(|problem| problem.field == name) {
+            return self.lines(name).iter().filter_map(|line| DistinguishedName::parse(line).ok()).collect();
+        }
         self.read_lines(name, |line| {
             DistinguishedName::parse(line).map_err(|error| format!("is not a distinguished name: {error}"))
         })
+    }
+
+    /// Replaces what was typed.
+    pub(super) fn set(&mut self, name: &str, value: String) {
+        self.form = std::mem::take(&mut self.form).with(name, Some(value));
     }
 
     /// Parses one value per line.

@@ -3,7 +3,8 @@
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
 use super::inputs::{Control, Input, Section};
-use super::{described, leavers_form, looks, persons, tasks};
+use super::lookup::Lookup;
+use super::{described, leavers_form, looks, lookup, persons, tasks};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -13,6 +14,7 @@ use passquorum_domain::config::{
     ConfigChange, DomainConnection, GeneralSettings, MirrorSettings, Problem, RealmConfig,
 };
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::ObjectKind;
 use passquorum_sites_engine::configuration::settings::general as settings;
 use std::collections::BTreeMap;
 
@@ -28,25 +30,34 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     let section = |title: &str, note: &str, settings| {
         Section::new(title, note, described::inputs(AT, settings, general))
     };
-    let mut sections = vec![section("Organisation", "", settings::ORGANISATION)];
-    sections.extend(persons::sections(general));
+    let mut sections = vec![section("Organisation", "", settings::ORGANISATION).in_tab("Organisation")];
+    let [names, identity, search] = persons::sections(general);
     sections.extend([
-        section("Nodes", "", settings::NODES),
-        daily_tasks(general),
+        names.in_tab("Organisation"),
+        identity.in_tab("Identification"),
+        search.folded().in_tab("Identification"),
+    ]);
+    let groups = Lookup::Objects(ObjectKind::Group, general.mirror.as_ref().map(|mirror| mirror.connection));
+    let offline = described::inputs(OFFLINE, settings::OFFLINE, &general.offline).into_iter();
+    let offline =
+        offline.map(|input| if input.name.ends_with("computers") { input.looking_up(groups) } else { input });
+    sections.extend([
         Section::new(
             "Limit for each network address",
             "Behind a proxy or address translation many users share one address.",
             described::inputs(SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
-        ),
-        section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING),
-        mirror(config),
+        ).in_tab("Limits"),
+        daily_tasks(general).in_tab("Daily tasks"),
+        section("Nodes", "", settings::NODES).in_tab("Nodes and logs"),
+        section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING).in_tab("Nodes and logs"),
+        mirror(config).in_tab("Computers"),
         Section::new(
             "Offline reset",
             "A computer that is away from the network takes a new password by challenge and response. Also allow it in the activity Reset password, or for the helpdesk of a policy.",
-            described::inputs(OFFLINE, settings::OFFLINE, &general.offline),
-        ),
+            offline.collect(),
+        ).in_tab("Computers"),
     ]);
-    sections.extend(leavers_form::sections(config));
+    sections.extend(leavers_form::sections(config).map(|section| section.in_tab("Users who have left")));
     sections
 }
 
@@ -170,11 +181,12 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 }
 
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
+    lookup::resolve(&desk, &config, &sections(&config), &mut fields).await;
     let general = read(&mut fields, &config);
     let leavers = general.leavers.clone();
-    let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?;
+    let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?.merging();
     let located = |problems: Vec<Problem>| {
         problems.into_iter().map(|problem| leavers_form::located(problem, &leavers)).collect()
     };

@@ -45,11 +45,12 @@ fn how(how: CallerCheck) -> [Input; 2] {
 }
 
 /// The sections with a policy's values: who works there, and what they may do.
-pub(super) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Section; 3] {
+pub(super) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Section; 4] {
     let verification = helpdesk.verification.unwrap_or(Verification::PROPOSED);
-    let mut inputs = described::inputs(AT, settings::TASKS, helpdesk);
+    let tasks =
+        Section::new("What the helpdesk may do", "", described::inputs(AT, settings::TASKS, helpdesk));
     let verifies = Control::Check(helpdesk.verification.is_some());
-    inputs.push(described::own(AT, &settings::VERIFIES, verifies));
+    let mut inputs = vec![described::own(AT, &settings::VERIFIES, verifies)];
     inputs.extend(described::inputs(VERIFICATION, settings::VERIFICATION, &verification));
     inputs.extend(how(verification.how));
     let mut factors = picks::factors(&config.general.factors, &helpdesk.caller_factors);
@@ -62,7 +63,12 @@ pub(super) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Sect
     let note = "Members of these groups may not help the users of this policy, even if they may help all others. If a group in this list no longer exists in its domain, no operator of that domain may help these users.";
     let denied =
         Section::new("Operators who may not help", note, group_inputs(DENIED, config, &helpdesk.denied));
-    [groups.reserved(), denied.reserved(), Section::new("What the helpdesk may do", "", inputs)]
+    [
+        groups.reserved(),
+        denied.reserved(),
+        tasks,
+        Section::new("Verification of callers", "", inputs).folded(),
+    ]
 }
 
 /// Reads [`sections`] back, and the workflows.

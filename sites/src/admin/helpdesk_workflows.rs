@@ -32,6 +32,8 @@ pub(super) fn sections(workflows: &[HelpdeskWorkflow], languages: &Languages) ->
             |workflow| format!("Helpdesk: {}", workflow.name),
         );
         Section::new(title, NOTE, inputs(index, workflow, languages))
+            .with_rare(Input::is_translation)
+            .folded()
     };
     places(workflows).map(section).collect()
 }

@@ -1,6 +1,7 @@
 //! An edit form as data: sections of inputs, each with its value and what is wrong with it. One template shows them all.
 
 use super::fields::Fields;
+use super::lookup::Lookup;
 use passquorum_domain::config::Problem;
 
 /// A group of inputs under one heading.
@@ -14,6 +15,8 @@ pub(super) struct Section {
     pub(super) is_locked: bool,
     /// Whether it shows only its title until the administrator opens it.
     is_folded: bool,
+    /// The tab that shows it. Empty if it is always shown.
+    pub(super) tab: &'static str,
 }
 
 pub(super) struct Input {
@@ -22,6 +25,10 @@ pub(super) struct Input {
     pub(super) hint: String,
     pub(super) control: Control,
     pub(super) problem: Option<String>,
+    /// What the directory offers for it while the administrator types.
+    pub(super) lookup: Option<Lookup>,
+    /// Whether it is folded away at the end of its section.
+    pub(super) is_rare: bool,
 }
 
 /// The kind of an input, with its value.
@@ -57,7 +64,28 @@ pub(super) enum Control {
 impl Section {
     pub(super) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
         let (title, note) = (title.into(), note.into());
-        Self { title, note, inputs, is_reserved: false, is_locked: false, is_folded: false }
+        Self { title, note, inputs, is_reserved: false, is_locked: false, is_folded: false, tab: "" }
+    }
+
+    pub(super) fn in_tab(self, tab: &'static str) -> Self {
+        Self { tab, ..self }
+    }
+
+    /// Folds away the inputs that few realms need.
+    pub(super) fn with_rare(mut self, is_rare: impl Fn(&Input) -> bool) -> Self {
+        for input in &mut self.inputs {
+            input.is_rare = is_rare(input);
+        }
+        self
+    }
+
+    pub(super) fn rare(&self) -> Vec<&Input> {
+        self.inputs.iter().filter(|input| input.is_rare).collect()
+    }
+
+    /// The rare inputs are shown if one of them has a problem.
+    pub(super) fn shows_rare(&self) -> bool {
+        self.rare().iter().any(|input| input.problem.is_some())
     }
 
     /// Folds a section that has no effect while its first input is empty.
@@ -80,7 +108,16 @@ impl Section {
 impl Input {
     pub(super) fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
         let (label, hint) = (label.to_owned(), hint.to_owned());
-        Self { name: name.into(), label, hint, control, problem: None }
+        Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
+    }
+
+    pub(super) fn looking_up(self, lookup: Lookup) -> Self {
+        Self { lookup: Some(lookup), ..self }
+    }
+
+    /// Whether it holds the text of another input in another language.
+    pub(super) fn is_translation(&self) -> bool {
+        self.name.rsplit('.').nth(1).is_some_and(|of| ["names", "descriptions"].contains(&of))
     }
 
     /// Adds a sentence to the hint.

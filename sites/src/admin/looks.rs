@@ -95,11 +95,11 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 }
 
 pub(super) async fn save(desk: Desk, Upload(form): Upload) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
     let looks = read(&mut fields, &config.general.looks);
     let change = ConfigChange::SetGeneral(GeneralSettings { looks, ..config.general.clone() });
-    let edit = Edit::new(&mut fields, change)?;
+    let edit = Edit::new(&mut fields, change)?.merging();
     editor(&config).save(&desk, &fields, edit, |problems| problems).await
 }
 

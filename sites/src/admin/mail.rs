@@ -1,6 +1,7 @@
 //! The realm's mail settings: the servers, the sender, and a test mail.
 
 pub(super) mod queue;
+mod trial;
 
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
@@ -15,7 +16,6 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_sites_engine::configuration::settings::{Setting, mail as settings};
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::notify;
 use serde::Serialize;
 
 pub(super) const PART: &str = "/admin/mail";
@@ -70,14 +70,23 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     };
     let note =
         "Without a server the service sends no mail. Each policy decides who gets a mail when a task ends.";
-    let mut sections = vec![Section::new("Mail", note, inputs)];
+    let mut sections = vec![
+        Section::new("Mail", note, inputs)
+            .with_rare(|input| input.name.ends_with(".language") || input.name.ends_with(".sender_name")),
+    ];
     sections.extend((0..servers.len() + MORE).map(|index| {
         let title = format!("Server {}", index + 1);
-        Section::new(
+        let is_usual = |input: &Input| {
+            [".host", ".port", ".security", ".user", ".password"].iter().any(|end| input.name.ends_with(end))
+                || input.untouched().is_some_and(|value| !value.is_empty())
+        };
+        let section = Section::new(
             title,
             "The service tries the servers in this order. Leave the host empty for no server.",
             server_inputs(index, servers.get(index)),
         )
+        .with_rare(|input| !is_usual(input));
+        if index == 0 { section } else { section.folded() }
     }));
     sections
 }
@@ -202,11 +211,11 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 }
 
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let mut fields = confirm::opened(&desk, form);
     let mail = read(&desk, &mut fields, &config)?;
     let change = ConfigChange::SetGeneral(GeneralSettings { mail, ..config.general.clone() });
-    let edit = Edit::new(&mut fields, change)?;
+    let edit = Edit::new(&mut fields, change)?.merging();
     editor(&config).save(&desk, &fields, edit, located).await
 }
 
@@ -219,22 +228,13 @@ fn located(problems: Vec<Problem>) -> Vec<Problem> {
     problems.into_iter().map(of_account).collect()
 }
 
-/// Queues a test mail to each administrator.
+/// Sends a test mail to each administrator, and shows what became of them.
 pub(super) async fn test(desk: Desk, _: Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let settings = config.general.mail.as_ref();
     let notice = match settings.filter(|settings| !settings.administrators.is_empty()) {
         None => Notice::Bad("Enter and save a server and an administrator's address first.".to_owned()),
-        Some(settings) => {
-            for to in &settings.administrators {
-                let (_, action) = notify::test(&desk.app.ports, settings, to.clone())?;
-                desk.app.ports.commit(desk.staff.actor(), action).await?;
-            }
-            Notice::Good(
-                "The test mails are in the queue. The audit shows whether they were sent. The list of waiting mails shows why a mail waits."
-                    .to_owned(),
-            )
-        }
+        Some(settings) => trial::send(&desk, settings).await?,
     };
     editor(&config).show(&desk, config.revision, notice)
 }

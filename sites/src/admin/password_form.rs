@@ -115,6 +115,12 @@ pub(super) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
     .collect()
 }
 
+/// Whether an input belongs to a rule that few realms need and that this policy does not have.
+pub(super) fn is_rare(input: &Input, rules: &[PasswordRule]) -> bool {
+    let of = input.name.split('.').next().unwrap_or_default();
+    !["length", "complexity", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
+}
+
 /// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
 /// stay.
 pub(super) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {

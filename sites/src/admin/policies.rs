@@ -3,7 +3,9 @@
 use super::confirm;
 use super::edit::{Desk, Edit, Editor, Notice, Verdict, saved};
 use super::fields::Fields;
-use super::policy_form::{blank, located, read, sections};
+use super::inputs::{Input, Section};
+use super::lookup;
+use super::policy_form::{blank, located, people, read, read_people, sections};
 use super::translations::Languages;
 use crate::extract::Checked;
 use crate::page_error::PageError;
@@ -14,33 +16,69 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_sites_engine::configuration::saving::is_everybody;
 use passquorum_sites_engine::failure::Failure;
 
 pub(super) const PART: &str = "/admin/policies";
 
+/// The box that puts a new policy before the others.
+const FIRST: &str = "first";
+/// A field that the form for a new policy lacks. The form of the previous release has it.
+const OF_LONG_FORM: &str = "lockout.threshold";
+
 pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
     let path = format!("{PART}/{}", policy.id);
-    let mut editor = Editor {
-        title: "New policy".to_owned(),
+    Editor {
+        title: config.policy(policy.id).map_or("New policy".to_owned(), |one| format!("Policy {}", one.name)),
         part: PART,
         sections: sections(policy, config, languages),
-        related: Vec::new(),
-        buttons: Vec::new(),
-        action: path.clone(),
-    };
-    if let Some(present) = config.policy(policy.id) {
-        editor.title = format!("Policy {}", present.name);
-        editor.related.push((format!("{path}/questions"), "Edit the question list".to_owned()));
-        editor.related.push((format!("{path}/workflows"), "Design the workflows".to_owned()));
-        editor.buttons.push((format!("{path}/remove"), "Remove this policy", true));
+        related: vec![
+            (format!("{path}/questions"), "Edit the question list".to_owned()),
+            (format!("{path}/workflows"), "Design the workflows".to_owned()),
+        ],
+        buttons: vec![(format!("{path}/remove"), "Remove this policy", true)],
+        action: path,
     }
-    editor
+}
+
+/// The form for a new policy. It asks only for the name, the users and the place in the order.
+fn short_editor(policy: &ManagementPolicy, config: &RealmConfig) -> Editor {
+    let mut sections = people(policy, config);
+    let for_all =
+        config.policies.iter().find(|one| one.scope.iter().any(|scope| is_everybody(config, scope)));
+    let hint = match for_all {
+        Some(wide) => format!(
+            "The policy {} serves everybody in its domain. After it, the new policy would serve nobody there.",
+            wide.name
+        ),
+        None => "The first policy that is for a user serves that user.".to_owned(),
+    };
+    let first = Input::check(FIRST, "Put it before the other policies", &hint, for_all.is_some());
+    if !config.policies.is_empty() {
+        sections.push(Section::new("Order", "", vec![first]));
+    }
+    if let Some(section) = sections.first_mut() {
+        "It starts with the usual questions, password rules and workflows. You can change them once it is saved."
+            .clone_into(&mut section.note);
+    }
+    let (title, action) = ("New policy".to_owned(), format!("{PART}/{}", policy.id));
+    Editor { title, part: PART, action, sections, related: Vec::new(), buttons: Vec::new() }
 }
 
 /// The policy with this id, or a new policy with this id and default settings.
 fn present_or_blank(desk: &Desk, config: &RealmConfig, id: PolicyId) -> ManagementPolicy {
-    let fresh = || fresh_uuid(&*desk.app.ports.entropy);
-    config.policy(id).cloned().unwrap_or_else(|| blank(id, fresh))
+    config.policy(id).cloned().unwrap_or_else(|| {
+        let mut policy = blank(id, || fresh_uuid(&*desk.app.ports.entropy));
+        // A question that another policy has keeps its id, so that users who move to this policy keep their answers.
+        for question in &mut policy.qa.questions {
+            let mut known = config.policies.iter().flat_map(|other| &other.qa.questions);
+            if let Some(same) = known.find(|known| known.text == question.text && known.kind == question.kind)
+            {
+                question.clone_from(same);
+            }
+        }
+        policy
+    })
 }
 
 pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
@@ -51,11 +89,7 @@ pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
 pub(super) async fn new(desk: Desk) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let id = PolicyId(fresh_uuid(&*desk.app.ports.entropy));
-    editor(&present_or_blank(&desk, &config, id), &config, &Languages::of(&desk.app)).show(
-        &desk,
-        config.revision,
-        Notice::None,
-    )
+    short_editor(&present_or_blank(&desk, &config, id), &config).show(&desk, config.revision, Notice::None)
 }
 
 pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
@@ -71,17 +105,30 @@ pub(super) async fn save(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let (present, languages) = (present_or_blank(&desk, &config, id), Languages::of(&desk.app));
     let mut fields = Fields::new(form);
+    let is_short = config.policy(id).is_none() && fields.raw(OF_LONG_FORM).is_empty();
+    let editor =
+        if is_short { short_editor(&present, &config) } else { editor(&present, &config, &languages) };
     if !desk.rights.are_full() {
-        fields.add_reserved(&sections(&present, &config, &languages));
+        fields.add_reserved(&editor.sections);
     }
-    let policy = read(&mut fields, &present, &config, || fresh_uuid(&*desk.app.ports.entropy));
-    let edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy.clone())))?;
-    editor(&present, &config, &languages)
-        .save(&desk, &fields, edit, |problems| located(problems, &policy))
-        .await
+    lookup::resolve(&desk, &config, &editor.sections, &mut fields).await;
+    let policy = if is_short {
+        read_people(&mut fields, &present, &config)
+    } else {
+        read(&mut fields, &present, &config, || fresh_uuid(&*desk.app.ports.entropy))
+    };
+    let change = if is_short && fields.is_checked(FIRST) {
+        let mut next = RealmConfig::clone(&config);
+        next.policies.insert(0, policy.clone());
+        ConfigChange::Replace(Box::new(next))
+    } else {
+        ConfigChange::PutPolicy(Box::new(policy.clone()))
+    };
+    let edit = Edit::new(&mut fields, change)?.merging();
+    editor.save(&desk, &fields, edit, |problems| located(problems, &policy)).await
 }
 
 pub(super) async fn remove(

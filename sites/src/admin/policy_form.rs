@@ -40,47 +40,78 @@ pub(super) fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> Management
     }
 }
 
+/// The sections with a policy's name and its users.
+pub(super) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<Section> {
+    let name = described::inputs("", settings::POLICY, policy);
+    let mut sections = vec![Section::new("Policy", "", name).reserved()];
+    sections.extend(config.connections.iter().map(|connection| {
+        let title = format!("Users in {}", connection.alias);
+        let note = "Enter one name per line. A user who is both allowed and denied is denied. Nested group members are included.";
+        let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
+        let labels = ["Allowed groups", "Allowed OUs", "Denied groups", "Denied OUs"];
+        let inputs = scope_form::inputs(&scope_field(connection.id), connection.id, scope, labels);
+        let denies = scope.is_some_and(|scope| scope.denied_groups.len() + scope.denied_ous.len() > 0);
+        Section::new(title, note, inputs).with_rare(|input| !denies && input.name.contains(".denied_")).reserved()
+    }));
+    sections
+}
+
 /// The form with a policy's values.
 pub(super) fn sections(
     policy: &ManagementPolicy,
     config: &RealmConfig,
     languages: &Languages,
 ) -> Vec<Section> {
-    let name = described::inputs("", settings::POLICY, policy);
-    let mut sections = vec![Section::new("Policy", "", name).reserved()];
-    sections.extend(config.connections.iter().map(|connection| {
-        let title = format!("Users in {}", connection.alias);
-        let note = "Enter one distinguished name per line. A user who is both allowed and denied is denied. Nested group members are included.";
-        let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
-        let labels = ["Allowed groups", "Allowed OUs", "Denied groups", "Denied OUs"];
-        Section::new(title, note, scope_form::inputs(&scope_field(connection.id), scope, labels)).reserved()
-    }));
-    sections.push(Section::new(
+    let rules = Section::new(
         "Password rules",
         "They apply in addition to the password rules of the domain, unless a policy on the page Passwords is for the user.",
         password_form::inputs(&policy.password_rules),
-    ));
+    );
+    let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));
     let mail = Section::new(
         "Mail",
         "Who gets a mail when a task has ended. Without a mail server the service sends none.",
         described::inputs("notices", settings::NOTICES, &policy.notices),
     );
-    sections.push(mail.reserved());
     let questions = described::inputs("qa", settings::QUESTIONS, &policy.qa);
-    sections.push(Section::new("Security questions", "", questions));
-    sections.push(Section::new(
+    let lockout = Section::new(
         "Lockout",
         "Wrong answers are counted across all nodes.",
         described::inputs("lockout", LOCKOUT, &policy.lockout),
-    ));
+    );
     let workflows = policy.workflows.iter().map(|workflow| {
         Input::check(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
     });
-    sections.push(Section::new("Workflows", "What users can start.", workflows.collect()));
-    sections.extend(helpdesk_form::sections(&policy.helpdesk, config));
-    sections.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
-    sections.push(enforcement_form::section(&policy.enforcement, config));
-    sections
+    let [operators, denied, tasks, callers] = helpdesk_form::sections(&policy.helpdesk, config);
+    let mut helpdesk = vec![tasks, callers];
+    helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
+    let tabs = [
+        ("Users", people(policy, config)),
+        ("Password rules", vec![rules]),
+        ("Questions", vec![Section::new("Security questions", "", questions)]),
+        ("Lockout", vec![lockout]),
+        ("Workflows", vec![Section::new("Workflows", "What users can start.", workflows.collect())]),
+        ("Helpdesk", helpdesk),
+        ("Operators", vec![operators, denied]),
+        ("Mails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
+    ];
+    let tabs = tabs.into_iter();
+    tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()
+}
+
+/// Reads [`people`] back.
+pub(super) fn read_people(
+    fields: &mut Fields,
+    present: &ManagementPolicy,
+    config: &RealmConfig,
+) -> ManagementPolicy {
+    let scopes = config
+        .connections
+        .iter()
+        .map(|connection| scope_form::read(fields, &scope_field(connection.id), connection.id));
+    let first = scopes.flatten().collect::<Vec<_>>();
+    let scope = first.into_iter().chain(beyond_the_first(&present.scope, |scope| scope.connection)).collect();
+    ManagementPolicy { scope, ..described::read(fields, "", settings::POLICY, present) }
 }
 
 fn scope_field(connection: ConnectionId) -> String {
@@ -103,19 +134,12 @@ pub(super) fn read(
     config: &RealmConfig,
     fresh: impl FnMut() -> Uuid,
 ) -> ManagementPolicy {
-    let scopes = config
-        .connections
-        .iter()
-        .map(|connection| scope_form::read(fields, &scope_field(connection.id), connection.id));
-    let first = scopes.flatten().collect::<Vec<_>>();
-    let scope = first.into_iter().chain(beyond_the_first(&present.scope, |scope| scope.connection)).collect();
     let offered = |workflow: &Workflow| Workflow {
         enabled: fields.is_checked(&workflow_field(workflow)),
         ..workflow.clone()
     };
     let workflows = present.workflows.iter().map(offered).collect();
     ManagementPolicy {
-        scope,
         qa: described::read(fields, "qa", settings::QUESTIONS, &present.qa),
         workflows,
         password_rules: password_form::read(fields, &present.password_rules),
@@ -123,7 +147,7 @@ pub(super) fn read(
         notices: described::read(fields, "notices", settings::NOTICES, &present.notices),
         helpdesk: helpdesk_form::read(fields, &present.helpdesk, config, fresh),
         enforcement: enforcement_form::read(fields, config),
-        ..described::read(fields, "", settings::POLICY, present)
+        ..read_people(fields, present, config)
     }
 }
 

@@ -3,6 +3,7 @@
 use super::edit::{Desk, Edit, Editor, Notice};
 use super::fields::Fields;
 use super::inputs::{Input, Section};
+use super::lookup::{self, Lookup};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -69,11 +70,19 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
         };
         let groups: Vec<_> =
             config.administrators.iter().filter(has_role).map(AdministratorGroup::members).collect();
-        Section::new(kind.title, kind.note, group_inputs(&kind.at, config, &groups))
+        let tab = match kind.role {
+            AdminRole::Full => "Administrators",
+            AdminRole::ReadOnly | AdminRole::Auditor => "Readers and auditors",
+            AdminRole::PolicyAdministrator(_) => "Policy administrators",
+        };
+        Section::new(kind.title, kind.note, group_inputs(&kind.at, config, &groups)).in_tab(tab)
     };
     let mut sections: Vec<_> = kinds(config).into_iter().map(of_kind).collect();
     let note = "They may help every user whom a policy serves. To let operators help the users of one policy only, name them in that policy.";
-    sections.push(Section::new("Helpdesk operators", note, group_inputs(HELPDESK, config, &config.helpdesk)));
+    sections.push(
+        Section::new("Helpdesk operators", note, group_inputs(HELPDESK, config, &config.helpdesk))
+            .in_tab("Helpdesk operators"),
+    );
     sections
 }
 
@@ -83,7 +92,8 @@ pub(super) fn group_inputs(at: &str, config: &RealmConfig, scopes: &[RoleScope])
         let groups =
             scopes.iter().filter(|scope| scope.connection == connection.id).map(|scope| &scope.group);
         let label = format!("Groups in {}", connection.alias);
-        Input::lines(format!("{at}.{}", connection.id), &label, "One distinguished name a line.", groups)
+        Input::lines(format!("{at}.{}", connection.id), &label, "One name per line.", groups)
+            .looking_up(Lookup::groups(connection.id))
     };
     config.connections.iter().map(of_connection).collect()
 }
@@ -153,8 +163,9 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 }
 
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
+    lookup::resolve(&desk, &config, &sections(&config), &mut fields).await;
     let administrators = read(&mut fields, &config);
     let helpdesk = read_groups(&mut fields, HELPDESK, &config);
     // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.
@@ -166,7 +177,7 @@ pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response,
         ConfigChange::Replace(Box::new(RealmConfig { administrators, helpdesk, ..(*config).clone() }))
     };
     let first = config.connections.first().map(|connection| format!("{FULL}.{}", connection.id));
-    let edit = Edit::new(&mut fields, change)?;
+    let edit = Edit::new(&mut fields, change)?.merging();
     let located = |problem: Problem| {
         let is_of_all = problem.field == FULL;
         Problem { field: first.clone().filter(|_| is_of_all).unwrap_or(problem.field), ..problem }

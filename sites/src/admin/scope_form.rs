@@ -2,15 +2,23 @@
 
 use super::fields::Fields;
 use super::inputs::Input;
+use super::lookup::Lookup;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
 
 /// The inputs below the path `at`. The labels are for allowed groups, allowed OUs, denied groups and denied OUs.
-pub(super) fn inputs(at: &str, scope: Option<&UserScope>, labels: [&str; 4]) -> Vec<Input> {
+pub(super) fn inputs(
+    at: &str,
+    connection: ConnectionId,
+    scope: Option<&UserScope>,
+    labels: [&str; 4],
+) -> Vec<Input> {
     let [groups, ous, denied_groups, denied_ous] = labels;
-    let part = |part, label, names: Option<&Vec<DistinguishedName>>| {
+    let part = |part: &str, label, names: Option<&Vec<DistinguishedName>>| {
+        let lookup = if part.ends_with("groups") { Lookup::groups } else { Lookup::ous };
         Input::lines(format!("{at}.{part}"), label, "", names.into_iter().flatten())
+            .looking_up(lookup(connection))
     };
     vec![
         part("allowed_groups", groups, scope.map(|scope| &scope.allowed_groups)),

@@ -13,6 +13,8 @@ use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_sites_engine::activity;
 use passquorum_sites_engine::visitor::Form;
 
 /// The most results that the page shows.
@@ -42,17 +44,65 @@ struct Setting {
     name: String,
 }
 
+/// Words that people use, and the words of the forms that they mean.
+const SYNONYMS: [(&[&str], &[&str]); 14] = [
+    (&["email", "emails", "e-mail"], &["mail"]),
+    (&["smtp", "relay", "exchange"], &["mail servers"]),
+    (&["timeout", "time-out", "idle"], &["session", "time to answer"]),
+    (&["branding", "brand", "theme", "design"], &["looks"]),
+    (&["color", "colors", "colour"], &["colours"]),
+    (&["recaptcha", "bot", "bots"], &["captcha"]),
+    (&["min", "shortest"], &["minimum"]),
+    (&["max", "longest"], &["maximum"]),
+    (&["mfa", "2fa", "otp", "totp"], &["factor", "factors"]),
+    (&["sso", "oidc", "openid"], &["issuers", "kerberos"]),
+    (&["ldap", "ldaps", "dc"], &["controllers"]),
+    (&["login", "logon"], &["logon", "sign in"]),
+    (&["admin", "admins", "permission", "permissions"], &["administrators", "roles"]),
+    (&["organization", "company"], &["organisation"]),
+];
+
+/// A text in small letters, with one space before, between and after its words.
+fn spaced(text: &str) -> String {
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    format!(" {} ", words.collect::<Vec<_>>().join(" ").to_lowercase())
+}
+
+/// A typed word and its synonyms, each [`spaced`].
+fn meanings(word: &str) -> Vec<String> {
+    let word = word.to_lowercase();
+    let known = SYNONYMS.iter().filter(|(typed, _)| typed.contains(&word.as_str()));
+    let meant = known.flat_map(|(_, meant)| meant.iter().copied());
+    std::iter::once(word.as_str()).chain(meant).map(spaced).collect()
+}
+
 impl Setting {
-    /// Returns 0 if label and name contain all words, 1 if the setting's texts together do, and otherwise none.
-    fn rank(&self, words: &[String]) -> Option<u8> {
-        let called = format!("{} {}", self.label, self.name).to_lowercase();
-        let said = format!("{called} {} {} {}", self.hint, self.section, self.form).to_lowercase();
-        let has_all = |text: &str| words.iter().all(|word| text.contains(word.as_str()));
-        if has_all(&called) {
-            return Some(0);
-        }
-        has_all(&said).then_some(1)
+    /// How badly it fits, or `None` if a word is missing. Whole words come before parts of words. Among either, the
+    /// label comes first, then the place of the setting, then its description.
+    fn rank(&self, words: &[Vec<String>]) -> Option<usize> {
+        let texts = [&self.label, &self.name, &self.section, &self.form, &self.hint].map(|text| spaced(text));
+        let of_word = |meanings: &Vec<String>| {
+            let whole = texts.iter().position(|text| meanings.iter().any(|word| text.contains(word)));
+            let typed = meanings.first().map(|word| word.trim()).filter(|word| !word.is_empty())?;
+            whole.or_else(|| Some(texts.len() + texts.iter().position(|text| text.contains(typed))?))
+        };
+        words.iter().map(of_word).sum()
     }
+}
+
+/// The activities that a policy's workflows could have. Settings of an unused activity are on no form.
+fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
+    let (link, form) =
+        (format!("{}/{}/workflows", policies::PART, policy.id), format!("Workflows of {}", policy.name));
+    let kinds: Vec<_> = activity::kinds().iter().map(activity::kind).collect();
+    kinds.into_iter().map(move |kind| Setting {
+        link: link.clone(),
+        form: form.clone(),
+        section: "Activities to add".to_owned(),
+        label: kind.label.to_owned(),
+        hint: kind.about.to_owned(),
+        name: kind.key.to_owned(),
+    })
 }
 
 /// Every form that edits the configuration. The search shows those that its reader may see.
@@ -97,14 +147,15 @@ fn settings(editor: Editor) -> Vec<Setting> {
 pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
     let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
     let query: String = asked.text("q").unwrap_or("").trim().chars().take(LONGEST).collect();
-    let words: Vec<String> = query.split_whitespace().map(str::to_lowercase).collect();
+    let words: Vec<_> = query.split_whitespace().map(meanings).collect();
     let page = desk.page("Find a setting")?;
     let mut found = Vec::new();
     if !words.is_empty() {
         let config = desk.config().await?;
         let editors = editors(&config, &Languages::of(&desk.app));
         let all = editors.into_iter().filter(|editor| page.opens(&editor.action)).flat_map(settings);
-        found = all.filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
+        let unused = config.policies.iter().flat_map(activities).filter(|one| page.opens(&one.link));
+        found = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
         found.sort_by_key(|(rank, _)| *rank);
     }
     let more = found.len().saturating_sub(MOST);

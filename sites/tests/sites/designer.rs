@@ -166,9 +166,9 @@ async fn what_a_save_would_change_is_shown_first_and_the_way_back_keeps_what_was
     assert!(back.html.contains("value=\"&#60;b&#62;Lost&#60;/b&#62;\""), "{}", back.html);
     assert_eq!(kept(&world)[0].name, "Forgot My Password");
 
-    let mut other = world.consensus.state().config().unwrap().general.clone();
-    other.organisation = "Meanwhile".into();
-    world.consensus.configure(ConfigChange::SetGeneral(other));
+    let mut other = world.consensus.state().config().unwrap().policies[0].clone();
+    other.workflows[0].name = "Meanwhile".into();
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(other)));
     set(&mut carried, "stage", "confirmed");
     let stale = send(&mut browser, &path, &carried).await;
     assert_eq!(stale.status, StatusCode::CONFLICT);
@@ -177,7 +177,7 @@ async fn what_a_save_would_change_is_shown_first_and_the_way_back_keeps_what_was
         "{}",
         stale.html
     );
-    assert_eq!(kept(&world)[0].name, "Forgot My Password");
+    assert_eq!(kept(&world)[0].name, "Meanwhile");
 }
 
 #[tokio::test]

@@ -10,7 +10,6 @@ async fn a_setting_is_found_by_its_name_and_by_what_is_said_of_it() {
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
         ("certificate", "/admin/general#f-general-certificate-life".to_owned()),
-        ("90+days", "/admin/general#f-general-certificate-life".to_owned()),
         ("LOCK+lasts", format!("{policy}#f-lockout-duration")),
         ("alias", format!("/admin/connections/{CONNECTION}#f-alias")),
         ("sender", "/admin/mail#f-general-mail-sender".to_owned()),
@@ -37,4 +36,24 @@ async fn what_is_entered_is_not_searched_and_what_is_typed_is_not_markup() {
     let page = browser.get("/admin/search?q=%3Cscript%3E").await;
     assert!(page.html.contains("&#60;script&#62;") && !page.html.contains("<script>"));
     assert!(browser.get("/admin/search").await.html.contains("Type a word"));
+}
+
+#[tokio::test]
+async fn the_words_that_people_use_find_the_right_setting_first() {
+    let world = World::raised();
+    let mut browser = administrator(&world).await;
+    let policy = format!("/admin/policies/{POLICY}");
+    for (query, link) in [
+        ("smtp", "/admin/mail#f-general-mail-servers-0--host".to_owned()),
+        ("email+sender", "/admin/mail#f-general-mail-sender".to_owned()),
+        ("captcha", format!("{policy}/workflows")),
+        ("session+timeout", "/admin/general#f-general-session".to_owned()),
+        ("minimum+length", format!("{policy}#f-length-min")),
+        ("branding", "/admin/looks#f-general-looks-logo".to_owned()),
+        ("logo", "/admin/looks#f-general-looks-logo".to_owned()),
+    ] {
+        let page = browser.get(&format!("/admin/search?q={query}")).await;
+        let first = page.html.split("<li><a href=\"").nth(1).and_then(|rest| rest.split('"').next());
+        assert_eq!(first, Some(link.as_str()), "{query}");
+    }
 }

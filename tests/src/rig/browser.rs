@@ -19,6 +19,16 @@ const START: Duration = Duration::from_secs(60);
 /// How long a page may take to show what is waited for.
 const PAGE: Duration = Duration::from_secs(30);
 
+const REACH: &str = "const [one] = arguments;
+    const panel = one.closest('[role=tabpanel][hidden]');
+    if (panel) document.getElementById(panel.getAttribute('aria-labelledby')).click();
+    const around = (inner) => inner.parentElement?.closest('details');
+    for (let fold = around(one.closest('summary')?.parentElement ?? one); fold; fold = around(fold)) {
+        if (!fold.open) fold.querySelector('summary').click();
+    }
+    if (one.closest('.menu') && !one.checkVisibility()) document.querySelector('.menu-button').click();
+    if (document.querySelector('.saving')) one.scrollIntoView({ block: 'center' });";
+
 /// The size of the window, in CSS pixels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Viewport {
@@ -194,7 +204,7 @@ impl Browser {
     pub async fn press(&self, words: &str) -> Result<(), RigError> {
         let says = quoted(words);
         let path = format!("//button[normalize-space()={says}] | //a[normalize-space()={says}]");
-        let element = self.session.find(By::XPath(&path)).await?;
+        let element = self.reach(By::XPath(&path)).await?;
         self.session.post_to(&element, "click", json!({})).await.map(drop)
     }
 
@@ -203,7 +213,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when there is none.
     pub async fn click(&self, css: &str) -> Result<(), RigError> {
-        let element = self.session.find(By::Css(css)).await?;
+        let element = self.reach(By::Css(css)).await?;
         self.session.post_to(&element, "click", json!({})).await.map(drop)
     }
 
@@ -212,7 +222,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when there is none.
     pub async fn keys(&self, css: &str, keys: &str) -> Result<(), RigError> {
-        let element = self.session.find(By::Css(css)).await?;
+        let element = self.reach(By::Css(css)).await?;
         self.session.post_to(&element, "value", json!({ "text": keys })).await.map(drop)
     }
 
@@ -379,7 +389,16 @@ impl Browser {
              | //label[normalize-space(text())={says}]//*[self::input or self::select or self::textarea] \
              | //*[@name={says}][not(//label[normalize-space()={says}])]"
         );
-        self.session.find(By::XPath(&path)).await
+        self.reach(By::XPath(&path)).await
+    }
+
+    /// Finds an element, and presses what hides it on the Admin site: its tab, its folds or the menu of a phone.
+    async fn reach(&self, by: By<'_>) -> Result<Element, RigError> {
+        let element = self.session.find(by).await?;
+        self.session
+            .post("execute/sync", json!({ "script": REACH, "args": [element.as_argument()] }))
+            .await?;
+        Ok(element)
     }
 }
 

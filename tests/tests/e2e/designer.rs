@@ -1,6 +1,6 @@
 //! An administrator composes a workflow in Chromium, by drag and drop and by keyboard. They preview, try, review and
 //! save it, then undo and restore the change. They also share its custom activity with another workflow, and find out
-//! why that activity fails for a user.
+//! why that activity fails for a user. They also edit a policy in its tabs.
 
 use crate::TURNS;
 use crate::journey::{screenshots, start_task};
@@ -25,6 +25,9 @@ const DRAG: &str = "
     };
     const $ = (css) => document.querySelector(css);
 ";
+/// A script that returns whether the browser would ask before it leaves the page. The driver itself never asks.
+const WOULD_ASK: &str = "return !dispatchEvent(new Event('beforeunload', { cancelable: true }))";
+const DOWN: &str = "\u{e015}";
 const ENTER: &str = "\u{e007}";
 
 struct Designer {
@@ -110,6 +113,29 @@ impl Designer {
         browser.wait_for_text("Saved as revision").await.unwrap();
     }
 
+    /// Follows a link to a field of the policy, picks a group by keyboard, and corrects an error in another tab.
+    async fn edit_policy(&self, list: &str) {
+        let (browser, policy) = (&self.browser, list.trim_end_matches("/workflows"));
+        browser.open(&format!("{}{policy}#f-length-min", self.site)).await.unwrap();
+        assert_eq!(browser.execute("return document.activeElement.name").await.unwrap(), "length.min");
+        assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), false);
+        browser.fill("Lock lasts", "soon").await.unwrap();
+        assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), true);
+        let search = "[aria-label$='Denied groups'][role=combobox]";
+        browser.keys(search, "helpd").await.unwrap();
+        browser.wait_for_text("CN=SSPR-Helpdesk").await.unwrap();
+        self.look("11-policy").await;
+        browser.keys(search, &format!("{DOWN}{ENTER}")).await.unwrap();
+        browser.press("Save").await.unwrap();
+        browser.wait_for_text("Lockout (error)").await.unwrap();
+        browser.wait_for_text("Wrong answers are counted").await.unwrap();
+        browser.fill("Lock lasts", "2 hours").await.unwrap();
+        browser.press("Save").await.unwrap();
+        browser.wait_for_text("denied_groups[CN=SSPR-Helpdesk").await.unwrap();
+        browser.press("Save these changes").await.unwrap();
+        browser.wait_for_text("Saved as revision").await.unwrap();
+    }
+
     /// Lets a user run into the mistake. Their error page shows a request id, under which *Scripts* shows the cause.
     async fn find_the_slip(&self, person: &Account) {
         let browser = &self.browser;
@@ -171,6 +197,8 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     );
     let focused = "return document.activeElement.getAttribute('data-item')";
     assert_eq!(browser.execute(focused).await.unwrap(), "1", "the keyboard stays with what was moved");
+
+    assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), true, "the draft is not saved");
 
     // Its settings.
     browser.fill("Name", "Careful reset").await.unwrap();
@@ -259,6 +287,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     let told: Vec<_> = browser.console().await.unwrap().into_iter().filter(|line| !advice(line)).collect();
     assert!(told.is_empty(), "the console tells of {told:?}");
     designer.find_the_slip(&person("alice")).await;
+    designer.edit_policy(&list).await;
     designer.browser.stop().await.unwrap();
     cluster.stop().await.unwrap();
 }

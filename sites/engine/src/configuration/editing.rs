@@ -5,7 +5,7 @@ use super::{history, saving, scripts, sealed_passwords};
 use crate::failure::Failure;
 use crate::ports::{Ports, breaches};
 use crate::profiles::former_profiles;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig, undone};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -56,6 +56,41 @@ impl Edit {
     pub fn new(base: Revision, change: ConfigChange, passwords: Passwords) -> Self {
         Self { base, change, problems: Vec::new(), passwords, abandon: false, source: Source::New }
     }
+}
+
+/// Moves an edit of an older revision onto the present one. Returns it unchanged if a later revision changed the same
+/// field, or if its revision is no longer kept. [`Draft::of`] then refuses it as stale.
+pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, Refusal> {
+    let state = ports.current().await?;
+    let present = state.config().ok_or(Refusal::NoRealm)?;
+    let Some(seen) = state.revision(edit.base).filter(|_| edit.base != present.revision) else {
+        return Ok(edit);
+    };
+    let wanted = match seen.config.with(edit.change.clone()) {
+        Ok(wanted) => wanted,
+        Err(_) if present.with(edit.change.clone()).is_ok() => return Ok(edit),
+        Err(problems) => return Err(Refusal::Invalid([edit.problems, problems].concat())),
+    };
+    // To undo the way from the author's version to the one that they saw is to make their change.
+    let Ok(both) = undone(&wanted, &seen.config, present) else { return Ok(edit) };
+    // The change keeps its kind: the whole configuration of a large realm exceeds the size limit of a change.
+    let change = match &edit.change {
+        ConfigChange::PutPolicy(policy) => {
+            both.policy(policy.id).cloned().map(Box::new).map(ConfigChange::PutPolicy)
+        }
+        ConfigChange::PutConnection(connection) => {
+            both.connection(connection.id).cloned().map(Box::new).map(ConfigChange::PutConnection)
+        }
+        ConfigChange::SetAdministrators(_) => Some(ConfigChange::SetAdministrators(both.administrators)),
+        ConfigChange::SetHelpdesk(_) => Some(ConfigChange::SetHelpdesk(both.helpdesk)),
+        ConfigChange::SetGeneral(_) => Some(ConfigChange::SetGeneral(both.general)),
+        ConfigChange::Replace(_) => Some(ConfigChange::Replace(Box::new(both))),
+        ConfigChange::RemoveConnection(_) | ConfigChange::RemovePolicy(_) => None,
+    };
+    Ok(match change {
+        Some(change) => Edit { base: present.revision, change, ..edit },
+        None => edit,
+    })
 }
 
 /// Why nothing was changed.

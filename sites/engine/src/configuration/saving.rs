@@ -8,7 +8,8 @@ use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::timeout;
@@ -21,6 +22,13 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
     let mut told = present.small_attributes(next);
     told.extend(next.policies.iter().filter(|policy| serves_nobody_anew(present, policy)).map(|policy| {
         format!("The policy {} serves no user, because it allows no group and no OU.", policy.name)
+    }));
+    told.extend(next.policies.iter().filter(|policy| hidden_by(present, policy.id).is_none()).filter_map(|policy| {
+        let earlier = hidden_by(next, policy.id)?;
+        Some(format!(
+            "The policy {} would serve no user, because the earlier policy {} serves all of its users. Put it before that policy.",
+            policy.name, earlier.name
+        ))
     }));
     told.extend(useless_passkeys(ports, present, next).await);
     let known: BTreeSet<_> = present.named_objects().iter().map(identity).collect();
@@ -39,6 +47,37 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
             .map(|problem| format!("{problem}. This was already so and does not change.")),
     );
     told
+}
+
+/// The earlier policy that serves all users of this one, as far as the names in their scopes show it.
+fn hidden_by(config: &RealmConfig, id: PolicyId) -> Option<&ManagementPolicy> {
+    let policy = config.policy(id).filter(|policy| policy.allows_anybody())?;
+    let covers = |wide: &UserScope, scope: &UserScope| {
+        let has_group = |group: &DistinguishedName| wide.allowed_groups.iter().any(|one| one.is_same(group));
+        let has_ou = |ou: &DistinguishedName| wide.allowed_ous.iter().any(|one| ou.is_within(one));
+        let has_all = scope.allowed_groups.iter().all(has_group) && scope.allowed_ous.iter().all(has_ou);
+        wide.connection == scope.connection
+            && (is_everybody(config, wide) || (denies_nobody(wide) && has_all))
+    };
+    let mut earlier = config.policies.iter().take_while(|earlier| earlier.id != id);
+    earlier
+        .find(|earlier| policy.scope.iter().all(|scope| earlier.scope.iter().any(|wide| covers(wide, scope))))
+}
+
+fn denies_nobody(scope: &UserScope) -> bool {
+    scope.denied_groups.is_empty() && scope.denied_ous.is_empty()
+}
+
+/// Whether a scope holds every user of its domain: it allows Domain Users, the domain or the search base.
+pub fn is_everybody(config: &RealmConfig, scope: &UserScope) -> bool {
+    let begins = |name: &DistinguishedName, start: &str| name.as_str().to_lowercase().starts_with(start);
+    let holds_all =
+        |ou: &DistinguishedName| match config.connection(scope.connection).map(|one| &one.endpoint) {
+            Some(DirectoryEndpoint::Ldaps(ldaps)) => ldaps.base.is_within(ou),
+            _ => begins(ou, "dc="),
+        };
+    let has_all = scope.allowed_groups.iter().any(|group| begins(group, "cn=domain users,"));
+    denies_nobody(scope) && (has_all || scope.allowed_ous.iter().any(holds_all))
 }
 
 /// A passkey works only in the domain for which it was made.

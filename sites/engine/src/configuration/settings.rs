@@ -36,7 +36,7 @@ pub enum Entry {
     Number,
     /// A number. Nothing entered stands for no value.
     NumberOrNone,
-    /// A length of time, in seconds.
+    /// A length of time, in whole seconds.
     Seconds,
     Check,
     /// One of these. The first stands for a value that is left out.

@@ -6,6 +6,7 @@ use super::Subject;
 use crate::admin::edit::Desk;
 use crate::admin::fields::Fields;
 use crate::admin::inputs::Input;
+use crate::admin::lookup::Lookup;
 use crate::admin::policies::PART;
 use crate::admin::translations::Languages;
 use crate::page_error::PageError;
@@ -41,7 +42,7 @@ const LANGUAGE: &str = "tester-language";
 
 /// The inputs for the test user and the language.
 pub(super) fn inputs(languages: &Languages) -> Vec<Input> {
-    let name = Input::line(TESTER, "Test user", "Such as jdoe or CORP\\jdoe.", "");
+    let name = Input::line(TESTER, "Test user", "Such as jdoe or CORP\\jdoe.", "").looking_up(Lookup::User);
     let none = (String::new(), "Original texts".to_owned());
     let all: Vec<_> = std::iter::once(none).chain(languages.to_choose()).collect();
     let language = Input::choice(LANGUAGE, "Language of the pages", "", "", &all);

@@ -6,6 +6,7 @@ use crate::admin::described;
 use crate::admin::edit::{Desk, Edit, Editor, Notice, Verdict, saved};
 use crate::admin::fields::Fields;
 use crate::admin::inputs::{Control, Input, Section};
+use crate::admin::lookup::{self, Lookup};
 use crate::admin::translations::{self, Languages};
 use crate::extract::Checked;
 use crate::page_error::PageError;
@@ -14,7 +15,7 @@ use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{Mode, PasswordPolicy, PasswordScope, PolicyMessage};
-use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::ports::{ObjectKind, fresh_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::settings::password as settings;
@@ -68,24 +69,31 @@ pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &
         };
         let inputs = vec![
             Input::check(&at, &format!("For users of {}", connection.alias), "", scope.is_some()),
-            names(&settings::OUS, scope.map(|scope| &scope.ous)),
-            names(&settings::GROUPS, scope.map(|scope| &scope.groups)),
+            names(&settings::OUS, scope.map(|scope| &scope.ous)).looking_up(Lookup::ous(connection.id)),
+            names(&settings::GROUPS, scope.map(|scope| &scope.groups))
+                .looking_up(Lookup::groups(connection.id)),
         ];
-        let note = "Enter one distinguished name per line. With both OUs and groups, a user needs both.";
+        let note = "Enter one name per line. With both OUs and groups, a user needs both.";
         Section::new(format!("Users in {}", connection.alias), note, inputs)
     }));
-    sections.extend(rule_form::sections(&policy.rules, languages));
+    let mut sections: Vec<_> = sections.into_iter().map(|section| section.in_tab("Name and users")).collect();
+    sections.extend(
+        rule_form::sections(&policy.rules, languages).into_iter().map(|section| section.in_tab("Rules")),
+    );
     let message = policy.message.clone().unwrap_or_default();
     let mut inputs = vec![described::own("message", &settings::MESSAGE, Control::Line(message.text.clone()))];
     inputs.extend(languages.lines("message.texts", settings::MESSAGE.label, &message.texts));
     inputs.extend(described::inputs("message", &[settings::HIDES_RULES], &message));
-    let section = Section::new("Message of your own", "", inputs);
+    let section = Section::new("Message of your own", "", inputs).in_tab("Rules");
     sections.push(if policy.message.is_some() { section } else { section.folded() });
-    let hint = "A distinguished name. Before anything is saved, you see how many of its members would get which rules.";
+    let hint = "Before anything is saved, you see how many of its members would get which rules.";
     sections.push(Section::new(
         "What would change",
         "",
-        vec![Input::line(WHAT_IF, "Show the effect on this group", hint, "")],
+        vec![
+            Input::line(WHAT_IF, "Show the effect on this group", hint, "")
+                .looking_up(Lookup::Objects(ObjectKind::Group, None)),
+        ],
     ));
     let title =
         place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
@@ -163,9 +171,11 @@ pub(in crate::admin) async fn save(
     Path(id): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&posted).await?;
     let present = stored_or_new(&config, parse(&id)?);
     let mut fields = Fields::new(posted);
+    let editor = editor(&present, &config, &Languages::of(&desk.app));
+    lookup::resolve(&desk, &config, &editor.sections, &mut fields).await;
     let (policy, prefixes) = read(&mut fields, &present, &config);
     let mut next = (*config.general.passwords).clone();
     next.policies.retain(|other| other.id != policy.id);
@@ -173,12 +183,11 @@ pub(in crate::admin) async fn save(
     next.policies.insert(place, policy.clone());
     let change = change(&config, next);
     let notes = effects(&desk, &mut fields, &config, &change).await?;
-    let edit = Edit { notes, ..Edit::new(&mut fields, change)? };
+    let edit = Edit { notes, ..Edit::new(&mut fields, change)?.merging() };
     let located = |problem: Problem| Problem {
         field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field),
         ..problem
     };
-    let editor = editor(&present, &config, &Languages::of(&desk.app));
     editor
         .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
         .await
@@ -192,7 +201,7 @@ async fn effects(
     change: &ConfigChange,
 ) -> Result<Vec<String>, Failure> {
     let typed = fields.text(WHAT_IF);
-    let is_asked = !typed.is_empty() && Step::of(fields) == Step::Sent;
+    let is_asked = !typed.is_empty() && fields.is_readable() && Step::of(fields) == Step::Sent;
     let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else {
         return Ok(Vec::new());
     };

@@ -1,0 +1,183 @@
+//! Finds users, groups and OUs in the directory by their names: for the suggestions while an administrator types, and
+//! for the short names in a form that is saved.
+//!
+//! Invariants: only administrators who may edit get suggestions. Names travel in the body of a request, never in its
+//! URL.
+
+use super::edit::Desk;
+use super::fields::Fields;
+use super::inputs::Section;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::Json;
+use futures::future::join_all;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, PersonQuery};
+use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::failure::Failure;
+use serde::Serialize;
+
+/// The most suggestions or candidates from one domain.
+const MOST: u32 = 10;
+/// The most short names that one form may hold. Each costs a search.
+const MOST_SHORT: usize = 50;
+
+/// What an input asks for.
+#[derive(Clone, Copy)]
+pub(super) enum Lookup {
+    User,
+    /// Groups or OUs of one domain, or of any.
+    Objects(ObjectKind, Option<ConnectionId>),
+}
+
+impl Lookup {
+    pub(super) fn groups(connection: ConnectionId) -> Self {
+        Self::Objects(ObjectKind::Group, Some(connection))
+    }
+
+    pub(super) fn ous(connection: ConnectionId) -> Self {
+        Self::Objects(ObjectKind::Ou, Some(connection))
+    }
+
+    /// Its name in pages and requests.
+    pub(super) fn kind(&self) -> &'static str {
+        match self {
+            Self::User => "user",
+            Self::Objects(ObjectKind::Group, _) => "group",
+            Self::Objects(ObjectKind::Ou, _) => "OU",
+        }
+    }
+
+    /// The id of its domain. Empty for any domain.
+    pub(super) fn domain(&self) -> String {
+        match self {
+            Self::Objects(_, Some(connection)) => connection.to_string(),
+            _ => String::new(),
+        }
+    }
+
+    fn domains(self, config: &RealmConfig) -> impl Iterator<Item = &DomainConnection> {
+        let wanted = self.domain();
+        config.connections.iter().filter(move |one| wanted.is_empty() || one.id.to_string() == wanted)
+    }
+}
+
+#[derive(Serialize)]
+pub(super) struct Suggestion {
+    /// What the input gets.
+    value: String,
+    /// The name of a user. Empty for groups and OUs.
+    name: String,
+}
+
+/// Suggests users, groups or OUs. Administrators of a policy get groups only, since they enter nothing else.
+pub(super) async fn suggest(desk: Desk, Checked(form): Checked) -> Result<Json<Vec<Suggestion>>, PageError> {
+    let domain = form.text("domain").and_then(|id| id.parse().ok());
+    let lookup = match (form.text("kind"), desk.rights.are_full()) {
+        (Some("group"), _) => Lookup::Objects(ObjectKind::Group, domain),
+        (Some("OU"), true) => Lookup::Objects(ObjectKind::Ou, domain),
+        (Some("user"), true) => Lookup::User,
+        _ => return Err(Failure::bad_input("The request names nothing that you can search for.").into()),
+    };
+    let text = form.text("text").unwrap_or("").trim();
+    // The limits of a search for users suit groups and OUs too.
+    let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
+    let config = desk.config().await?;
+    let searches = lookup.domains(&config).map(|domain| suggestions(&desk, domain, lookup, (text, &people)));
+    let mut found = answered(join_all(searches).await).map_err(Failure::from)?;
+    found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
+    Ok(Json(found))
+}
+
+/// The results of all domains. A domain that fails counts only if no other has a result.
+fn answered<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, DirectoryError> {
+    let failed = results.iter().find_map(|result| result.as_ref().err().cloned());
+    let found: Vec<T> = results.into_iter().flatten().flatten().collect();
+    failed.filter(|_| found.is_empty()).map_or(Ok(found), Err)
+}
+
+async fn suggestions(
+    desk: &Desk,
+    domain: &DomainConnection,
+    lookup: Lookup,
+    (text, people): (&str, &PersonQuery),
+) -> Result<Vec<Suggestion>, DirectoryError> {
+    let directory = desk.app.ports.directories.open(domain.id).await?;
+    let Lookup::Objects(kind, _) = lookup else {
+        let users = directory.search(people, &[], MOST).await?.into_iter().map(|found| Suggestion {
+            value: format!("{}\\{}", domain.alias, found.record.account),
+            name: found.record.display_name,
+        });
+        return Ok(users.collect());
+    };
+    let query = |is_whole| ObjectQuery { kind, name: text.to_owned(), is_whole };
+    let mut found = directory.objects(&query(false), MOST).await?;
+    if found.len() >= MOST as usize {
+        // Longer names must not crowd out the one that was typed in full.
+        let whole = directory.objects(&query(true), MOST).await?;
+        found.retain(|dn| !whole.contains(dn));
+        found.extend(whole);
+    }
+    Ok(found.iter().map(|dn| Suggestion { value: dn.to_string(), name: String::new() }).collect())
+}
+
+/// Replaces each short name of a group or OU in a form by its distinguished name. A name that does not mean exactly one
+/// object is a problem of its field. Call it before the fields are read.
+pub(super) async fn resolve(desk: &Desk, config: &RealmConfig, sections: &[Section], fields: &mut Fields) {
+    let mut searches = 0;
+    for input in sections.iter().flat_map(|section| &section.inputs) {
+        let Some(lookup @ Lookup::Objects(kind, _)) = input.lookup else { continue };
+        let mut lines = fields.lines(&input.name);
+        if lines.iter().all(|line| line.contains('=')) {
+            continue;
+        }
+        for line in lines.iter_mut().filter(|line| !line.contains('=')) {
+            searches += 1;
+            if searches > MOST_SHORT {
+                let why =
+                    format!("save at most {MOST_SHORT} short names at a time, or use distinguished names");
+                fields.refuse(&input.name, &why);
+                break;
+            }
+            match only(desk, config, (lookup, kind), line).await {
+                Ok(dn) => *line = dn.to_string(),
+                Err(why) => fields.refuse(&input.name, &why),
+            }
+        }
+        fields.set(&input.name, lines.join("\n"));
+    }
+}
+
+/// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
+async fn only(
+    desk: &Desk,
+    config: &RealmConfig,
+    (lookup, kind): (Lookup, ObjectKind),
+    name: &str,
+) -> Result<DistinguishedName, String> {
+    let what = lookup.kind();
+    let find = |is_whole| async move {
+        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX).collect(), is_whole };
+        let mut found = Vec::new();
+        for domain in lookup.domains(config) {
+            found.extend(desk.app.ports.directories.open(domain.id).await?.objects(&query, MOST).await?);
+        }
+        Ok::<_, DirectoryError>(found)
+    };
+    let failed =
+        |error| format!("the service could not look for {name} ({error}); enter its distinguished name");
+    let listed = |found: &[DistinguishedName]| {
+        found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
+    };
+    match find(true).await.map_err(failed)?.as_slice() {
+        [one] => Ok(one.clone()),
+        [] => Err(match find(false).await.map_err(failed)?.as_slice() {
+            [] => format!("no {what} has the name {name}; check its spelling, or enter a distinguished name"),
+            like => format!("no {what} has the name {name}; these are similar: {}", listed(like)),
+        }),
+        several => {
+            Err(format!("more than one {what} has the name {name}; enter one of these: {}", listed(several)))
+        }
+    }
+}

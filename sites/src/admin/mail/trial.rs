@@ -1,0 +1,59 @@
+//! Sends test mails and waits for the leader's first attempt, so that the page can show the result.
+
+use crate::admin::edit::{Desk, Notice};
+use passquorum_domain::mail::{MailResult, MailSettings, MailState, QueuedMail};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::notify;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+
+/// How long the page waits for the results. Browsers and load balancers do not wait much longer.
+const PATIENCE: Duration = Duration::from_secs(15);
+const PAUSE: Duration = Duration::from_millis(100);
+
+const WAITS: &str = "No result yet. The list of waiting mails shows why the mail waits.";
+
+/// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
+fn outcome(mail: &QueuedMail) -> Option<Result<String, String>> {
+    match &mail.state {
+        MailState::Closed { result: MailResult::Sent, .. } => {
+            Some(Ok("The server accepted the mail.".to_owned()))
+        }
+        MailState::Closed { result: MailResult::Refused { code }, .. } => Some(Err(format!(
+            "The server refused the mail with the SMTP code {code}. Check the sender, the address and the account."
+        ))),
+        MailState::Closed { .. } => Some(Err("The mail was not sent. The audit says why.".to_owned())),
+        MailState::Waiting { .. } => {
+            let trouble = mail.tries.trouble?;
+            Some(Err(format!(
+                "Not sent: {trouble}. Check the server's settings. The service tries again later."
+            )))
+        }
+    }
+}
+
+pub(super) async fn send(desk: &Desk, settings: &MailSettings) -> Result<Notice, Failure> {
+    let ports = &desk.app.ports;
+    let mut mails = Vec::new();
+    for to in &settings.administrators {
+        let (id, action) = notify::test(ports, settings, to.clone())?;
+        ports.commit(desk.staff.actor(), action).await?;
+        mails.push((to, id));
+    }
+    let (end, mut sentences, mut is_good) = (Instant::now() + PATIENCE, Vec::new(), true);
+    for (to, id) in mails {
+        let result = loop {
+            let result = ports.consensus.local().mail(id).and_then(outcome);
+            match result {
+                Some(result) => break result,
+                None if Instant::now() >= end => break Err(WAITS.to_owned()),
+                None => sleep(PAUSE).await,
+            }
+        };
+        is_good &= result.is_ok();
+        let (Ok(sentence) | Err(sentence)) = result;
+        sentences.push(format!("To {to}: {sentence}"));
+    }
+    let text = sentences.join(" ");
+    Ok(if is_good { Notice::Good(text) } else { Notice::Bad(text) })
+}

@@ -1,0 +1,101 @@
+// Suggests users, groups and OUs while the administrator types (the combobox pattern of WAI-ARIA). A field for one name
+// is the search itself. A list of names gets a search below it, which adds a line.
+
+const PAUSE = 200;
+
+// Where this administrator may ask. Administrators of a policy ask within it, and only for groups.
+function address(kind) {
+  if (document.querySelector("[data-administers]")) return "/admin/lookup";
+  const policy = /^\/admin\/policies\/[0-9a-f-]{36}/.exec(location.pathname);
+  return policy && kind === "group" ? `${policy[0]}/lookup` : null;
+}
+
+function element(name, properties) {
+  return Object.assign(document.createElement(name), properties);
+}
+
+export function addLookup(field) {
+  const { lookup: kind, domain = "" } = field.dataset;
+  const target = field.querySelector("textarea, input");
+  const url = address(kind);
+  if (!url || !target.form || target.matches(":disabled")) return;
+  const isList = target.matches("textarea");
+  const label = field.querySelector("label").textContent;
+  const search = isList ? element("input", { type: "search", autocomplete: "off", maxLength: 100 }) : target;
+  const list = element("ul", { id: `${target.id}-found`, className: "suggestions", role: "listbox", hidden: true, ariaLabel: `Suggestions: ${label}` });
+  const status = element("p", { className: "hint", role: "status" });
+  if (isList) {
+    search.placeholder = kind === "OU" ? "Search for an OU to add" : "Search for a group to add";
+    search.ariaLabel = `${search.placeholder}: ${label}`;
+  }
+  Object.assign(search, { role: "combobox", ariaAutoComplete: "list", ariaExpanded: "false" });
+  search.setAttribute("aria-controls", list.id);
+  const box = element("div", { className: "lookup" });
+  box.append(...(isList ? [search] : []), list, status);
+  target.after(box);
+
+  let [timer, request, active] = [0, null, -1];
+  const close = () => {
+    clearTimeout(timer);
+    request?.abort();
+    list.hidden = true;
+    search.ariaExpanded = "false";
+    search.removeAttribute("aria-activedescendant");
+    status.textContent = "";
+    active = -1;
+  };
+  const choose = (value) => {
+    close();
+    const lines = isList ? target.value.split("\n").filter((line) => line.trim() && line !== value) : [];
+    search.value = "";
+    target.value = [...lines, value].join("\n");
+    if (isList) {
+      target.scrollTop = target.scrollHeight;
+      status.textContent = "Added to the list.";
+    }
+  };
+  const option = ({ value, name }, place) => {
+    const item = element("li", { id: `${list.id}-${place}`, role: "option", ariaSelected: "false" });
+    item.append(element("strong", { textContent: name || /=((?:\\.|[^,])*)/.exec(value)[1] }), element("span", { textContent: value }));
+    item.addEventListener("click", () => choose(value));
+    return item;
+  };
+  const ask = async () => {
+    const { signal } = (request = new AbortController());
+    const body = new URLSearchParams({ csrf: target.form.elements.csrf.value, kind, domain, text: search.value });
+    try {
+      const found = await (await fetch(url, { method: "POST", body, signal })).json();
+      list.replaceChildren(...found.map(option));
+      list.hidden = found.length === 0;
+      search.ariaExpanded = String(!list.hidden);
+      status.textContent = list.hidden ? `No ${kind} has such a name.` : `Found: ${found.length}. Use the arrow keys and Enter.`;
+      list.scrollIntoView({ block: "nearest" });
+    } catch {
+      if (!signal.aborted) status.textContent = "The search failed. Type the full name instead.";
+    }
+  };
+  search.addEventListener("input", () => {
+    close();
+    // A distinguished name, a logon name with its domain and a UPN are complete.
+    if (search.value.trim().length > 1 && !/[=\\@]/.test(search.value)) timer = setTimeout(ask, PAUSE);
+  });
+  search.addEventListener("blur", close);
+  // A click on a suggestion must not take the focus away first.
+  list.addEventListener("mousedown", (event) => event.preventDefault());
+  search.addEventListener("keydown", (event) => {
+    const options = list.hidden ? [] : [...list.children];
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step && options.length > 0) {
+      event.preventDefault();
+      active = (Math.max(active, step < 0 ? 0 : -1) + step + options.length) % options.length;
+      options.forEach((item, place) => { item.ariaSelected = String(place === active); });
+      search.setAttribute("aria-activedescendant", options[active].id);
+      options[active].scrollIntoView({ block: "nearest" });
+    } else if (event.key === "Enter" && (isList || active >= 0)) {
+      event.preventDefault();
+      (options.length === 1 ? options[0] : options[active])?.click();
+    } else if (event.key === "Escape") {
+      close();
+    }
+  });
+}
