@@ -116,13 +116,13 @@ fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
         roles::editor(config),
     ];
     editors.extend(factors::editors(config));
-    editors.extend(super::passwords::editors(config, languages));
     for policy in &config.policies {
         editors.push(policies::editor(policy, config, languages));
         editors.push(questions::editor(policy, languages));
         let workflows = policy.workflows.iter();
         editors.extend(workflows.map(|workflow| designer::editor(policy, workflow, config, languages)));
     }
+    editors.extend(super::passwords::editors(config, languages));
     editors.extend(config.connections.iter().map(|connection| connections::editor(config, connection.id)));
     editors
 }
