@@ -8,6 +8,7 @@ mod accounts;
 pub mod container;
 mod lists;
 mod names;
+mod objects;
 mod passwords;
 mod profiles;
 mod search;
@@ -78,6 +79,7 @@ pub async fn verify(directory: &dyn Directory, fixture: &Fixture) -> Result<(), 
     suite.searches().await?;
     suite.groups().await?;
     suite.containers().await?;
+    suite.objects().await?;
     suite.lists().await?;
     suite.rules().await?;
     suite.profiles().await?;

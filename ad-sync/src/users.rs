@@ -4,6 +4,7 @@
 pub(crate) mod computers;
 pub(crate) mod find;
 pub(crate) mod list;
+pub(crate) mod objects;
 pub(crate) mod password;
 pub(crate) mod password_rules;
 pub(crate) mod profile;

@@ -1,6 +1,7 @@
 //! Builds search filters (RFC 4515). No other module does, so that nothing a user types is ever read as filter syntax.
 
 use passquorum_domain::directory::{ComputerName, DistinguishedName, LoginName, PersonQuery};
+use passquorum_domain::ports::{ObjectKind, ObjectQuery};
 
 /// Accounts of people (SAM_NORMAL_USER_ACCOUNT, MS-SAMR 2.2.1.9): no contacts, computers or trusts.
 pub(crate) const USER: &str = "(&(objectCategory=person)(objectClass=user)(sAMAccountType=805306368))";
@@ -119,6 +120,18 @@ fn value(bytes: impl AsRef<[u8]>) -> String {
         }
     }
     out
+}
+
+/// The groups, or the OUs and containers, with this name or with this part of a name.
+pub(crate) fn objects_like(query: &ObjectQuery) -> String {
+    let any = if query.is_whole { "" } else { "*" };
+    let named = format!("(name={any}{}{any})", value(&query.name));
+    match query.kind {
+        ObjectKind::Group => groups_that(&named),
+        ObjectKind::Ou => format!(
+            "(&(|(objectCategory=organizationalUnit)(&(objectCategory=container)(!(showInAdvancedViewOnly=TRUE)))){named})"
+        ),
+    }
 }
 
 pub(crate) fn point_named(name: &str) -> String {

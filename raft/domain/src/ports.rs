@@ -12,6 +12,7 @@ pub mod history;
 pub mod history_care;
 mod key_care;
 mod leadership;
+mod object_query;
 mod points;
 mod rights;
 mod services;
@@ -32,6 +33,7 @@ pub use extensions::{
 };
 pub use key_care::{KeyCare, KeyCareError};
 pub use leadership::{LeaderRead, LeaderReads, Leadership};
+pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
 pub use rights::{Right, RightCheck, RightStatus, RightsAsked, RightsReport};
 pub use services::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};

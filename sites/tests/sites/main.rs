@@ -1,6 +1,7 @@
 //! The sites, request by request, with every port faked.
 
 mod admin;
+mod admin_forms;
 mod api;
 mod around;
 mod audit;

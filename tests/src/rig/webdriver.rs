@@ -23,6 +23,14 @@ pub enum By<'a> {
 #[derive(Debug, Clone)]
 pub struct Element(String);
 
+impl Element {
+    /// The element as an argument of a script.
+    #[must_use]
+    pub fn as_argument(&self) -> Value {
+        json!({ ELEMENT: self.0 })
+    }
+}
+
 /// One browser session; it must be ended with [`Session::delete`].
 #[derive(Debug)]
 pub struct Session {

@@ -1,7 +1,7 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
-use super::{LogonSettings, Looks, PersonalData};
 use super::{HistorySettings, OfflineSettings, ReportSettings};
+use super::{LogonSettings, Looks, PersonalData};
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::FactorSettings;

@@ -10,14 +10,16 @@ pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str
         [only] => format!("/admin/policies/{}{rest}", only.id),
         _ => "/admin/policies".to_owned(),
     };
+    let first_domain =
+        config.connections.first().map(|connection| connection.id.to_string()).unwrap_or_default();
     let changes = [
-        (in_policy("#f-password-rules-length-min"), "Set the minimum password length"),
-        (in_policy("/questions"), "Add a security question"),
+        (in_policy("#f-length-min"), "Set the minimum password length"),
+        (in_policy("/questions#f-text"), "Add a security question"),
         (in_policy("#f-helpdesk-tasks-reset-password"), "Let the helpdesk reset passwords"),
-        ("/admin/policies/new".to_owned(), "Add a policy for one group"),
-        ("/admin/roles".to_owned(), "Give a group a role"),
-        ("/admin/mail".to_owned(), "Set up and test mail"),
-        ("/admin/looks".to_owned(), "Change the logo"),
+        ("/admin/policies/new#f-name".to_owned(), "Add a policy for one group"),
+        (format!("/admin/roles#f-administrators-{first_domain}"), "Give a group a role"),
+        ("/admin/mail#f-general-mail-sender".to_owned(), "Set up and test mail"),
+        ("/admin/looks#f-general-looks-logo".to_owned(), "Change the logo"),
         ("/admin/history".to_owned(), "Take back a change"),
     ];
     let questions = [

@@ -287,6 +287,17 @@ impl Directory for FakeDirectory {
         Ok(belonging)
     }
 
+    async fn objects(
+        &self,
+        query: &ObjectQuery,
+        most: u32,
+    ) -> Result<Vec<DistinguishedName>, DirectoryError> {
+        self.reach("search groups and OUs")?;
+        let users = lock(&self.users);
+        let groups = users.values().flat_map(|user| &user.groups);
+        Ok(query.among(groups, users.values().map(|user| &user.record.dn), most))
+    }
+
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.reach("look for objects")?;
         Ok(names.iter().filter(|name| lock(&self.lost).contains(name)).cloned().collect())

@@ -111,7 +111,7 @@ const DETAILS: &[Named] = &[
 ];
 
 const EVENTS: &[Named] = &[
-    explained("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches without signing in."),
+    explained("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches for users."),
     explained(
         "accounts",
         "Passwords, accounts and profiles",
