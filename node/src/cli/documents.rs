@@ -117,7 +117,7 @@ fn realm() -> RealmConfig {
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,
     });
-    realm.policies.push(starter::policy("Everyone", scope), &SystemEntropy);
+    realm.policies.push(starter::policy("Everyone", scope, &SystemEntropy));
     realm
 }
 

@@ -39,12 +39,13 @@ pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
 }
 
 pub(in crate::admin) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
     let reports = described::read(&mut fields, AT, &[MAILED, ALLOWANCE].concat(), &config.general.reports);
     let edit = Edit::new(
         &mut fields,
         ConfigChange::SetGeneral(GeneralSettings { reports, ..config.general.clone() }),
-    )?;
+    )?
+    .merging();
     editor(&config).save(&desk, &fields, edit, |problems| problems).await
 }
