@@ -35,6 +35,8 @@ pub struct Realm {
     pub cluster: Cluster,
     /// A bearer token of the operators' API with every scope.
     pub api_token: String,
+    /// The link to the set-up that `init` printed.
+    pub setup_link: String,
     dir: PathBuf,
     first_port: u16,
     last_token: String,
@@ -56,12 +58,22 @@ impl Realm {
         Ok((realm, domain))
     }
 
+    /// Three voters that are not set up.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the output of the failed command.
+    pub async fn empty(dir: &Path) -> Result<Self, RigError> {
+        let realm = Self::found(dir).await?;
+        wait::until("all nodes vote", VOTES, || realm.all_agree()).await?;
+        Ok(realm)
+    }
+
     /// Three nodes without a domain.
     async fn found(dir: &Path) -> Result<Self, RigError> {
         let first_port = ports::block(2 * PERIMETER as u16)
             .ok_or_else(|| RigError::Contract { who: "the machine", answer: "no free ports".to_owned() })?;
         let nodes: Vec<NodeInfo> = (1..=3).map(|id| info(dir, id, first_port)).collect::<Result<_, _>>()?;
-        init(dir, first_port).await?;
+        let setup_link = init(dir, first_port).await?;
         let mut cluster = Cluster::start(dir, vec![node(&nodes, 0)?]).await?;
         let mut last_token = String::new();
         for place in 2..=3 {
@@ -69,7 +81,14 @@ impl Realm {
             join(dir, place, first_port, &last_token).await?;
             cluster.add(node(&nodes, place as usize - 1)?).await?;
         }
-        Ok(Self { cluster, api_token: String::new(), dir: dir.to_owned(), first_port, last_token })
+        Ok(Self {
+            cluster,
+            api_token: String::new(),
+            setup_link,
+            dir: dir.to_owned(),
+            first_port,
+            last_token,
+        })
     }
 
     /// Whether every node reports three voters and the same configuration revision. A new node votes only after it has
@@ -308,12 +327,15 @@ async fn join(dir: &Path, place: u64, first_port: u16, token: &str) -> Result<()
     settle(dir, place)
 }
 
-async fn init(dir: &Path, first_port: u16) -> Result<(), RigError> {
+/// Returns the link to the set-up.
+async fn init(dir: &Path, first_port: u16) -> Result<String, RigError> {
     let mut arguments = vec!["init".to_owned()];
     arguments.extend(own(1, first_port));
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
-    passquorum(dir, 1, &arguments, None).await?;
-    settle(dir, 1)
+    let said = passquorum(dir, 1, &arguments, None).await?;
+    settle(dir, 1)?;
+    let link = said.split_whitespace().find(|word| word.starts_with("https://")).map(str::to_owned);
+    link.ok_or(RigError::Contract { who: "passquorum init", answer: said })
 }
 
 /// Makes a node trust `X-Forwarded-For` from loopback, where the tests' load balancer runs. Also sets the most verbose

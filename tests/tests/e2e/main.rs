@@ -44,6 +44,7 @@ mod profiles;
 mod recovery;
 mod reload;
 mod services;
+mod setup;
 mod staff_sign_in;
 mod visitor;
 mod webhooks;

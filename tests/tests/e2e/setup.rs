@@ -1,0 +1,116 @@
+//! The first day in Chromium: from the link of `init` to the first reset in a real domain, and on to the dashboard and a report. The
+//! leader dies on the way.
+
+use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
+use crate::{TURNS, own_address};
+use passquorum_tests::rig::axe::{self, Rules};
+use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
+use passquorum_tests::rig::realm::Realm;
+use passquorum_tests::rig::samba::{self, BASE, Samba, seeded_password};
+use passquorum_tests::wait;
+use std::time::Duration;
+
+const ANSWERS: [(&str, &str); 3] =
+    [("answer-0", "Lindenhof"), ("answer-1", "Stavoren"), ("answer-2", "Biscuit")];
+const PATIENCE: Duration = Duration::from_secs(60);
+
+async fn send(browser: &Browser, entries: &[(&str, &str)], then: &str) {
+    for (field, value) in entries {
+        browser.fill(field, value).await.unwrap();
+    }
+    browser.submit().await.unwrap();
+    browser.wait_for_text(then).await.unwrap();
+}
+
+async fn connect(browser: &Browser, domain: &Samba) {
+    let (url, authority) = (domain.url(), std::fs::read_to_string(domain.authority()).unwrap());
+    let account = format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN);
+    let entries = [
+        ("Alias", "CORP"),
+        ("Servers", &url),
+        ("Search base", BASE),
+        ("Trusted authorities", &authority),
+        ("Name", &account),
+        ("Password", "not-the-password-1"),
+    ];
+    send(browser, &entries, "it does not accept the access account").await;
+    look(browser, "setup-domain").await;
+    send(browser, &[("Password", samba::SERVICE_PASSWORD)], "answers and accepts the access account").await;
+}
+
+async fn register_and_reset(browser: &Browser, site: &str) {
+    start_task(browser, site, "register", "alice").await;
+    browser.wait_for_text("Enter your password").await.unwrap();
+    send(browser, &[("Password", &seeded_password("alice"))], "Choose your security questions").await;
+    browser.choose("question-2", "What was the name of your first pet?").await.unwrap();
+    send(browser, &ANSWERS, "Your security questions are saved").await;
+    start_task(browser, site, "forgot-password", "alice").await;
+    browser.wait_for_text("Answer your security questions").await.unwrap();
+    send(browser, &ANSWERS, "Choose a new password").await;
+    choose_password(browser, FORGOTTEN).await;
+    send(browser, &[], "Your password is changed").await;
+}
+
+#[tokio::test]
+async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_leader_dies() {
+    let dir = tempfile::Builder::new().prefix("passquorum-e2e-").tempdir().unwrap();
+    let (nodes, folder) = (dir.path().join("realm"), dir.path().join("domain"));
+    let (mut realm, domain) =
+        tokio::try_join!(Realm::empty(&nodes), Samba::start(&folder, own_address())).unwrap();
+    let _turn = TURNS.acquire().await.unwrap();
+    let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    browser.open(&realm.cluster.node(1).unwrap().admin).await.unwrap();
+    browser.wait_for_text("This service is not set up yet").await.unwrap();
+    look(&browser, "setup-not-yet").await;
+    browser.open(&realm.setup_link).await.unwrap();
+    send(&browser, &[("Name of your organisation", "Corp")], "Domain controllers").await;
+    connect(&browser, &domain).await;
+
+    let leader = wait::until("a leader is known", PATIENCE, || realm.leader(1)).await.unwrap();
+    realm.cluster.kill9(leader).await.unwrap();
+    let other = leader % 3 + 1;
+    let is_led = || async { realm.leader(other).await.filter(|new| *new != leader) };
+    wait::until("another node leads", PATIENCE, is_led).await.unwrap();
+    let site = realm.cluster.node(other).unwrap().health.clone();
+    browser.open(&format!("{site}/admin/setup")).await.unwrap();
+    send(&browser, &[("Users in these OUs", &format!("OU=Outside,{BASE}"))], "The access account cannot: ")
+        .await;
+    look(&browser, "setup-rights").await;
+    browser.press("Back").await.unwrap();
+    browser.wait_for_text("Who may use self-service?").await.unwrap();
+    send(&browser, &[("Users in these OUs", &format!("OU=People,{BASE}"))], "has every right that it needs")
+        .await;
+    browser.press("Continue").await.unwrap();
+    browser.wait_for_text("Who administers the service?").await.unwrap();
+    let group = format!("CN=SSPR-Admins,OU=Svc,{BASE}");
+    send(&browser, &[("Group of the administrators", &group), ("Your own logon name", "ada")], "User name")
+        .await;
+    send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Test with one user")
+        .await;
+
+    register_and_reset(&browser, &site).await;
+    assert!(domain.bind_works("alice", FORGOTTEN).await.unwrap());
+    browser.open(&format!("{site}/admin/setup/finish")).await.unwrap();
+    send(&browser, &[("Logon name of the test user", "alice")], "the service works").await;
+    look(&browser, "setup-finish").await;
+
+    realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
+    let is_counted = || async {
+        browser.open(&format!("{site}/admin/")).await.ok()?;
+        browser.text().await.ok()?.contains("1 of 8 users have registered").then_some(())
+    };
+    wait::until("the dashboard has the count", PATIENCE, is_counted).await.unwrap();
+    look(&browser, "dashboard").await;
+    browser.prefer(Colours::Dark).await.unwrap();
+    assert_eq!(axe::violations(&browser, Rules::Colours).await.unwrap(), Vec::<String>::new());
+    browser.screenshot("dashboard-dark").await.unwrap();
+    browser.prefer(Colours::Light).await.unwrap();
+    browser.press("See what a user did").await.unwrap();
+    browser.wait_for_text("One user or operator").await.unwrap();
+    send(&browser, &[("One user or operator", "alice")], "Only the user chosen before").await;
+    let rows = browser.texts("table.report tbody tr").await.unwrap();
+    assert!(rows[0].contains("CORP\\alice") && rows[0].contains("Password reset: Done"), "{rows:?}");
+    look(&browser, "report").await;
+    browser.stop().await.unwrap();
+    tokio::try_join!(realm.cluster.stop(), domain.stop()).unwrap();
+}
