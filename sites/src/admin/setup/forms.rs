@@ -31,7 +31,7 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
                 &config.general.organisation,
             )],
         ),
-        Step::Domain => connection_form::sections(connection),
+        Step::Domain => domain(connection),
         Step::Users => {
             let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
             let hint = |example: &str| format!("One distinguished name per line, such as {example},{base}.");
@@ -80,6 +80,17 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
             ],
         ),
     }
+}
+
+/// The form of a domain, without the settings that no first day needs.
+fn domain(connection: Option<&DomainConnection>) -> Vec<Section> {
+    let is_needless = |input: &Input| {
+        ["former_profile_attribute", "push_sites"].contains(&input.name.as_str())
+            && input.untouched().is_none_or(|value| value.is_empty())
+    };
+    let mut sections = connection_form::sections(connection);
+    sections.iter_mut().for_each(|section| section.inputs.retain(|input| !is_needless(input)));
+    sections
 }
 
 /// A guess at the access account's name in the form that the scripts need.

@@ -97,6 +97,7 @@ async fn a_slow_census_leaves_the_name_out_runs_once_and_serves_later_records() 
     let world = World::raised();
     let alice = user(&world, "alice").await;
     let wanted = || BTreeSet::from([alice.subject]);
+    world.history.is_down.store(true, std::sync::atomic::Ordering::SeqCst);
     assert!(CensusNames::new(world.ports()).of(wanted()).await.is_empty(), "this history fails");
     let (census, names) = with_census(&world, false);
     for _ in 0..3 {
