@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
+mod access_password;
 mod nodes;
 
 use crate::browser::Browser;

@@ -5,7 +5,7 @@ use super::{history, saving, scripts, sealed_passwords};
 use crate::failure::Failure;
 use crate::ports::{Ports, breaches};
 use crate::profiles::former_profiles;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig, undone};
+use passquorum_domain::config::{ConfigChange, DomainConnection, Problem, RealmConfig, undone};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -71,6 +71,16 @@ pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, Refusal> {
         Err(_) if present.with(edit.change.clone()).is_ok() => return Ok(edit),
         Err(problems) => return Err(Refusal::Invalid([edit.problems, problems].concat())),
     };
+    // A mix of two versions could send the password of one to the servers of the other.
+    let is_changed_by_both = |connection: &DomainConnection| {
+        let differs = |config: &RealmConfig| {
+            config.connection(connection.id).is_none_or(|other| other.endpoint != connection.endpoint)
+        };
+        differs(&wanted) && differs(present)
+    };
+    if seen.config.connections.iter().any(is_changed_by_both) {
+        return Ok(edit);
+    }
     // To undo the way from the author's version to the one that they saw is to make their change.
     let Ok(both) = undone(&wanted, &seen.config, present) else { return Ok(edit) };
     // The change keeps its kind: the whole configuration of a large realm exceeds the size limit of a change.
