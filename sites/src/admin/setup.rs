@@ -18,6 +18,7 @@ use findings::Found;
 use http::{StatusCode, header};
 use passquorum_domain::config::{Problem, RealmConfig};
 use passquorum_domain::state::audit::{Actor, Site};
+use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, Refusal};
 use passquorum_sites_engine::configuration::setup::{self, PATH};
@@ -26,6 +27,7 @@ use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::SealedCookie;
+use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
@@ -94,17 +96,19 @@ struct SetupPage {
 struct Admitted {
     app: App,
     visit: Visit,
-    config: std::sync::Arc<RealmConfig>,
+    state: Arc<passquorum_domain::state::State>,
+    config: Arc<RealmConfig>,
     step: Step,
     key: Option<String>,
 }
 
 impl Admitted {
     async fn of(app: App, visit: Visit, form: &Form) -> Result<Self, Failure> {
-        let config = app.ports.current_config().await?;
+        let state = app.ports.current().await?;
+        let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
         let held = cookies::value(&visit.cookies, SealedCookie::Setup.name());
-        if held.is_some_and(|held| setup::continues(&app.ports, &config, visit.browser, held)) {
-            return Ok(Self { step: Step::wanted(form, &config), key: None, app, visit, config });
+        if held.is_some_and(|held| setup::continues(&app.ports, &state, visit.browser, held)) {
+            return Ok(Self { step: Step::wanted(form, &config), key: None, app, visit, state, config });
         }
         let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &config, key)) else {
             let why = if setup::is_open(&config) {
@@ -114,11 +118,11 @@ impl Admitted {
             };
             return Err(Failure::new(ErrorCode::NotFound).saying(why));
         };
-        Ok(Self { step: Step::Organisation, key: Some(key.to_owned()), app, visit, config })
+        Ok(Self { step: Step::Organisation, key: Some(key.to_owned()), app, visit, state, config })
     }
 
     async fn page(self, sent: Option<(&Fields, Vec<Problem>)>) -> Result<Response, PageError> {
-        let Self { app, visit, config, step, key } = self;
+        let Self { app, visit, config, step, key, .. } = self;
         let mut sections = forms::sections(step, &config);
         let (status, problems) = match sent {
             None => (StatusCode::OK, Vec::new()),
@@ -158,7 +162,7 @@ pub(super) async fn submit(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let admitted = Admitted::of(app, visit, &form).await?;
-    let Admitted { app, visit, config, step, key } = &admitted;
+    let Admitted { app, visit, state, config, step, key } = &admitted;
     let mut fields = Fields::new(form);
     if *step == Step::Rights {
         return match changes::script(config, &mut fields) {
@@ -188,7 +192,8 @@ pub(super) async fn submit(
             Ok(response)
         }
         Ok(()) => {
-            let session = key.as_ref().map(|_| setup::session(&app.ports, visit.browser)).transpose()?;
+            let session =
+                key.as_ref().map(|_| setup::session(&app.ports, state, visit.browser)).transpose()?;
             Ok(go_to(
                 &step.after().address(),
                 session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),

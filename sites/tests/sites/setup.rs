@@ -71,10 +71,15 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     stranger.cookies.insert("__Host-pq-setup".to_owned(), owner.cookies["__Host-pq-setup"].clone());
     assert_eq!(stranger.get(PATH).await.status, StatusCode::NOT_FOUND, "the cookie belongs to its browser");
 
+    assert_eq!(owner.get(PATH).await.status, StatusCode::OK);
     let second = link(&world).await;
+    assert_eq!(
+        owner.get(PATH).await.status,
+        StatusCode::NOT_FOUND,
+        "a newer link shuts out a thief of the first"
+    );
     world.clock.forward(Span::hours(24));
     assert_eq!(stranger.get(&second).await.status, StatusCode::NOT_FOUND);
-    assert_eq!(owner.get(PATH).await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test]

@@ -1,8 +1,8 @@
 //! Who may set a realm up in the browser, before it has administrators.
 //!
 //! Invariants: a link is valid only at the revision of the configuration for which it was made, and its use makes the next revision. So
-//! it lets one browser in, once, over all nodes. That browser may change the configuration only while no group has a role on the Admin
-//! site. The address of a visitor counts for nothing: behind a load balancer anyone may seem to come from the node's own host.
+//! it lets one browser in, once, over all nodes. That browser may change the configuration only until a newer link is made or a group has
+//! a role on the Admin site. The address of a visitor counts for nothing: behind a load balancer anyone may seem to come from the node's own host.
 
 use crate::failure::Failure;
 use crate::ports::Ports;
@@ -11,6 +11,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Vault, VaultError};
+use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -69,12 +70,17 @@ pub fn admits(ports: &Ports, config: &RealmConfig, key: &str) -> bool {
     is_open(config) && is_proved() == Some(true)
 }
 
-/// The value of the cookie for the browser that has used a link.
-pub fn session(ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
-    SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION), &())
+/// The value of the cookie for the browser that has used a link. `state` is the one that admitted it.
+pub fn session(ports: &Ports, state: &State, browser: BrowserId) -> Result<String, Failure> {
+    SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION), &state.totals().audit_seq)
 }
 
-/// Whether a browser with this cookie may change this configuration.
-pub fn continues(ports: &Ports, config: &RealmConfig, browser: BrowserId, held: &str) -> bool {
-    is_open(config) && SealedCookie::Setup.open::<()>(ports, browser, held).is_some()
+/// Whether a browser with this cookie may change the configuration. The audit must show that no link was made since it came in.
+pub fn continues(ports: &Ports, state: &State, browser: BrowserId, held: &str) -> bool {
+    let is_latest = |seq: u64| {
+        state.audit().next().is_some_and(|oldest| oldest.seq <= seq)
+            && state.audit_after(seq).all(|record| record.event != AuditEvent::SetupLinkMade)
+    };
+    state.config().is_some_and(|config| is_open(config))
+        && SealedCookie::Setup.open(ports, browser, held).is_some_and(is_latest)
 }
