@@ -200,7 +200,7 @@ pub const ROUTES: &[Route] = &[
     route(Method::POST, "/api/v1/helpdesk/workflow", HELPDESK, SMALL, || routing::post(helpdesk::run)),
     route(Method::GET, "/api/v1/history", READ, SMALL, || routing::get(history_store::status)),
     route(Method::POST, "/api/v1/history/verify", READ, SMALL, || routing::post(history_store::verify)),
-    route(Method::POST, "/api/v1/history/erase", PROFILES, SMALL, || routing::post(history_store::erase)),
+    route(Method::POST, "/api/v1/history/erase", CONFIGURE, SMALL, || routing::post(history_store::erase)),
     route(Method::POST, "/api/v1/history/move", CONFIGURE, CONFIG, || routing::post(history_store::move_to)),
     route(Method::GET, "/api/v1/audit", READ, SMALL, || routing::get(audit::list)),
 ];

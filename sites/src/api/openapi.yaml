@@ -1460,7 +1460,7 @@ paths:
       operationId: eraseFromHistory
       tags: [history]
       summary: Makes every store destroy a user's name and the notes of their earlier entries.
-      security: [{token: [profiles]}]
+      security: [{token: [config]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/HistoryErasure'}}}}
       responses:

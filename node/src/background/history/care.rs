@@ -90,6 +90,7 @@ impl HistoryCare for NodeHistory {
 
     async fn copy_to(&self, target: Option<&HistoryDatabase>, present: PresentDatabase) -> Result<MoveStep> {
         self.catch_up().await?;
+        let needs_all = matches!(present, PresentDatabase::Needed);
         let present = match present {
             PresentDatabase::Needed => self.database().map_err(or_abandon)?,
             PresentDatabase::Abandoned => None,
@@ -100,6 +101,9 @@ impl HistoryCare for NodeHistory {
             }
             return Ok(MoveStep { copied: 0, done: true });
         };
+        if needs_all && present.is_none() {
+            self.check_reach().await.map_err(or_abandon)?;
+        }
         // A new password for the same database is a move too, and the old password may not work any more.
         let present = present.filter(|present| present.location() != target.label());
         let target = self.open(target, self.config()?.general.personal_data)?;

@@ -7,6 +7,7 @@ use passquorum_domain::ports::{Consensus as _, Vault};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
+use passquorum_domain::types::time::Span;
 use passquorum_history::{Head, Keys, Row, Store as _, peer};
 use passquorum_sites_engine::locale::audit_text;
 use std::collections::BTreeMap;
@@ -18,6 +19,8 @@ use tokio::time::Instant;
 const BATCH: usize = 1_000;
 /// How long a node waits for a voter that does not answer and may have the missing entries.
 const PATIENCE: Duration = Duration::from_secs(60);
+/// The same while the window has every record. A voter then adds only the users who have left.
+const SHORT_PATIENCE: Duration = Duration::from_secs(5);
 /// The history leaves this much of the disk to Raft.
 const RESERVE: u64 = 256 << 20;
 
@@ -132,6 +135,20 @@ impl NodeHistory {
         peer::entries(head.cloned(), |question| self.cluster.ask_history(voter, question)).await
     }
 
+    /// Refuses if a voter's store reaches back further than this node's. Stores expire at different times, so a day does not count.
+    pub(super) async fn check_reach(&self) -> Result<()> {
+        let Some(own) = self.embedded.rows(0, 1).await?.first().map(Row::mark) else { return Ok(()) };
+        for voter in self.cluster.history_sources() {
+            let first = self.entries_of(voter, None).await.and_then(|rows| rows.first().map(Row::mark));
+            if first.is_some_and(|first| own.at.since(first.at) > Span::days(1)) {
+                return Err(HistoryError(format!(
+                    "node {voter} has older entries than this node; move the history there"
+                )));
+            }
+        }
+        Ok(())
+    }
+
     /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
     /// `first` is the first record of the window.
     async fn copy(&self, filler: &mut Filler, head: Option<&Head>, first: u64) -> Result<Progress> {
@@ -150,10 +167,11 @@ impl NodeHistory {
             Some((begin, voter, rows))
         });
         let best = offers.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(begin, ..)| *begin);
-        let is_whole = first == 1 || best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
+        let patience = if first == 1 { SHORT_PATIENCE } else { PATIENCE };
+        let is_whole = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
         if !is_whole
             && !have_all_answered
-            && filler.waiting_since.get_or_insert_with(Instant::now).elapsed() < PATIENCE
+            && filler.waiting_since.get_or_insert_with(Instant::now).elapsed() < patience
         {
             return Ok(Progress::Waiting);
         }

@@ -64,12 +64,18 @@ impl NodeHistory {
 
     async fn embedded_round(&self, rounds: &mut Rounds) -> Result<()> {
         // This also runs without new records: a reader may have found the file damaged.
-        while let Progress::More = self.fill().await? {}
+        let filled = loop {
+            match self.fill().await {
+                Ok(Progress::More) => {}
+                ended => break ended.map(drop),
+            }
+        };
+        // A store that takes nothing more may only lack room.
         if rounds.is_expiry_due() {
             self.expire(&*self.embedded).await?;
             rounds.expired = Some(Instant::now());
         }
-        Ok(())
+        filled
     }
 
     async fn keep_database(&self) {
@@ -95,8 +101,8 @@ impl NodeHistory {
     async fn database_round(&self, database: &Postgres, rounds: &mut Rounds) -> Result<()> {
         // The other task reports trouble with the embedded store.
         let last = self.embedded.head().await.ok().flatten().map(|head| head.seq);
-        if rounds.stored != last {
-            self.pass_on(database).await?;
+        let passed = if rounds.stored == last { Ok(()) } else { self.pass_on(database).await };
+        if passed.is_ok() {
             rounds.stored = last;
         }
         if rounds.is_expiry_due() {
@@ -104,7 +110,7 @@ impl NodeHistory {
             self.expire(database).await?;
             rounds.expired = Some(Instant::now());
         }
-        Ok(())
+        passed
     }
 
     pub(super) async fn expire(&self, store: &dyn Store) -> Result<()> {
