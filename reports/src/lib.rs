@@ -34,6 +34,7 @@ pub async fn report(
 ) -> Result<Table, HistoryError> {
     let roster = Roster::new(config, query, history.users().await?);
     let mut table = Table::new(query.kind, rows, Calendar::of(config), roster.counted());
+    table.missed = roster.missed();
     match query.kind {
         ReportKind::Policies => users::policies(&roster, &mut table),
         ReportKind::ServedUsers => users::served(&roster, &mut table),

@@ -18,10 +18,15 @@ pub(crate) struct Roster<'a> {
     counted: BTreeMap<ConnectionId, Timestamp>,
 }
 
+/// A census visits only the domains that a policy names.
+fn is_served(config: &RealmConfig, connection: ConnectionId) -> bool {
+    config.policies.iter().flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
+}
+
 impl<'a> Roster<'a> {
     pub(crate) fn new(config: &'a RealmConfig, query: &'a Query, users: Vec<CountedUser>) -> Self {
         let mut counted = BTreeMap::new();
-        for user in users.iter().filter(|user| config.connection(user.connection).is_some()) {
+        for user in users.iter().filter(|user| is_served(config, user.connection)) {
             let latest = counted.entry(user.connection).or_insert(user.seen);
             *latest = user.seen.max(*latest);
         }
@@ -39,6 +44,16 @@ impl<'a> Roster<'a> {
         let named =
             |(id, at): (&ConnectionId, &Timestamp)| Some((self.config.connection(*id)?.alias.clone(), *at));
         self.counted.iter().filter_map(named).collect()
+    }
+
+    /// The domains of which the latest census has no user.
+    pub(crate) fn missed(&self) -> Vec<String> {
+        let latest = self.counted.values().max();
+        let served =
+            self.config.connections.iter().filter(|connection| is_served(self.config, connection.id));
+        let missed =
+            served.filter(|connection| latest.is_some() && self.counted.get(&connection.id) != latest);
+        missed.map(|connection| connection.alias.clone()).collect()
     }
 
     /// The selected users who are still in the directory, by name.

@@ -41,6 +41,8 @@ pub struct Table {
     pub calendar: Calendar,
     /// Each domain with the time of its latest census.
     pub counted: Vec<(String, Timestamp)>,
+    /// The domains of which the latest census has no user.
+    pub(crate) missed: Vec<String>,
     /// The rows that are still to be skipped, and the most that are kept.
     wanted: Rows,
 }
@@ -52,7 +54,16 @@ impl Table {
         calendar: Calendar,
         counted: Vec<(String, Timestamp)>,
     ) -> Self {
-        Self { kind, columns: Vec::new(), rows: Vec::new(), has_more: false, calendar, counted, wanted }
+        Self {
+            kind,
+            columns: Vec::new(),
+            rows: Vec::new(),
+            has_more: false,
+            calendar,
+            counted,
+            missed: Vec::new(),
+            wanted,
+        }
     }
 
     pub(crate) fn name_columns(&mut self, names: &[&str]) {
@@ -80,6 +91,15 @@ impl Table {
     pub(crate) fn fill<T>(&mut self, items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Vec<Cell>) {
         // A break only says that the table is full.
         let _ = items.into_iter().try_for_each(|item| self.offer(|| row(item)));
+    }
+
+    /// A sentence for the reader if users may be missing.
+    #[must_use]
+    pub fn warning(&self) -> Option<String> {
+        let domains = Some(self.missed.join(", ")).filter(|domains| !domains.is_empty())?;
+        Some(format!(
+            "The last reading of the directory found no user of {domains}. Users there may be missing or outdated."
+        ))
     }
 
     /// A cell as a reader sees it.

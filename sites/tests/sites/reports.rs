@@ -6,12 +6,13 @@ mod files;
 mod mailed;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, encode, register, start};
-use crate::fakes::{POLICY, World};
+use crate::fakes::{POLICY, SECOND, World};
 use crate::helpdesk::{lock_out, operator};
 use crate::staff::{administrator, location};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, GeneralSettings, PersonalData};
+use passquorum_domain::config::{ConfigChange, DomainConnection, GeneralSettings, PersonalData, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::history::Entry;
 use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome};
@@ -173,6 +174,23 @@ async fn a_user_who_has_left_keeps_a_name_in_the_history_and_is_no_longer_listed
     assert_eq!(rows(&page).len(), 4);
     let page = root.post(SHOW, &[("report", "most-locked"), ("name", "BOB")]).await;
     assert_eq!(rows(&page)[0][0], "EXAMPLE\\bob");
+}
+
+#[tokio::test]
+async fn a_domain_that_no_policy_names_any_more_has_no_users_and_one_that_was_missed_is_named() {
+    let world = World::raised();
+    let mut root = administrator(&world).await;
+    assert_eq!(column(&mut root, "served-users", 0).await.len(), 5);
+    let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
+    let away = DomainConnection { id: SECOND, alias: "AWAY".to_owned(), ..config.connections[0].clone() };
+    config.connections.push(away);
+    let scope = UserScope { connection: SECOND, ..config.policies[0].scope[0].clone() };
+    config.policies[0].scope.push(scope);
+    world.consensus.configure(ConfigChange::Replace(Box::new(config.clone())));
+    assert!(root.get(&format!("{SHOW}?report=served-users")).await.html.contains("found no user of AWAY."));
+    config.policies[0].scope.remove(0);
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(config.policies[0].clone())));
+    assert!(column(&mut root, "served-users", 0).await.is_empty());
 }
 
 #[tokio::test]

@@ -93,6 +93,7 @@ fn written(
         }
         _ => "The report is on the Admin site too, also as CSV and XLSX:".to_owned(),
     };
+    let end = table.warning().map_or_else(|| end.clone(), |warning| format!("{warning} {end}"));
     Mail {
         to: to.clone(),
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
@@ -102,6 +103,7 @@ fn written(
         html: format!(
             "<!DOCTYPE html>\n<html lang=\"en\"><body>\n<p>{}</p>\n<table cellpadding=\"4\">\n{html}</table>\n<p>{end} <a href=\"{link}\">{link}</a></p>\n</body></html>\n",
             escaped(&subject),
+            end = escaped(&end),
             link = escaped(&link),
         ),
         subject,

@@ -5,8 +5,10 @@ use crate::failure::Failure;
 use crate::ports::Ports;
 use crate::ports::app::App;
 use crate::profiles::user_count;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Span;
+use std::sync::Arc;
 use std::time::Duration;
 
 /// How old a census may be for a report.
@@ -16,9 +18,13 @@ const PATIENCE: Duration = Duration::from_secs(8);
 /// How old the census must be before an unknown user causes another one.
 const LEAST_AGE: Span = Span::minutes(10);
 
+async fn is_younger(ports: &Ports, age: Span) -> Result<bool, Failure> {
+    Ok(ports.history.counted_at().await?.is_some_and(|counted| ports.now().since(counted) < age))
+}
+
 /// Takes a census, unless the history has one that is younger than `age`.
 pub async fn refresh(ports: &Ports, age: Span) -> Result<(), Failure> {
-    if ports.history.counted_at().await?.is_some_and(|counted| ports.now().since(counted) < age) {
+    if is_younger(ports, age).await? {
         return Ok(());
     }
     let (_, users) = user_count::with_users(ports, &*ports.current_config().await?).await?;
@@ -32,18 +38,24 @@ pub enum Census {
     Failed(Failure),
 }
 
-/// Refreshes the census for a page. It goes on after the page is sent, and a node takes one at a time.
+/// Refreshes the census for a page. It goes on after the page is sent. A page that finds one under way waits for that one.
 pub async fn soon(app: &App, age: Span) -> Census {
-    let app = app.clone();
-    let taken = tokio::spawn(async move {
-        let _turn = app.census.lock().await;
-        refresh(&app.ports, age).await
-    });
+    let taken = async {
+        let Ok(turn) = Arc::clone(&app.census).try_lock_owned() else {
+            drop(app.census.lock().await);
+            let is_fresh = is_younger(&app.ports, FRESH).await?;
+            return is_fresh.then_some(()).ok_or_else(|| Failure::new(ErrorCode::DirectoryUnreachable));
+        };
+        let ports = app.ports.clone();
+        let own = tokio::spawn(async move {
+            let _turn = turn;
+            refresh(&ports, age).await
+        });
+        own.await.map_err(Failure::internal)?
+    };
     match tokio::time::timeout(PATIENCE, taken).await {
         Err(_) => Census::UnderWay,
-        Ok(ended) => ended
-            .unwrap_or_else(|panic| Err(Failure::internal(panic)))
-            .map_or_else(Census::Failed, |()| Census::Fresh),
+        Ok(ended) => ended.map_or_else(Census::Failed, |()| Census::Fresh),
     }
 }
 
