@@ -19,8 +19,8 @@ impl First {
     async fn start() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let dir = folder.path().to_str().unwrap();
-        let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-        let [site, peers] = listeners.map(|listener| listener.local_addr().unwrap().to_string());
+        let first = passquorum_tests::ports::block(2).unwrap();
+        let [site, peers] = [first, first + 1].map(|port| format!("127.0.0.1:{port}"));
         let made = run(&[
             "init",
             "--dir",
@@ -194,7 +194,7 @@ async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
     let text = std::fs::read_to_string(&settings).unwrap();
     std::fs::write(&settings, format!("{text}\n[drill]\nclock_offset_ms = -120000\n")).unwrap();
     realm.launch(3);
-    for (dir, verdict) in [(&late, "wrong"), (&well, "warning")] {
+    for (dir, verdict) in [(&late, "wrong"), (&well, "ok")] {
         until(verdict, || async { (verdicts(&checked(dir).1, "clock") == [verdict]).then_some(()) }).await;
     }
     let ready = run(&["status", "--ready", "--dir", &late]);

@@ -36,7 +36,7 @@ pub(super) fn clock(cluster: &ClusterStatus) -> Check {
             REMEDY,
         )
     } else if off > DRIFT {
-        // The median of two other clocks is one of them, and that one may be the wrong one.
+        // If only one other voter answers, its clock may be the wrong one.
         Area::Clock.found(
             Verdict::Warning,
             format!("This node's clock and another voter's are {seconds} apart."),
