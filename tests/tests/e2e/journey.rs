@@ -156,8 +156,9 @@ async fn an_administrator_signs_in_sees_the_cluster_and_changes_the_policy() {
     browser.fill("User name", "ada").await.unwrap();
     browser.fill("Password", &seeded_password("ada")).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("node-1").await.unwrap();
-    for words in ["node-2", "node-3", "Leader"] {
+    browser.wait_for_text("Watch the nodes").await.unwrap();
+    browser.press("Watch the nodes").await.unwrap();
+    for words in ["Diagram", "node-1", "node-2", "node-3", "Leader"] {
         browser.wait_for_text(words).await.unwrap();
     }
     picture(&browser, "9-admin-cluster").await;
