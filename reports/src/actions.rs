@@ -10,7 +10,7 @@ use std::ops::ControlFlow;
 type Done = Result<(), HistoryError>;
 
 pub(crate) async fn registrations(history: &dyn History, roster: &Roster<'_>, table: &mut Table) -> Done {
-    let events = ["profile.write", "profile.address", "method.add", "method.remove"];
+    let events = ["profile.write", "profile.address", "profile.remove", "method.add", "method.remove"];
     list(history, roster, table, &events, |entry| entry.outcome == EventOutcome::Success).await
 }
 

@@ -3,6 +3,7 @@
 use crate::calendar::{Calendar, Day, Period};
 use crate::scan::scan;
 use passquorum_domain::ports::history::{Entry, History, HistoryError, Selection};
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
@@ -22,6 +23,8 @@ impl DayCount {
     fn add(&mut self, entry: &Entry) {
         match (entry.event.as_str(), entry.outcome) {
             ("password.reset" | "password.change", Success) => self.passwords += 1,
+            // A bulk task would dwarf what users and operators do.
+            _ if matches!(entry.actor, Actor::Administrator(_)) => {}
             ("account.unlock" | "attempt.unlock", Success) => self.unlocks += 1,
             ("mail.send", Failure) => self.failed_mails += 1,
             (_, Failure | Unknown) => self.failures += 1,

@@ -6,6 +6,7 @@
 //! know Raft or LDAP, and knows of sessions only who is signed in.
 
 mod audit;
+mod breach;
 pub(crate) mod bundles;
 mod cluster;
 mod confirm;
@@ -82,6 +83,7 @@ const NAVIGATION: &[(&str, &str, &str)] = &[
     ("Self-service", passwords::PART, "Passwords"),
     ("Self-service", factors::PART, "Factors"),
     ("Self-service", "/admin/scripts", "Scripts"),
+    ("Self-service", breach::PART, "After a breach"),
     ("Connections", "/admin/connections", "Domains"),
     ("Connections", "/admin/mail", "Mail"),
     ("Connections", "/admin/webhooks", "Webhooks"),
@@ -257,6 +259,16 @@ pub const ROUTES: &[Route] = &[
         .fresh(),
     Route::get("/admin/tasks", || routing::get(tasks::page)).takes(Permission::SeeSettings),
     Route::post("/admin/tasks/run", || routing::post(tasks::run)).takes(Permission::Administer).fresh(),
+    Route::get(breach::PART, || routing::get(breach::show)).takes(Permission::Administer).fresh(),
+    Route::post(breach::PART, || routing::post(breach::submit)).takes(Permission::Administer).fresh(),
+    Route::get("/admin/breach/{id}", || routing::get(breach::task::show)).takes(Permission::Administer),
+    Route::get("/admin/breach/{id}/progress", || routing::get(breach::task::progress))
+        .takes(Permission::Administer),
+    Route::post("/admin/breach/{id}/approve", || routing::post(breach::task::approve))
+        .takes(Permission::Administer)
+        .fresh(),
+    Route::post("/admin/breach/{id}/stop", || routing::post(breach::task::stop))
+        .takes(Permission::Administer),
     Route::get("/admin/history", || routing::get(history::list)).takes(Permission::SeeHistory),
     Route::get("/admin/history/{id}", || routing::get(history::show)).takes(Permission::SeeHistory),
     Route::post("/admin/history/{id}/rollback", || routing::post(history::roll_back))

@@ -1,5 +1,5 @@
-// Refreshes the cluster page with a fragment from the server, unless the keyboard focus is inside that fragment.
-// Without scripts the page reloads itself.
+// Refreshes a part of a page with a fragment from the server, unless the keyboard focus is inside that part.
+// Without scripts the cluster page reloads itself.
 
 import { labelCells } from "/static/lists.js";
 

@@ -250,7 +250,8 @@ fn what_is_not_valid_is_named_with_its_line() {
 fn the_settings_for_factors_have_times_aliases_and_no_secret() {
     let text = "[radius]\nlabel = \"Token\"\nuser_attribute = \"mail\"\nnas_identifier = \"pq\"\nservers = [\n    \
                 { address = \"nps:1812\", secret = \"kept\", timeout = \"5s\" },\n]\n\n[staff]\nkerberos = [\n    \
-                { connection = \"CORP\" },\n]\nsingle_sign_on_only = false\npasskeys = false\nfresh_for = \"5m\"\n";
+                { connection = \"CORP\" },\n]\nsingle_sign_on_only = false\npasskeys = false\nfresh_for = \"5m\"\n\
+                bulk_approval = true\n";
     let mut stored = config();
     *stored.general.factors = factors_from_text("f.toml", text.to_owned(), &stored).unwrap();
     stored.general.factors.radius.as_mut().unwrap().servers[0].secret = Sealed(Blob::from(&b"planted"[..]));

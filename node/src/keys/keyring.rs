@@ -234,6 +234,7 @@ fn label(purpose: Purpose) -> &'static [u8] {
         Purpose::OfflineKey => b"passquorum/1/offline-key",
         Purpose::OfflineResponse => b"passquorum/1/offline-response",
         Purpose::History => b"passquorum/1/history",
+        Purpose::BulkUsers => b"passquorum/1/bulk-users",
     }
 }
 

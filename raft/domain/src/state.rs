@@ -5,6 +5,7 @@
 
 pub mod apply;
 pub mod audit;
+pub mod bulk_task;
 mod cell;
 pub mod command;
 pub mod config_history;
@@ -44,8 +45,8 @@ use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::feature_level::{FeatureLevel, RealmTooOld};
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId,
-    RequestId, Revision, TicketId, WebhookId,
+    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
+    RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -139,6 +140,9 @@ pub struct State {
     pub(crate) password_records: OrdMap<KeyedHash, PasswordRecord>,
     pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
     pub(crate) offline: offline::Offline,
+    pub(crate) bulk_tasks: OrdMap<BulkTaskId, bulk_task::BulkTask>,
+    /// The list of each bulk task. It has a cell of its own, which is written once.
+    pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

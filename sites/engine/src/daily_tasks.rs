@@ -17,10 +17,12 @@ pub use overview::{Overview, ask};
 use crate::failure::Failure;
 use crate::people::offline::fleet;
 use crate::ports::Ports;
+use crate::profiles::bulk_task;
 use futures::future::{join, join_all};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::ports::{LeaderRead, LeaderReads, Leadership};
 use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{
     DailyTask, TaskAdvance, TaskCount, TaskPlan, TaskRecord, TaskRun, TaskStep,
@@ -36,6 +38,9 @@ use tokio::time::{Instant, sleep};
 
 /// How often the leader looks for due tasks.
 const TASK_INTERVAL: Duration = Duration::from_secs(5);
+/// The pause between two steps of a bulk task. Each step writes records for its users, and webhooks and the history have to keep up
+/// with them before the audit window drops them.
+const BULK_PAUSE: Duration = Duration::from_millis(250);
 /// How often a task looks for room in a full outbox.
 const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
 /// Users that are read at the same time: a domain controller limits the requests of one client.
@@ -70,7 +75,12 @@ impl DailyTasks {
                 sleep(TASK_INTERVAL).await;
             }
         };
-        join(missing_key, join(again(true), again(false))).await;
+        let bulk = async {
+            loop {
+                sleep(if self.advance_bulk_tasks().await { BULK_PAUSE } else { TASK_INTERVAL }).await;
+            }
+        };
+        join(join(missing_key, bulk), join(again(true), again(false))).await;
     }
 
     fn leads(&self, term: u64) -> bool {
@@ -81,6 +91,23 @@ impl DailyTasks {
     pub async fn look(&self) {
         self.make_missing_key().await;
         self.go_on_with(|_| true).await;
+    }
+
+    /// Takes one step of a bulk task, and returns whether there was one.
+    pub async fn advance_bulk_tasks(&self) -> bool {
+        let now = self.ports.now();
+        if !self.is_leader()
+            || !self
+                .ports
+                .consensus
+                .local()
+                .bulk_tasks()
+                .any(|(_, task)| task.status(now) == BulkStatus::Running)
+        {
+            return false;
+        }
+        let Ok(read) = self.reads.read_as_leader().await else { return false };
+        bulk_task::advance(&self.ports, &read.state).await
     }
 
     fn is_leader(&self) -> bool {

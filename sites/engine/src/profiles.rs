@@ -1,5 +1,6 @@
 //! The profiles with users' security questions and answers: how the directory stores them, and the tasks that change many at once.
 
+pub mod bulk_task;
 pub mod census;
 pub mod former_profiles;
 pub mod kept_answers;

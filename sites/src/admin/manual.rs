@@ -31,6 +31,7 @@ macro_rules! topic {
 const TOPICS: &[Topic] = &[
     topic!("admin-site"),
     topic!("active-directory", "/admin/connections"),
+    topic!("after-a-breach", "/admin/breach"),
     topic!("api"),
     topic!("backup"),
     topic!("configuration", "/admin/policies", "/admin/general", "/admin/history"),

@@ -55,7 +55,7 @@ fn inviting(days: &[u16]) -> EnforcementRules {
 }
 
 /// Adds users with mail addresses whom the policy serves.
-fn hire(world: &World, names: impl IntoIterator<Item = String>) {
+pub(crate) fn hire(world: &World, names: impl IntoIterator<Item = String>) {
     for name in names {
         let mut user = world.directory.user("bob");
         let hash = world.vault.keyed_hash(Purpose::Source, name.as_bytes()).unwrap();

@@ -6,6 +6,7 @@ mod api;
 mod around;
 mod audit;
 mod authorities;
+mod breach;
 mod browser;
 mod bundles;
 mod captcha;

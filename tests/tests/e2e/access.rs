@@ -136,6 +136,19 @@ impl Inspector {
         self.look("forgot-password, done").await;
     }
 
+    /// Checks the pages of a bulk task that no link reaches.
+    async fn answer_a_breach(&mut self) {
+        self.browser.open(&format!("{}/admin/breach", self.site)).await.unwrap();
+        self.browser.fill("Users", "bob\nhugo\nno-such-person").await.unwrap();
+        self.browser.choose("Self-service", "Lock").await.unwrap();
+        self.browser.fill("Reason", "Incident 7").await.unwrap();
+        self.submit().await;
+        self.look("after a breach, dry run").await;
+        self.submit().await;
+        self.browser.wait_for_text("2 of 2 users done").await.unwrap();
+        self.look("after a breach, task").await;
+    }
+
     async fn register(&mut self, person: &Account) {
         start_task(&self.browser, &self.site, "register", &person.user).await;
         self.browser.wait_for_text("Enter your password").await.unwrap();
@@ -177,6 +190,7 @@ async fn no_page_has_a_fault_that_axe_finds_and_none_is_wider_than_a_phone() {
     inspector.help("alice").await;
     inspector.sign_in("/admin/", &person("ada")).await;
     inspector.walk("/admin/").await;
+    inspector.answer_a_breach().await;
 
     let Inspector { browser, found, pages, .. } = inspector;
     assert!(pages >= 37, "only {pages} pages were found");

@@ -1,9 +1,11 @@
-//! Many profiles are imported, migrated to another attribute while nodes are killed, resealed and removed.
+//! Many profiles are imported, migrated to another attribute while nodes are killed, and resealed. A bulk task then
+//! removes them while its leader is killed.
 //!
 //! `PASSQUORUM_PROFILES` sets their number; the default is 200.
 
 use crate::World;
-use passquorum_tests::rig::samba::BASE;
+use crate::visitor::Visitor;
+use passquorum_tests::rig::samba::{BASE, SERVICE_ACCOUNT, SERVICE_PASSWORD, seeded_password};
 use passquorum_tests::wait;
 use serde_json::{Value, json};
 use std::cell::Cell;
@@ -155,8 +157,46 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     let unregister = ["unregister", "--alias", "CORP", "--yes"];
     let one = world.profiles(3, &[&unregister[..], &["--user", "crowd1", "--user", "crowd2"]].concat()).await;
     assert_eq!((&one["changed"], world.holding("(carLicense=*)").await), (&json!(2), wanted - 2), "{one}");
-    let rest = world.profiles(3, &[&unregister[..], &["--below", &crowd()]].concat()).await;
-    assert_eq!((&rest["changed"], world.holding("(carLicense=*)").await), (&json!(wanted - 2), 0), "{rest}");
-    since("all are taken away");
+    a_bulk_task_outlives_its_leader(&mut world).await;
+    since("a bulk task has taken the others away");
     world.stop().await;
+}
+
+async fn a_bulk_task_outlives_its_leader(world: &mut World) {
+    let leader = world.leader(1).await;
+    let (base, mut ada) = (world.base(world.other_than(&[leader])), Visitor::new());
+    ada.open(&base, "/admin/sign-in").await;
+    ada.send(&base, "/admin/sign-in", &[("name", "ada"), ("password", &seeded_password("ada"))]).await;
+    ada.open(&base, "/admin/breach").await;
+    let measures = [("force_change", "on"), ("unregister", "on"), ("lock", "lock"), ("lock_for", "1 day")];
+    let form =
+        [&measures[..], &[("users", SERVICE_ACCOUNT), ("ous", "Crowd"), ("reason", "Incident 7")]].concat();
+    ada.send(&base, "/admin/breach", &form).await;
+    let [task, seen] = ["task", "seen"].map(|name| ada.hidden(name).expect("the dry run is shown"));
+    ada.send(
+        &base,
+        "/admin/breach",
+        &[&form[..], &[("task", &task), ("seen", &seen), ("do", "start")]].concat(),
+    )
+    .await;
+
+    wait::until("the task has begun", limit(), || async {
+        (world.holding("(carLicense=*)").await < wanted() - 2).then_some(())
+    })
+    .await
+    .unwrap();
+    world.realm.cluster.kill9(leader).await.unwrap();
+    let left = world.holding("(carLicense=*)").await;
+    assert!(left > 0, "the task ended before its leader was killed");
+    let (ada, all) = (tokio::sync::Mutex::new(ada), wanted() + 1);
+    let page = wait::until("the next leader has finished the task", limit(), || async {
+        let mut ada = ada.lock().await;
+        ada.open(&base, &format!("/admin/breach/{task}?only=problems")).await;
+        ada.page().contains(&format!("{all} of {all} users done")).then(|| ada.page().to_owned())
+    })
+    .await
+    .unwrap();
+    assert!(page.contains("With a problem: 1<") && page.contains("this is an access account"), "{page}");
+    assert_eq!(world.holding("(&(pwdLastSet=0)(!(carLicense=*)))").await, wanted());
+    assert!(world.domain.bind_works(SERVICE_ACCOUNT, SERVICE_PASSWORD).await.unwrap());
 }

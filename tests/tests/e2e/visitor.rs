@@ -45,7 +45,7 @@ impl Visitor {
         status
     }
 
-    fn hidden(&self, name: &str) -> Option<String> {
+    pub(crate) fn hidden(&self, name: &str) -> Option<String> {
         let after = self.page.split(&format!("name=\"{name}\" value=\"")).nth(1)?;
         after.split('"').next().map(str::to_owned)
     }

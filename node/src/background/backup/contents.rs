@@ -83,6 +83,7 @@ fn section(key: &CellKey) -> &'static str {
         CellKey::OfflineKeys => "keys for offline reset",
         CellKey::RevokedComputer(_) => "revoked computers",
         CellKey::AnsweredChallenge(_) | CellKey::OfflineResponse(_) => "answered challenges",
+        CellKey::BulkTask(_) | CellKey::BulkUsers(_) => "bulk tasks",
     }
 }
 

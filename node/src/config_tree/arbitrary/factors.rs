@@ -132,6 +132,7 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
             second_factors: vec![Factor::Passkey, Factor::App],
             passkeys,
             fresh_for: Span(fresh_for),
+            bulk_approval: is_strict,
         };
         let sites = vec!["https://reset.corp.example".parse().unwrap()];
         let passkey_domain = is_strict.then(|| "corp.example".to_owned());

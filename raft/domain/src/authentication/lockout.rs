@@ -112,6 +112,19 @@ impl Counter {
         verdict
     }
 
+    /// Locks for at least `span`, and returns when the lock ends. An attempt that is being checked can no longer lift it.
+    pub(crate) fn lock(&mut self, at: Timestamp, span: Span) -> Timestamp {
+        let until = at.plus(span).max(self.locked_until.unwrap_or_default());
+        *self = Self { last_attempt: at, locked_until: Some(until), forget_at: until, ..Self::default() };
+        until
+    }
+
+    /// When the lock of an administrator ends, if there is one. Only such a lock has no failures.
+    #[must_use]
+    pub fn imposed_lock(&self, at: Timestamp) -> Option<Timestamp> {
+        self.locked_at(at).filter(|_| self.failures == 0)
+    }
+
     /// Uncounts an attempt that turned out right. Other failures still count. Returns false if the attempt is not among
     /// the undecided ones.
     pub fn take_back(&mut self, attempt: AttemptId) -> bool {

@@ -2,6 +2,7 @@
 
 mod access;
 mod attempt;
+mod bulk_task;
 mod clocks;
 mod config;
 mod credential;
@@ -154,6 +155,7 @@ impl Change<'_> {
                 self.record_controllers(connection, status.map(|status| status.0))
             }
             Action::Offline(change) => self.offline(change),
+            Action::BulkTask { id, step } => self.bulk_task(id, step),
             Action::Record { event, subject } => {
                 self.audit(event, subject);
                 Ok(Effect::Done)

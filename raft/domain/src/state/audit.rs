@@ -20,7 +20,8 @@ use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision, TicketId, WebhookId,
+    ApiTokenId, BulkTaskId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision,
+    TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
@@ -265,6 +266,26 @@ pub enum AuditEvent {
     WebhookTested(WebhookId),
     /// An operator made another link to the set-up in the browser.
     SetupLinkMade,
+    /// An administrator requested a bulk task; the detail has the reason, the measures and the selection.
+    BulkTaskRequested {
+        task: BulkTaskId,
+        users: u32,
+    },
+    BulkTaskApproved(BulkTaskId),
+    BulkTaskStopped(BulkTaskId),
+    BulkTaskEnded {
+        task: BulkTaskId,
+        /// The users who had a problem in the directory.
+        failed: u32,
+    },
+    /// A bulk task locked a user.
+    SelfServiceLocked {
+        until: Timestamp,
+    },
+    /// A bulk task made a user change the password at the next logon, or tried to.
+    PasswordChangeForced(TicketResult),
+    /// A bulk task removed a user's profile, or tried to.
+    Unregistered(TicketResult),
 }
 
 /// What is done to many profiles.
@@ -308,6 +329,13 @@ impl AuditEvent {
             | Self::PersonErased
             | Self::HistoryMoved
             | Self::WebhookTested(_)
+            | Self::BulkTaskRequested { .. }
+            | Self::BulkTaskApproved(_)
+            | Self::BulkTaskStopped(_)
+            | Self::BulkTaskEnded { .. }
+            | Self::SelfServiceLocked { .. }
+            | Self::PasswordChangeForced(_)
+            | Self::Unregistered(_)
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

@@ -13,6 +13,7 @@ use crate::directory::ObjectGuid;
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
+use crate::state::bulk_task::BulkTask;
 use crate::state::config_history::KeptRevision;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
@@ -26,9 +27,10 @@ use crate::state::webhook::WebhookProgress;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId, RequestId,
-    Revision, TicketId, WebhookId,
+    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
+    RequestId, Revision, TicketId, WebhookId,
 };
+use crate::types::sealed::Sealed;
 use crate::types::time::Timestamp;
 use passquorum_offline::keys::PublicKey;
 use serde::{Deserialize, Serialize};
@@ -95,6 +97,9 @@ pub enum CellKey {
     AnsweredChallenge(KeyedHash),
     /// The response that a run has got.
     OfflineResponse(KeyedHash),
+    BulkTask(BulkTaskId),
+    /// The list of a bulk task.
+    BulkUsers(BulkTaskId),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -159,6 +164,8 @@ pub enum Cell {
     RevokedComputer(Timestamp),
     AnsweredChallenge(PublicKey),
     OfflineResponse(KeptResponse),
+    BulkTask(Document<BulkTask>),
+    BulkUsers(Sealed),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -213,6 +220,7 @@ impl State {
             .chain(self.offline.revoked.keys().map(|computer| CellKey::RevokedComputer(*computer)))
             .chain(self.offline.answered.keys().map(|challenge| CellKey::AnsweredChallenge(*challenge)))
             .chain(self.offline.responses.keys().map(|run| CellKey::OfflineResponse(*run)))
+            .chain(self.bulk_tasks.keys().flat_map(|id| [CellKey::BulkTask(*id), CellKey::BulkUsers(*id)]))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -268,6 +276,8 @@ impl State {
             CellKey::OfflineResponse(run) => {
                 self.offline.responses.get(run).cloned().map(Cell::OfflineResponse)
             }
+            CellKey::BulkTask(id) => self.bulk_tasks.get(id).cloned().map(Document).map(Cell::BulkTask),
+            CellKey::BulkUsers(id) => self.bulk_users.get(id).cloned().map(Cell::BulkUsers),
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }
@@ -347,6 +357,8 @@ impl State {
             (CellKey::OfflineResponse(run), Cell::OfflineResponse(kept)) => {
                 self.offline.responses.insert(run, kept);
             }
+            (CellKey::BulkTask(id), Cell::BulkTask(Document(task))) => drop(self.bulk_tasks.insert(id, task)),
+            (CellKey::BulkUsers(id), Cell::BulkUsers(users)) => drop(self.bulk_users.insert(id, users)),
             (key, _) => return Err(MismatchedCell { key }),
         }
         Ok(())

@@ -11,6 +11,7 @@ use crate::config::{ConfigChange, RealmConfig};
 use crate::mail::{MailClaim, MailResult, MailTrouble};
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
+use crate::state::bulk_task::BulkStep;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::instance::{KeyWrap, Role};
@@ -24,8 +25,8 @@ use crate::types::blob::Blob;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, AttemptId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
-    PolicyId, RealmId, RequestId, Revision, TicketId, WebhookId,
+    ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash,
+    MailId, NodeId, PolicyId, RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -321,6 +322,10 @@ pub enum Action {
         status: Option<Document<DomainStatus>>,
     },
     Offline(OfflineChange),
+    BulkTask {
+        id: BulkTaskId,
+        step: BulkStep,
+    },
 }
 
 impl Action {
@@ -389,6 +394,7 @@ impl Action {
             | Self::DailyTask { task: DailyTask::PasswordAge(_) | DailyTask::Reports, .. }
             | Self::RememberPasswords { .. }
             | Self::Offline(_)
+            | Self::BulkTask { .. }
             | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
             _ => FeatureLevel::START,
         }

@@ -57,7 +57,7 @@ pub struct OlderKey {
 pub struct Uses {
     /// Values that are sealed again after a rotation.
     pub to_reseal: u64,
-    /// Details of audit records. They cannot be resealed, since the hash chain covers them.
+    /// Details of audit records, which cannot be resealed since the hash chain covers them, and what bulk tasks keep.
     pub audit: u64,
 }
 
@@ -180,8 +180,8 @@ impl State {
         for generation in distinct.into_iter().chain(credentials).filter_map(Sealed::generation) {
             uses.entry(generation).or_default().to_reseal += 1;
         }
-        let details = self.audit.values().filter_map(|record| record.detail.as_ref()?.generation());
-        for generation in details {
+        let details = self.audit.values().filter_map(|record| record.detail.as_ref());
+        for generation in details.chain(self.sealed_in_bulk_tasks()).filter_map(Sealed::generation) {
             uses.entry(generation).or_default().audit += 1;
         }
         uses

@@ -54,6 +54,8 @@ uuid_id! {
     CredentialId;
     /// Work for a proof that happens at most once.
     ExchangeId;
+    /// A task for many users at once.
+    BulkTaskId;
 }
 
 impl MailId {

@@ -84,4 +84,6 @@ pub enum Purpose {
     OfflineResponse,
     /// Keyed hashes that protect the entries of the history, and the key of its personal data.
     History,
+    /// The list of a bulk task; context: its id. Also the keyed hash of a dry run.
+    BulkUsers,
 }

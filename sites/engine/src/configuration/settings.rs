@@ -333,6 +333,7 @@ pub const ALL: &[Described] = &[
             &[factors::STAFF_ISSUERS, factors::KERBEROS],
             factors::WAYS,
             &[factors::EMERGENCY, factors::ROLES, factors::SECOND_FACTORS, factors::FRESH_FOR],
+            &[factors::BULK_APPROVAL],
         ],
     ),
     described(

@@ -58,6 +58,8 @@ pub struct PersonStatus {
     pub may_be_outdated: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
+    /// Whether an administrator has set that lock.
+    pub is_lock_imposed: bool,
     /// Wrong or undecided attempts that count towards a lock.
     pub failures: u32,
     /// When an assigned passcode expires.
@@ -214,6 +216,7 @@ async fn status_of(
             Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
         ),
         locked,
+        is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
         failures: state.counter(target).map_or(0, |counter| counter.failures),
         passcode: state.passcode(subject, now).map(|passcode| passcode.until),
         is_staff,

@@ -75,9 +75,7 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::AttemptFailed => "Attempt failed".to_owned(),
         AuditEvent::LockLifted => "Self-service unlocked".to_owned(),
         AuditEvent::TicketOpened(_, kind) => format!("{} started", ticket(*kind)),
-        AuditEvent::TicketClosed(_, TicketResult::Done) => "Done".to_owned(),
-        AuditEvent::TicketClosed(_, TicketResult::Failed { code }) => format!("Failed ({code})"),
-        AuditEvent::TicketClosed(_, TicketResult::Unknown) => "No answer: outcome unknown".to_owned(),
+        AuditEvent::TicketClosed(_, result) => ending(result),
         AuditEvent::SignedIn(on) => format!("Signed in to {}", site(*on)),
         AuditEvent::SignInRefused(on) => format!("Sign-in to {} refused", site(*on)),
         AuditEvent::NotServed(on) => format!("Not served on {}", site(*on)),
@@ -174,6 +172,29 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::PersonErased => "Personal data erased from the history".to_owned(),
         AuditEvent::HistoryMoved => "History copied to another database".to_owned(),
         AuditEvent::WebhookTested(_) => "Webhook tested".to_owned(),
+        AuditEvent::BulkTaskRequested { task, users } => {
+            format!("Bulk task {task} requested for {users} users")
+        }
+        AuditEvent::BulkTaskApproved(task) => format!("Bulk task {task} approved"),
+        AuditEvent::BulkTaskStopped(task) => format!("Bulk task {task} stopped"),
+        AuditEvent::BulkTaskEnded { task, failed } => {
+            format!("Bulk task {task} ended, {failed} users with a problem")
+        }
+        AuditEvent::SelfServiceLocked { until } => {
+            format!("Self-service locked until {}", crate::locale::text::utc(*until))
+        }
+        AuditEvent::PasswordChangeForced(result) => {
+            format!("{}: {}", ticket(TicketKind::MustChange), ending(result))
+        }
+        AuditEvent::Unregistered(result) => format!("Removal of the security questions: {}", ending(result)),
+    }
+}
+
+fn ending(result: &TicketResult) -> String {
+    match result {
+        TicketResult::Done => "Done".to_owned(),
+        TicketResult::Failed { code } => format!("Failed ({code})"),
+        TicketResult::Unknown => "No answer: outcome unknown".to_owned(),
     }
 }
 

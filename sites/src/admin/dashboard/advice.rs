@@ -2,6 +2,7 @@
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::State;
+use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 const BACKUP_AGE: Span = Span::days(7);
@@ -22,6 +23,9 @@ pub(super) fn of(
 ) -> Vec<Advice> {
     let mut found = Vec::new();
     let mut add = |what: String, remedy, link| found.push(Advice { what, remedy, link });
+    if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
+        add("A bulk task awaits approval.".to_owned(), "Look at the task", "/admin/breach");
+    }
     if let Some(trouble) =
         state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)
     {

@@ -10,7 +10,7 @@ use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffRo
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    EMERGENCY, FRESH_FOR, KERBEROS, ROLES, SECOND_FACTORS, STAFF_ISSUERS, WAYS,
+    BULK_APPROVAL, EMERGENCY, FRESH_FOR, KERBEROS, ROLES, SECOND_FACTORS, STAFF_ISSUERS, WAYS,
 };
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::people::methods::{credential_of, credentials};
@@ -52,6 +52,7 @@ impl PartForm for SignIn {
                 picks::inputs(AT, &SECOND_FACTORS, factors, &staff.second_factors),
             ),
             Section::new("Fresh proof", "", described::inputs(AT, &[FRESH_FOR], staff)),
+            Section::new("Approval", "", described::inputs(AT, &[BULK_APPROVAL], staff)),
         ];
         editor("Sign-in of staff", format!("{PART}/staff"), sections)
     }
@@ -64,7 +65,7 @@ impl PartForm for SignIn {
             kerberos: domains.into_iter().map(|connection| KerberosDomain { connection }).collect(),
             emergency: read_groups(fields, EMERGENCY_AT, config),
             second_factors: picks::read(fields, AT, &SECOND_FACTORS, &present.second_factors),
-            ..described::read(fields, AT, &[WAYS, &[ROLES, FRESH_FOR]].concat(), present)
+            ..described::read(fields, AT, &[WAYS, &[ROLES, FRESH_FOR, BULK_APPROVAL]].concat(), present)
         };
     }
 }

@@ -10,8 +10,8 @@ use passquorum_domain::types::time::Span;
 use passquorum_sites::admin::ROUTES;
 use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie};
 
-const SECTIONS: [&str; 8] =
-    ["roles", "tokens", "instances", "connections", "factors", "history", "tasks", "directory"];
+const SECTIONS: [&str; 9] =
+    ["roles", "tokens", "instances", "connections", "factors", "history", "tasks", "directory", "breach"];
 const STALE: &str = "this needs a recent sign-in";
 
 #[tokio::test]
@@ -22,6 +22,8 @@ async fn after_ten_minutes_no_form_of_these_sections_changes_anything() {
     let before = world.consensus.state().config().cloned();
     for route in ROUTES.iter().filter(|route| route.method == Method::POST) {
         let is_guarded = route.path.split('/').nth(2).is_some_and(|section| SECTIONS.contains(&section));
+        // A task that is about to do harm must stop at once.
+        let is_guarded = is_guarded && route.path != "/admin/breach/{id}/stop";
         assert_eq!(route.needs_fresh_proof, is_guarded, "{}", route.path);
         if is_guarded {
             let page = browser.submit(&concrete(route.path), &[]).await;

@@ -34,6 +34,8 @@ pub struct StaffSignIn {
     pub passkeys: bool,
     /// How long after a sign-in an administrator may change roles, tokens, nodes and sign-ins, or start bulk tasks.
     pub fresh_for: Span,
+    /// A second administrator has to approve each bulk task.
+    pub bulk_approval: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,6 +77,7 @@ impl Default for StaffSignIn {
             second_factors: Vec::new(),
             passkeys: false,
             fresh_for: Span::minutes(10),
+            bulk_approval: false,
         }
     }
 }

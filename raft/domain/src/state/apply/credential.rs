@@ -2,6 +2,7 @@
 
 use super::Change;
 use crate::authentication::credential::{Credential, CredentialKind, CredentialUse, ResealedCredential};
+use crate::authentication::lockout::AttemptTarget;
 use crate::planted::{self, Plant};
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{Effect, Outcome, Rejection};
@@ -28,6 +29,11 @@ impl Change<'_> {
         let Credential { id, kind, .. } = credential;
         if self.state.credentials.contains_key(&(subject, id)) {
             return Ok(Effect::Done);
+        }
+        // A run may have passed its proofs before an administrator locked the user.
+        let counter = self.state.counter(AttemptTarget::User(subject));
+        if let Some(until) = counter.and_then(|counter| counter.imposed_lock(self.at)) {
+            return Err(Rejection::Locked { until });
         }
         let alike = self.state.credentials(subject).filter(|present| present.kind == kind);
         let alike: Vec<_> = alike.map(|present| present.id).collect();

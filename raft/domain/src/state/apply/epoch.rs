@@ -136,6 +136,7 @@ impl Change<'_> {
         self.state.mail_codes.clear();
         self.void_recovery_codes();
         self.close_offline_reset();
+        self.stop_bulk_tasks();
     }
 
     fn revoke_api_tokens(&mut self) {

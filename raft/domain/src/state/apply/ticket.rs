@@ -3,7 +3,7 @@
 use super::Change;
 use crate::authentication::lockout::AttemptTarget;
 use crate::planted::{self, Plant};
-use crate::state::audit::AuditEvent;
+use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::Action;
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
@@ -31,6 +31,7 @@ impl State {
             || self.exchanges.values().any(|exchange| at >= exchange.until)
             || self.ended.values().any(|until| at >= *until)
             || self.offline.responses.values().any(|kept| at >= kept.until)
+            || self.bulk_tasks.values().any(|task| task.is_past(at))
             || self.has_needless_passwords()
             || self.outbox.values().any(|mail| mail.is_overdue(at) || mail.is_past(at))
     }
@@ -45,9 +46,12 @@ impl Change<'_> {
         node: NodeId,
         life: Span,
     ) -> Outcome {
-        // An attacker who guesses a user's answers must not keep the helpdesk from helping that user.
+        // An attacker who guesses a user's answers must not keep the helpdesk from helping that user, nor the realm from
+        // ending an old password.
+        let ends_old_password = self.actor == Actor::Realm && kind == TicketKind::MustChange;
         if let Some(until) = self.state.locked_until(AttemptTarget::User(subject), self.at)
             && !self.is_by_helpdesk()
+            && !ends_old_password
         {
             return Err(Rejection::Locked { until });
         }
@@ -134,6 +138,7 @@ impl Change<'_> {
         self.forget_exchanges();
         self.forget_passwords();
         self.forget_responses();
+        self.forget_bulk_tasks();
         self.sweep_outbox()?;
         Ok(Effect::Done)
     }

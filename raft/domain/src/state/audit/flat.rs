@@ -104,6 +104,12 @@ impl AuditEvent {
             Self::AttemptCounted { .. } | Self::AttemptSucceeded | Self::AttemptFailed => "attempt.check",
             Self::Refused(Rejection::Locked { .. }) => "attempt.locked",
             Self::LockLifted => "attempt.unlock",
+            Self::SelfServiceLocked { .. } => "attempt.lock",
+            Self::PasswordChangeForced(_) => TicketKind::MustChange.flat_name(),
+            Self::Unregistered(_) => "profile.remove",
+            Self::BulkTaskRequested { .. } | Self::BulkTaskEnded { .. } => "bulk.run",
+            Self::BulkTaskApproved(_) => "bulk.approve",
+            Self::BulkTaskStopped(_) => "bulk.stop",
             Self::SignedIn(_) | Self::SignInRefused(_) => "session.sign-in",
             Self::SessionEnded(_) => "session.end",
             Self::NotServed(_) => "session.not-served",
@@ -181,15 +187,22 @@ impl AuditEvent {
             Self::TicketOpened(..)
             | Self::AttemptCounted { .. }
             | Self::ProfilesBegun(_)
+            | Self::BulkTaskRequested { .. }
             | Self::ExchangeBegun(_)
             | Self::DrillBegun { .. }
             | Self::NodeLeaving(_)
             | Self::KeyRotationBegun(_)
             | Self::MailQueued(_)
             | Self::DailyTaskAsked(_) => EventOutcome::Begun,
-            Self::TicketClosed(_, TicketResult::Unknown) => EventOutcome::Unknown,
-            Self::TicketClosed(_, TicketResult::Failed { .. })
-            | Self::AttemptFailed
+            Self::TicketClosed(_, result)
+            | Self::PasswordChangeForced(result)
+            | Self::Unregistered(result) => match result {
+                TicketResult::Done => EventOutcome::Success,
+                TicketResult::Failed { .. } => EventOutcome::Failure,
+                TicketResult::Unknown => EventOutcome::Unknown,
+            },
+            Self::AttemptFailed
+            | Self::BulkTaskEnded { failed: 1.., .. }
             | Self::Refused(_)
             | Self::SignInRefused(_)
             | Self::NotServed(_)

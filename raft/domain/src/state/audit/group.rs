@@ -22,6 +22,12 @@ impl AuditEvent {
             | Self::ProfileTaken(_)
             | Self::ProfilesTaken { .. }
             | Self::ProfileRewritten
+            | Self::BulkTaskRequested { .. }
+            | Self::BulkTaskApproved(_)
+            | Self::BulkTaskStopped(_)
+            | Self::BulkTaskEnded { .. }
+            | Self::PasswordChangeForced(_)
+            | Self::Unregistered(_)
             | Self::PasscodeAssigned { .. }
             | Self::PasscodeSpent
             | Self::MailCodeSent { .. }
@@ -42,6 +48,7 @@ impl AuditEvent {
             | Self::AttemptSucceeded
             | Self::AttemptFailed
             | Self::LockLifted
+            | Self::SelfServiceLocked { .. }
             | Self::Refused(Rejection::Locked { .. }) => EventGroup::Lockouts,
             Self::ConfigChanged(_)
             | Self::ConfigRefused(..)

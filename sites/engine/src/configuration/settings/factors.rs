@@ -282,6 +282,13 @@ pub const FRESH_FOR: Setting = setting(
     Entry::Seconds,
 );
 
+pub const BULK_APPROVAL: Setting = setting(
+    "bulk_approval",
+    "A second administrator approves each bulk task",
+    "Four eyes for the page After a breach. Both administrators need the full role.",
+    Entry::Check,
+);
+
 pub const REQUIREMENT: &[Setting] = &[
     setting("methods", "Methods to pass", "How many different methods a user has to pass.", Entry::Number),
     setting(

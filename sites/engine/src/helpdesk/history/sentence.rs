@@ -53,6 +53,7 @@ fn change(entry: &Entry) -> Option<Message> {
         "account.enable" => (Key("did-enable"), Key("to-enable")),
         "profile.write" => (Key("did-save-questions"), Key("to-save-questions")),
         "profile.outdate" => (Key("did-enforce-update"), Key("to-enforce-update")),
+        "profile.remove" => (Key("did-unregister"), Key("to-unregister")),
         "profile.address" => (Key("did-change-address"), Key("to-change-address")),
         "workflow.command" | "workflow.helpdesk" => (Key("did-run-workflow"), Key("to-run-workflow")),
         _ => return None,
@@ -94,6 +95,7 @@ fn attempt(entry: &Entry, flat: Option<&FlatRecord<'_>>, threshold: Option<u32>)
 
 fn other(entry: &Entry, event: Option<&AuditEvent>, who: &Message) -> Option<Message> {
     let key = match (entry.event.as_str(), entry.outcome) {
+        ("attempt.lock", _) => Key("did-lock"),
         ("attempt.unlock", _) => Key("did-lift-lock"),
         ("passcode.assign", _) => Key("did-assign-passcode"),
         ("passcode.use", _) => Key("did-use-passcode"),

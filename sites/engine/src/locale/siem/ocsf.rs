@@ -115,12 +115,13 @@ fn classify(event: &'static str) -> (Class, u32, &'static str) {
         ("account", "enable") => (AccountChange, 2, "Enable"),
         ("password", "change") => (AccountChange, 3, "Password Change"),
         ("password", "reset") => (AccountChange, 4, "Password Reset"),
+        ("attempt", "lock") => (AccountChange, 9, "Lock"),
         ("method", "add") => (AccountChange, 10, "MFA Factor Enable"),
         ("method", "remove") => (AccountChange, 11, "MFA Factor Disable"),
         ("account" | "attempt", "unlock") => (AccountChange, 12, "Unlock"),
         ("account" | "password", _)
         | ("passcode", "assign")
-        | ("profile", "write" | "outdate" | "address") => (AccountChange, OTHER, event),
+        | ("profile", "write" | "outdate" | "address" | "remove") => (AccountChange, OTHER, event),
         ("session", "sign-in") | ("attempt", _) => (Authentication, 1, "Logon"),
         ("session", "end") => (Authentication, 2, "Logoff"),
         ("session" | "caller" | "method" | "passcode" | "mail-code" | "service", _)

@@ -1,0 +1,187 @@
+//! Bulk tasks: requested, approved, and worked off a few users at a time.
+
+use super::Change;
+use crate::authentication::lockout::AttemptTarget;
+use crate::state::CellKey;
+use crate::state::audit::AuditEvent;
+use crate::state::bulk_task::{
+    BulkPlan, BulkStatus, BulkStep, BulkTask, Decision, LockChange, Measures, UserResult,
+};
+use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::types::ids::{BulkTaskId, KeyedHash};
+use crate::types::sealed::Sealed;
+use crate::types::time::Span;
+use std::collections::BTreeMap;
+
+const NOT_NOW: Rejection = Rejection::ConditionFailed { current: None };
+
+impl Change<'_> {
+    pub(super) fn bulk_task(&mut self, id: BulkTaskId, step: BulkStep) -> Outcome {
+        let present = self.state.bulk_tasks.get(&id).cloned();
+        let status = present.as_ref().map(|task| task.status(self.at));
+        let is_running = status == Some(BulkStatus::Running);
+        let task = match (step, present) {
+            // The form was sent again.
+            (BulkStep::Request { .. }, Some(_)) => return Ok(Effect::Done),
+            (BulkStep::Request { plan, users }, None) => self.request_bulk_task(id, plan, users)?,
+            (_, None) => return Err(Rejection::NotFound),
+            (BulkStep::Approve, Some(task))
+                if status == Some(BulkStatus::AwaitsApproval) && task.requested.by != self.actor =>
+            {
+                self.audit(AuditEvent::BulkTaskApproved(id), None);
+                BulkTask { approved: Some(self.decision()), ..task }
+            }
+            (BulkStep::Stop, Some(task)) if !task.is_over(self.at) => {
+                self.audit(AuditEvent::BulkTaskStopped(id), None);
+                BulkTask { stopped: Some(self.decision()), ..task }
+            }
+            (BulkStep::Take { from, subjects }, Some(task)) if is_running && task.taken == from => {
+                let taken =
+                    after(from, &subjects).filter(|taken| *taken <= task.plan.users).ok_or(NOT_NOW)?;
+                subjects.into_iter().for_each(|subject| self.take_user(subject, task.plan.measures));
+                let task = BulkTask { taken, trouble: None, ..task };
+                if task.plan.measures.change_directory() { task } else { self.move_on(id, task, taken) }
+            }
+            (BulkStep::Finish { from, results }, Some(task))
+                if !task.lacks_approval() && task.done == from =>
+            {
+                let done = after(from, &results).filter(|done| *done <= task.taken).ok_or(NOT_NOW)?;
+                let task = self.record_results(task, results);
+                self.move_on(id, task, done)
+            }
+            (BulkStep::Hold { code }, Some(task)) if is_running => BulkTask { trouble: Some(code), ..task },
+            _ => return Err(NOT_NOW),
+        };
+        self.state.bulk_tasks.insert(id, BulkTask { changed_at: self.at, ..task });
+        self.touch(CellKey::BulkTask(id));
+        Ok(Effect::Done)
+    }
+
+    fn decision(&self) -> Decision {
+        Decision { by: self.actor.clone(), at: self.at, note: self.detail.clone() }
+    }
+
+    fn request_bulk_task(
+        &mut self,
+        id: BulkTaskId,
+        plan: BulkPlan,
+        users: Sealed,
+    ) -> Result<BulkTask, Rejection> {
+        let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
+        config.connection(plan.connection).ok_or(Rejection::NotFound)?;
+        let needs_approval = config.general.factors.staff.bulk_approval;
+        if self.state.bulk_tasks.len() >= BulkTask::MOST_KEPT {
+            let over = self.state.bulk_tasks().filter(|(_, task)| task.is_over(self.at));
+            let (oldest, _) = over.min_by_key(|(_, task)| task.changed_at).ok_or(Rejection::TooLarge)?;
+            self.forget_bulk_task(oldest);
+        }
+        self.state.bulk_users.insert(id, users);
+        self.touch(CellKey::BulkUsers(id));
+        self.audit(AuditEvent::BulkTaskRequested { task: id, users: plan.users }, None);
+        Ok(BulkTask {
+            plan,
+            requested: self.decision(),
+            needs_approval,
+            approved: None,
+            stopped: None,
+            taken: if plan.measures.change_state() { 0 } else { plan.users },
+            done: 0,
+            failed: 0,
+            problems: BTreeMap::new(),
+            trouble: None,
+            changed_at: self.at,
+        })
+    }
+
+    fn take_user(&mut self, subject: KeyedHash, measures: Measures) {
+        match measures.lock {
+            Some(LockChange::Lock(span)) => self.lock_user(subject, span.min(BulkTask::LONGEST_LOCK)),
+            Some(LockChange::Unlock)
+                if self.state.locked_until(AttemptTarget::User(subject), self.at).is_some() =>
+            {
+                // Cannot fail: a locked user has a counter.
+                let _ = self.lift_lock(subject);
+            }
+            Some(LockChange::Unlock) | None => {}
+        }
+        if measures.end_methods || measures.unregister {
+            self.end_methods(subject);
+        }
+    }
+
+    fn lock_user(&mut self, subject: KeyedHash, span: Span) {
+        let target = AttemptTarget::User(subject);
+        let until = self.state.counters.entry(target).or_default().lock(self.at, span);
+        self.touch(CellKey::Counter(target));
+        self.audit(AuditEvent::SelfServiceLocked { until }, Some(subject));
+    }
+
+    fn end_methods(&mut self, subject: KeyedHash) {
+        let ids: Vec<_> = self.state.credentials(subject).map(|credential| credential.id).collect();
+        for id in ids {
+            // Cannot fail: the credential was just listed.
+            let _ = self.remove_credential(subject, id);
+        }
+        if self.state.passcodes.remove(&subject).is_some() {
+            self.touch(CellKey::Passcode(subject));
+        }
+        if let Some(code) = self.state.mail_codes.get(&subject).cloned() {
+            self.state.mail_codes.insert(subject, code.used());
+            self.touch(CellKey::MailCode(subject));
+        }
+    }
+
+    fn record_results(&mut self, mut task: BulkTask, results: Vec<UserResult>) -> BulkTask {
+        for (place, result) in (task.done..task.taken).zip(results) {
+            let UserResult { subject, forced_change, unregistered, problem } = result;
+            let forced = forced_change.map(AuditEvent::PasswordChangeForced);
+            for event in forced.into_iter().chain(unregistered.map(AuditEvent::Unregistered)) {
+                self.audit(event, Some(subject));
+            }
+            let Some(problem) = problem else { continue };
+            task.failed = task.failed.saturating_add(1);
+            if task.problems.len() < BulkTask::MOST_PROBLEMS {
+                task.problems.insert(place, problem);
+            }
+        }
+        task
+    }
+
+    fn move_on(&mut self, id: BulkTaskId, task: BulkTask, done: u32) -> BulkTask {
+        if done == task.plan.users {
+            self.audit(AuditEvent::BulkTaskEnded { task: id, failed: task.failed }, None);
+        }
+        BulkTask { done, trouble: None, ..task }
+    }
+
+    fn forget_bulk_task(&mut self, id: BulkTaskId) {
+        self.state.bulk_tasks.remove(&id);
+        self.state.bulk_users.remove(&id);
+        self.touch(CellKey::BulkTask(id));
+        self.touch(CellKey::BulkUsers(id));
+    }
+
+    pub(super) fn forget_bulk_tasks(&mut self) {
+        let past = self.state.bulk_tasks().filter(|(_, task)| task.is_past(self.at));
+        for id in past.map(|(id, _)| id).collect::<Vec<_>>() {
+            self.forget_bulk_task(id);
+        }
+    }
+
+    /// The lost cluster may have finished these tasks, and their users may have registered again since.
+    pub(super) fn stop_bulk_tasks(&mut self) {
+        for (id, task) in &self.state.bulk_tasks.clone() {
+            if !task.is_over(self.at) {
+                self.state
+                    .bulk_tasks
+                    .insert(*id, BulkTask { stopped: Some(self.decision()), ..task.clone() });
+                self.audit(AuditEvent::BulkTaskStopped(*id), None);
+            }
+        }
+    }
+}
+
+/// The place after these users; `None` if there are none.
+fn after<T>(from: u32, users: &[T]) -> Option<u32> {
+    from.checked_add(u32::try_from(users.len()).ok().filter(|count| *count > 0)?)
+}

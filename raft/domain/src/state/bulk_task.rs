@@ -1,0 +1,198 @@
+//! Bulk tasks: the same measures for a fixed list of users, as after a breach. The state has the list and the place in it, so any leader
+//! continues a task.
+//!
+//! Invariants: a task that needs approval touches no user before a second administrator has approved it; its list never changes; a new
+//! epoch stops every task, since a backup may be older than the task's end.
+
+use crate::state::State;
+use crate::state::audit::Actor;
+use crate::state::ticket::TicketResult;
+use crate::types::ids::{BulkTaskId, ConnectionId, KeyedHash};
+use crate::types::sealed::Sealed;
+use crate::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// What a task does to each of its users.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Measures {
+    /// The user must change the password at the next logon.
+    pub force_change: bool,
+    pub lock: Option<LockChange>,
+    /// Removes the user's credentials, and voids a passcode or a mailed code.
+    pub end_methods: bool,
+    /// Does that too, and removes the user's profile.
+    pub unregister: bool,
+}
+
+impl Measures {
+    /// Whether any changes the state. These come first, for all users: they need no domain controller.
+    #[must_use]
+    pub fn change_state(self) -> bool {
+        self.lock.is_some() || self.end_methods || self.unregister
+    }
+
+    #[must_use]
+    pub fn change_directory(self) -> bool {
+        self.force_change || self.unregister
+    }
+}
+
+/// A change of the lock of self-service.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum LockChange {
+    /// Locks for this time, at most [`BulkTask::LONGEST_LOCK`].
+    Lock(Span),
+    Unlock,
+}
+
+/// What an administrator asks for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BulkPlan {
+    pub connection: ConnectionId,
+    pub measures: Measures,
+    /// The length of the list.
+    pub users: u32,
+}
+
+/// Who requested, approved or stopped a task.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Decision {
+    pub by: Actor,
+    pub at: Timestamp,
+    /// The detail of its audit record.
+    pub note: Option<Sealed>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BulkTask {
+    pub plan: BulkPlan,
+    pub requested: Decision,
+    pub needs_approval: bool,
+    pub approved: Option<Decision>,
+    pub stopped: Option<Decision>,
+    /// The users before this place have had the measures that change only the state.
+    pub taken: u32,
+    /// The users before this place have had all measures.
+    pub done: u32,
+    /// How many of these had a problem in the directory.
+    pub failed: u32,
+    /// The first problems, by the place of their users.
+    pub problems: BTreeMap<u32, String>,
+    /// The error code that keeps the task from going on.
+    pub trouble: Option<String>,
+    pub changed_at: Timestamp,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BulkStatus {
+    AwaitsApproval,
+    /// No administrator approved it in time.
+    Expired,
+    Running,
+    Stopped,
+    Done,
+}
+
+/// What the directory did for one user. A change that was not needed has no result.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UserResult {
+    pub subject: KeyedHash,
+    pub forced_change: Option<TicketResult>,
+    pub unregistered: Option<TicketResult>,
+    /// What went wrong, without any name.
+    pub problem: Option<String>,
+}
+
+/// A step in the life of a task.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BulkStep {
+    /// Creates the task. `users` has their `objectGUID`s, one after another.
+    Request {
+        plan: BulkPlan,
+        users: Sealed,
+    },
+    Approve,
+    Stop,
+    /// Takes the next users and changes their part of the state. Refused unless the task is at the place `from`.
+    Take {
+        from: u32,
+        subjects: Vec<KeyedHash>,
+    },
+    /// Commits what the directory did for the next users. It is accepted after a stop too, so that the audit has them.
+    Finish {
+        from: u32,
+        results: Vec<UserResult>,
+    },
+    /// Records why the task cannot go on for now.
+    Hold {
+        code: String,
+    },
+}
+
+impl BulkTask {
+    /// The longest list. It has to fit into one command.
+    pub const MOST_USERS: usize = 50_000;
+    /// The most tasks that the state keeps.
+    pub const MOST_KEPT: usize = 10;
+    pub const MOST_PROBLEMS: usize = 500;
+    pub const LONGEST_LOCK: Span = Span::days(30);
+    /// How long a task waits for its approval.
+    pub const APPROVAL_LIFE: Span = Span::hours(24);
+    /// How long a task stays after its end.
+    pub const KEEP: Span = Span::days(7);
+
+    pub(crate) fn lacks_approval(&self) -> bool {
+        self.needs_approval && self.approved.is_none()
+    }
+
+    #[must_use]
+    pub fn status(&self, at: Timestamp) -> BulkStatus {
+        if self.done >= self.plan.users {
+            BulkStatus::Done
+        } else if self.stopped.is_some() {
+            BulkStatus::Stopped
+        } else if !self.lacks_approval() {
+            BulkStatus::Running
+        } else if at.since(self.requested.at) > Self::APPROVAL_LIFE {
+            BulkStatus::Expired
+        } else {
+            BulkStatus::AwaitsApproval
+        }
+    }
+
+    #[must_use]
+    pub fn is_over(&self, at: Timestamp) -> bool {
+        !matches!(self.status(at), BulkStatus::AwaitsApproval | BulkStatus::Running)
+    }
+
+    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+        self.is_over(at) && at.since(self.changed_at) > Self::KEEP
+    }
+}
+
+impl State {
+    pub fn bulk_tasks(&self) -> impl Iterator<Item = (BulkTaskId, &BulkTask)> {
+        self.bulk_tasks.iter().map(|(id, task)| (*id, task))
+    }
+
+    #[must_use]
+    pub fn bulk_task(&self, id: BulkTaskId) -> Option<&BulkTask> {
+        self.bulk_tasks.get(&id)
+    }
+
+    /// The list of a task.
+    #[must_use]
+    pub fn bulk_users(&self, id: BulkTaskId) -> Option<&Sealed> {
+        self.bulk_users.get(&id)
+    }
+
+    /// The sealed values of all tasks. They are not sealed again after a rotation, since a task is soon forgotten.
+    pub(crate) fn sealed_in_bulk_tasks(&self) -> impl Iterator<Item = &Sealed> {
+        let decisions = self
+            .bulk_tasks
+            .values()
+            .flat_map(|task| [Some(&task.requested), task.approved.as_ref(), task.stopped.as_ref()]);
+        decisions.filter_map(|decision| decision?.note.as_ref()).chain(self.bulk_users.values())
+    }
+}

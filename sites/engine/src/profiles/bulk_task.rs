@@ -1,0 +1,137 @@
+//! Bulk tasks, as after a breach: an administrator selects users in a dry run, and the leader takes the measures for exactly those.
+//!
+//! Reading order: `dry_run` finds the users; this file requests, approves and stops a task; `work` is the leader's part.
+
+mod dry_run;
+mod work;
+
+pub use dry_run::{DryRun, FoundUser, Selection, dry_run};
+pub(crate) use work::advance;
+
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::visitor::session::Staff;
+use futures::{StreamExt as _, stream};
+use passquorum_domain::directory::{ObjectGuid, UserRef};
+use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::state::State;
+use passquorum_domain::state::bulk_task::{BulkPlan, BulkStep, BulkTask, Decision, LockChange, Measures};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{BulkTaskId, ConnectionId};
+use passquorum_domain::types::sealed::Purpose;
+
+/// Users that are handled at the same time: a domain controller limits the requests of one client.
+const CONCURRENT_USERS: usize = 8;
+
+/// The measures in words, in the order in which a user gets them.
+pub fn in_words(measures: Measures) -> Vec<String> {
+    let lock = measures.lock.map(|change| match change {
+        LockChange::Lock(span) => format!("Lock self-service for {}", crate::locale::text::in_words(span)),
+        LockChange::Unlock => "Unlock self-service".to_owned(),
+    });
+    let others = [
+        (measures.end_methods && !measures.unregister, "End all methods"),
+        (measures.force_change, "Force a password change"),
+        (measures.unregister, "Unregister"),
+    ];
+    let others = others.into_iter().filter(|(is_taken, _)| *is_taken).map(|(_, words)| words.to_owned());
+    lock.into_iter().chain(others).collect()
+}
+
+/// Creates a task for the users of a dry run. A repetition with the same id changes nothing.
+pub async fn request(
+    ports: &Ports,
+    staff: &Staff,
+    id: BulkTaskId,
+    found: &DryRun,
+    reason: &str,
+) -> Result<(), Failure> {
+    let DryRun { connection, measures, users, .. } = found;
+    let count = u32::try_from(users.len()).map_err(Failure::internal)?;
+    let list: Vec<u8> = users.iter().flat_map(|user| user.guid.0).collect();
+    let users = ports.vault.seal(Purpose::BulkUsers, id.0.as_bytes(), &list)?;
+    let step = BulkStep::Request {
+        plan: BulkPlan { connection: *connection, measures: *measures, users: count },
+        users,
+    };
+    let note =
+        format!("{}: {reason}. {}: {}", staff.display_name, in_words(*measures).join(", "), found.selected);
+    decide(ports, staff, id, step, &note).await.map_err(|failure| match failure.code {
+        ErrorCode::TooLarge => {
+            let most = BulkTask::MOST_KEPT;
+            failure.saying(format!("{most} bulk tasks are running or waiting. Stop one of them first."))
+        }
+        _ => failure,
+    })
+}
+
+pub async fn approve(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(), Failure> {
+    let why = "Only a task that waits can be approved, and only by an administrator who did not request it.";
+    decide(ports, staff, id, BulkStep::Approve, &staff.display_name).await.map_err(refused_with(why))
+}
+
+pub async fn stop(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(), Failure> {
+    let why = "This task has ended already.";
+    decide(ports, staff, id, BulkStep::Stop, &staff.display_name).await.map_err(refused_with(why))
+}
+
+fn refused_with(why: &'static str) -> impl Fn(Failure) -> Failure {
+    move |failure| if failure.code == ErrorCode::ConditionFailed { failure.saying(why) } else { failure }
+}
+
+async fn decide(
+    ports: &Ports,
+    staff: &Staff,
+    id: BulkTaskId,
+    step: BulkStep,
+    note: &str,
+) -> Result<(), Failure> {
+    let detail = Some(ports.seal_detail(note)?);
+    ports.commit_with(staff.actor(), Action::BulkTask { id, step }, detail).await.map(drop)
+}
+
+/// Who made a decision, and for a request what they asked for. A decision without a note is that of a restore.
+pub fn note(ports: &Ports, decision: &Decision) -> Option<String> {
+    let clear = ports.vault.open(Purpose::AuditDetail, &[], decision.note.as_ref()?).ok()?;
+    Some(String::from_utf8_lossy(&clear).into_owned())
+}
+
+fn users(ports: &Ports, state: &State, id: BulkTaskId) -> Result<Vec<ObjectGuid>, Failure> {
+    let sealed = state.bulk_users(id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let clear = ports.vault.open(Purpose::BulkUsers, id.0.as_bytes(), sealed)?;
+    Ok(clear.as_chunks().0.iter().copied().map(ObjectGuid).collect())
+}
+
+fn user_in(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
+    UserRef { connection, guid, dc: String::new() }
+}
+
+/// The logon names of a task's users at these places. A user who cannot be read has the `objectGUID` instead.
+pub async fn names(
+    ports: &Ports,
+    state: &State,
+    (id, task): (BulkTaskId, &BulkTask),
+    places: &[u32],
+) -> Result<Vec<String>, Failure> {
+    let all = users(ports, state, id)?;
+    let guids: Vec<ObjectGuid> =
+        places.iter().filter_map(|place| all.get(*place as usize).copied()).collect();
+    let mut names = Vec::new();
+    if let Ok(directory) = ports.directories.open(task.plan.connection).await {
+        let directory = &directory;
+        let read = |guid| async move { (guid, directory.read(&user_in(task.plan.connection, guid)).await) };
+        let mut records = stream::iter(guids.clone()).map(read).buffered(CONCURRENT_USERS);
+        while let Some((guid, record)) = records.next().await {
+            match record {
+                Ok(record) => names.push(record.account),
+                Err(error) if error.reason == DirectoryReason::NotFound => names.push(guid.to_string()),
+                // The page must not wait for each of the others.
+                Err(_) => break,
+            }
+        }
+    }
+    let unread = guids.iter().skip(names.len()).map(ObjectGuid::to_string).collect::<Vec<_>>();
+    names.extend(unread);
+    Ok(names)
+}

@@ -1,0 +1,162 @@
+//! Finds the users of a bulk task, and what they would lose. It changes nothing.
+
+use super::CONCURRENT_USERS;
+use crate::failure::Failure;
+use crate::people;
+use crate::ports::Ports;
+use crate::visitor::session::Staff;
+use futures::{StreamExt as _, stream};
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Listing};
+use passquorum_domain::state::bulk_task::{BulkTask, Measures};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::sealed::Purpose;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The users whom an administrator means, in one domain.
+pub struct Selection {
+    pub names: Vec<String>,
+    /// Their direct, nested and primary members.
+    pub groups: Vec<DistinguishedName>,
+    pub ous: Vec<DistinguishedName>,
+}
+
+pub struct FoundUser {
+    pub guid: ObjectGuid,
+    pub account: String,
+    /// How many credentials they have.
+    pub methods: usize,
+    /// Whether they have a role on the Admin site, or are an operator of the realm.
+    pub is_staff: bool,
+}
+
+pub struct DryRun {
+    pub connection: ConnectionId,
+    pub measures: Measures,
+    /// The selection in words, without the name of any user.
+    pub selected: String,
+    /// In the order of their logon names.
+    pub users: Vec<FoundUser>,
+    /// The names that mean no user of the task, each with the cause.
+    pub left_out: Vec<(String, &'static str)>,
+}
+
+impl Selection {
+    /// The most names. Each costs a search.
+    pub const MOST_NAMES: usize = 5_000;
+    /// The most groups, and the most OUs.
+    pub const MOST_OBJECTS: usize = 20;
+
+    fn in_words(&self, alias: &str) -> String {
+        let named = (!self.names.is_empty()).then(|| format!("a list of {} in {alias}", self.names.len()));
+        let groups = self.groups.iter().map(|group| format!("members of {group}"));
+        let ous = self.ous.iter().map(|ou| format!("users below {ou}"));
+        named.into_iter().chain(groups).chain(ous).collect::<Vec<_>>().join("; ")
+    }
+}
+
+impl DryRun {
+    /// Differs if the users or the measures do, so that a task starts only as the administrator has seen it.
+    pub fn digest(&self, ports: &Ports) -> Result<KeyedHash, Failure> {
+        let mut seen = serde_json::to_vec(&(self.connection, self.measures)).map_err(Failure::internal)?;
+        seen.extend(self.users.iter().flat_map(|user| user.guid.0));
+        Ok(ports.vault.keyed_hash(Purpose::BulkUsers, &seen)?)
+    }
+}
+
+/// The administrator is left out of their own task, so that they can still sign in and stop it.
+pub async fn dry_run(
+    ports: &Ports,
+    staff: &Staff,
+    connection: &DomainConnection,
+    (selection, measures): (&Selection, Measures),
+) -> Result<DryRun, Failure> {
+    let (state, config) = (ports.current().await?, ports.current_config().await?);
+    let directory = ports.directories.open(connection.id).await?;
+    let objects = [selection.groups.as_slice(), &selection.ous].concat();
+    if let Some(missing) = directory.missing(&objects).await?.first() {
+        return Err(Failure::bad_input(format!("{missing} does not exist in {}.", connection.alias)));
+    }
+    let (mut listed, mut left_out) = (BTreeMap::new(), Vec::new());
+    let find = async |typed: String| (named(&*directory, &config, connection, &typed).await, typed);
+    let mut found = stream::iter(selection.names.clone()).map(find).buffered(CONCURRENT_USERS);
+    while let Some((user, typed)) = found.next().await {
+        match user? {
+            Ok(user) => drop(listed.insert(user.user.guid, user)),
+            Err(why) => left_out.push((typed, why)),
+        }
+    }
+    let groups = selection.groups.iter().map(members);
+    let ous = selection.ous.iter().map(|ou| Listing { below: Some(ou.clone()), ..Listing::default() });
+    for listing in groups.chain(ous).collect::<Vec<_>>() {
+        let mut pages = directory.list(&listing).await?;
+        while let Some(page) = pages.next().await? {
+            listed.extend(page.into_iter().map(|user| (user.user.guid, user)));
+            if listed.len() > BulkTask::MOST_USERS {
+                let most = BulkTask::MOST_USERS;
+                let why = format!("These are more than {most} users. Make one task for each part of them.");
+                return Err(Failure::bad_input(why));
+            }
+        }
+    }
+    left_out.extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
+    let all_staff = staff_of(&*directory, &config, connection.id).await?;
+    let mut users = Vec::new();
+    for (guid, ListedUser { account, .. }) in listed {
+        let methods = state.credentials(people::subject(ports, guid)?).count();
+        users.push(FoundUser { guid, account, methods, is_staff: all_staff.contains(&guid) });
+    }
+    users.sort_by_cached_key(|user| user.account.to_lowercase());
+    let selected = selection.in_words(&connection.alias);
+    Ok(DryRun { connection: connection.id, measures, selected, users, left_out })
+}
+
+fn members(group: &DistinguishedName) -> Listing {
+    Listing { member_of: Some(group.clone()), ..Listing::default() }
+}
+
+/// The user with this name, or why there is none.
+async fn named(
+    directory: &dyn Directory,
+    config: &RealmConfig,
+    connection: &DomainConnection,
+    typed: &str,
+) -> Result<Result<ListedUser, &'static str>, DirectoryError> {
+    let Ok(name) = LoginName::parse(typed) else {
+        return Ok(Err("This is not a logon name, user principal name or mail address."));
+    };
+    let is_meant = |domain| config.connections_called(domain).iter().any(|one| one.id == connection.id);
+    if !name.domain().is_none_or(is_meant) {
+        return Ok(Err("This name belongs to another domain."));
+    }
+    Ok(match directory.find(&name).await? {
+        Found::Nobody => Err("No user has this name."),
+        Found::Several => Err("Several users have this name."),
+        Found::One(record) => Ok(ListedUser::from(*record)),
+    })
+}
+
+async fn staff_of(
+    directory: &dyn Directory,
+    config: &RealmConfig,
+    connection: ConnectionId,
+) -> Result<BTreeSet<ObjectGuid>, DirectoryError> {
+    let roles = config.administrators.iter().map(|group| group.members()).chain(config.helpdesk.clone());
+    let groups: BTreeSet<_> =
+        roles.filter(|role| role.connection == connection).map(|role| role.group).collect();
+    let mut staff = BTreeSet::new();
+    for group in &groups {
+        let read = async {
+            let mut pages = directory.list(&members(group)).await?;
+            while let Some(page) = pages.next().await? {
+                staff.extend(page.into_iter().map(|user| user.user.guid));
+            }
+            Ok::<_, DirectoryError>(())
+        };
+        // A group that no longer exists gives no role.
+        read.await
+            .or_else(|error| if error.reason == DirectoryReason::NotFound { Ok(()) } else { Err(error) })?;
+    }
+    Ok(staff)
+}

@@ -1,0 +1,156 @@
+//! The leader's work on a bulk task. It first changes the state for all users, and then the directory, each a few users at a time.
+//!
+//! The changes in the directory have no tickets. A new leader repeats those whose results were not committed: after a breach, a second
+//! forced change does less harm than none.
+
+use super::{CONCURRENT_USERS, user_in, users};
+use crate::failure::Failure;
+use crate::people;
+use crate::ports::Ports;
+use crate::profiles::profile_store::{self, Stored};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use passquorum_domain::directory::{ObjectGuid, UserRef};
+use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::state::State;
+use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask, UserResult};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::BulkTaskId;
+
+/// The users of one step.
+const STEP: usize = 24;
+
+/// Takes one step of one task, and returns whether it could. Changes of the state come first, then the oldest task.
+pub(crate) async fn advance(ports: &Ports, state: &State) -> bool {
+    let mut running: Vec<_> =
+        state.bulk_tasks().filter(|(_, task)| task.status(ports.now()) == BulkStatus::Running).collect();
+    running.sort_by_key(|(_, task)| (task.taken == task.plan.users, task.requested.at));
+    for (id, task) in running {
+        let work = Work { ports, state, id, task };
+        match work.step().await {
+            Ok(()) => return true,
+            // Another node continues the task, or an administrator has stopped it.
+            Err(failure) if failure.code == ErrorCode::ConditionFailed => {}
+            Err(failure) if task.trouble.as_deref() == Some(failure.code.as_str()) => {}
+            Err(failure) => {
+                tracing::warn!(task = %id, %failure, "cannot continue a bulk task now; trying again");
+                // The task is tried again soon, whether this is committed or not.
+                let _ = work.commit(BulkStep::Hold { code: failure.code.as_str().to_owned() }).await;
+            }
+        }
+    }
+    false
+}
+
+struct Work<'a> {
+    ports: &'a Ports,
+    state: &'a State,
+    id: BulkTaskId,
+    task: &'a BulkTask,
+}
+
+/// Why a change in the directory was not made.
+enum Setback {
+    Directory(DirectoryError),
+    /// The change would do harm.
+    Spared(ErrorCode, &'static str),
+}
+
+impl From<DirectoryError> for Setback {
+    fn from(error: DirectoryError) -> Self {
+        Self::Directory(error)
+    }
+}
+
+impl Work<'_> {
+    /// The records about single users name the administrator who requested the task.
+    async fn commit(&self, step: BulkStep) -> Result<(), Failure> {
+        let detail = Some(self.ports.seal_detail(&format!("bulk task {}", self.id))?);
+        let (actor, action) = (self.task.requested.by.clone(), Action::BulkTask { id: self.id, step });
+        self.ports.commit_with(actor, action, detail).await.map(drop)
+    }
+
+    async fn step(&self) -> Result<(), Failure> {
+        let BulkTask { plan, taken, done, .. } = *self.task;
+        let from = if taken < plan.users { taken } else { done };
+        let all = users(self.ports, self.state, self.id)?;
+        let next: Vec<ObjectGuid> = all.into_iter().skip(from as usize).take(STEP).collect();
+        if taken < plan.users {
+            let subjects = next.iter().map(|guid| people::subject(self.ports, *guid));
+            let subjects = subjects.collect::<Result<_, _>>()?;
+            return self.commit(BulkStep::Take { from, subjects }).await;
+        }
+        let results = stream::iter(next).map(|guid| self.change(guid)).buffered(CONCURRENT_USERS);
+        self.commit(BulkStep::Finish { from, results: results.try_collect().await? }).await
+    }
+
+    /// Changes one user in the directory. Fails if the next try may succeed, so that the task waits for it.
+    async fn change(&self, guid: ObjectGuid) -> Result<UserResult, Failure> {
+        let (user, measures) = (user_in(self.task.plan.connection, guid), self.task.plan.measures);
+        let forced = if measures.force_change { self.force_change(&user).await } else { Ok(false) };
+        let mut problems = Vec::new();
+        let forced_change = result("Password change", forced, &mut problems)?;
+        let removed = if measures.unregister { self.unregister(&user).await } else { Ok(false) };
+        let unregistered = result("Security questions", removed, &mut problems)?;
+        let problem = (!problems.is_empty()).then(|| problems.join(" "));
+        Ok(UserResult { subject: people::subject(self.ports, guid)?, forced_change, unregistered, problem })
+    }
+
+    async fn force_change(&self, user: &UserRef) -> Result<bool, Setback> {
+        let directory = self.ports.directories.open(user.connection).await?;
+        let record = directory.read(user).await?;
+        let connections = self.state.config().map_or(&[][..], |config| &config.connections);
+        if connections.iter().any(|connection| connection.signs_in_as(&record)) {
+            let why =
+                "this is an access account, without which the service stops; change its password by hand";
+            return Err(Setback::Spared(ErrorCode::Forbidden, why));
+        }
+        directory.set_must_change(&record.user).await?;
+        Ok(true)
+    }
+
+    /// Returns whether the user had a profile.
+    async fn unregister(&self, user: &UserRef) -> Result<bool, Setback> {
+        let directory = self.ports.directories.open(user.connection).await?;
+        let held = directory.read_profile(user).await?;
+        if held.value.is_none() {
+            return Ok(false);
+        }
+        if matches!(profile_store::open(self.ports, user.guid, &held), Stored::Foreign) {
+            let why = "they cannot be decrypted and may belong to another realm";
+            return Err(Setback::Spared(ErrorCode::ForeignValue, why));
+        }
+        directory.write_profile(user, &held, None).await?;
+        Ok(true)
+    }
+}
+
+/// Whether the controller is away or busy, or the user has just written the profile.
+fn is_passing(error: &DirectoryError) -> bool {
+    error.retry == Retry::Safe
+        || error.reason.code() == ErrorCode::DirectoryUnreachable
+        || error.reason == DirectoryReason::Changed
+}
+
+/// The result of a change for the audit. Adds what went wrong to `problems`.
+fn result(
+    what: &str,
+    changed: Result<bool, Setback>,
+    problems: &mut Vec<String>,
+) -> Result<Option<TicketResult>, Failure> {
+    let (code, why) = match changed {
+        Ok(is_changed) => return Ok(is_changed.then_some(TicketResult::Done)),
+        Err(Setback::Spared(code, why)) => (code, why.to_owned()),
+        Err(Setback::Directory(error)) if is_passing(&error) => return Err(error.into()),
+        Err(Setback::Directory(error)) => {
+            let reason = if error.retry == Retry::Unknown { DirectoryReason::NoAnswer } else { error.reason };
+            (reason.code(), reason.to_string())
+        }
+    };
+    problems.push(format!("{what}: {why}."));
+    Ok(Some(match code {
+        ErrorCode::UnknownOutcome => TicketResult::Unknown,
+        code => TicketResult::Failed { code: code.as_str().to_owned() },
+    }))
+}

@@ -1,0 +1,157 @@
+//! *After a breach*: the form for a bulk task, its dry run, and the list of tasks. Every node shows the same.
+
+mod form;
+pub(super) mod task;
+
+use super::edit::Desk;
+use super::fields::Fields;
+use super::inputs::{Control, Section, element_id, mark, refill};
+use super::lookup;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render, render_as};
+use askama::Template;
+use axum::response::{IntoResponse, Redirect, Response};
+use http::StatusCode;
+use passquorum_domain::config::Problem;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::BulkTaskId;
+use passquorum_sites_engine::profiles::bulk_task::{self, DryRun, FoundUser};
+use task::Summary;
+
+pub(super) const PART: &str = "/admin/breach";
+/// The most users and left-out names that a dry run lists.
+const MOST_SHOWN: usize = 1000;
+/// The fields that the dry run adds to the form.
+const STAGE: &str = "do";
+const ID: &str = "task";
+const SEEN: &str = "seen";
+
+#[derive(Template)]
+#[template(path = "admin/breach.html")]
+struct BreachPage {
+    page: Page,
+    part: &'static str,
+    /// Empty while the realm's feature level has no bulk tasks.
+    sections: Vec<Section>,
+    /// The markup id of each wrong field, with what is wrong.
+    problems: Vec<(String, String)>,
+    tasks: Vec<Summary>,
+}
+
+#[derive(Template)]
+#[template(path = "admin/breach_dry_run.html")]
+struct DryRunPage {
+    page: Page,
+    part: &'static str,
+    found: DryRun,
+    /// The fields of the form, which the buttons send again.
+    carried: Vec<(String, String)>,
+    needs_approval: bool,
+    /// Whether the users differ from those of the dry run before.
+    has_changed: bool,
+}
+
+impl DryRunPage {
+    fn measures(&self) -> Vec<String> {
+        bulk_task::in_words(self.found.measures)
+    }
+
+    /// Staff come first, since the list may be cut.
+    fn users(&self) -> Vec<&FoundUser> {
+        let (mut users, others): (Vec<_>, Vec<_>) = self.found.users.iter().partition(|user| user.is_staff);
+        users.extend(others);
+        users.truncate(MOST_SHOWN);
+        users
+    }
+
+    fn left_out(&self) -> impl Iterator<Item = &(String, &'static str)> {
+        self.found.left_out.iter().take(MOST_SHOWN)
+    }
+
+    fn with_methods(&self) -> usize {
+        self.found.users.iter().filter(|user| user.methods > 0).count()
+    }
+
+    /// How many members of staff the task could keep out of their sites.
+    fn staff_at_risk(&self) -> usize {
+        let measures = self.found.measures;
+        let keeps_out = measures.change_directory() || measures.end_methods;
+        self.found.users.iter().filter(|user| keeps_out && user.is_staff).count()
+    }
+}
+
+async fn form_page(
+    desk: &Desk,
+    mut sections: Vec<Section>,
+    problems: &[Problem],
+) -> Result<Response, PageError> {
+    let state = desk.app.ports.current().await?;
+    mark(&mut sections, problems);
+    if state.level() < FeatureLevel::SEVENTH {
+        sections.clear();
+    }
+    let linked = |problem: &Problem| {
+        let inputs = sections.iter().flat_map(|section| &section.inputs);
+        match inputs.into_iter().find(|input| input.name == problem.field) {
+            Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
+            None => (String::new(), problem.message.clone()),
+        }
+    };
+    let problems: Vec<_> = problems.iter().map(linked).collect();
+    let mut tasks: Vec<_> = state.bulk_tasks().map(|task| Summary::of(&desk.app.ports, task)).collect();
+    tasks.sort_by_key(|summary| std::cmp::Reverse(summary.task.requested.at));
+    let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    render_as(
+        status,
+        &BreachPage { page: desk.page("After a breach")?, part: PART, sections, problems, tasks },
+    )
+}
+
+pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
+    form_page(&desk, form::sections(&*desk.config().await?), &[]).await
+}
+
+/// Shows the dry run. If the administrator has seen the same one and confirms it, requests the task.
+pub(super) async fn submit(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let (config, ports) = (desk.config().await?, &desk.app.ports);
+    let (mut sections, mut fields) = (form::sections(&config), Fields::new(form));
+    lookup::resolve(&desk, &config, &sections, &mut fields).await;
+    refill(&mut sections, &fields);
+    if fields.raw(STAGE) == "back" {
+        return form_page(&desk, sections, &[]).await;
+    }
+    let Some(asked) = form::read(&mut fields, &config) else {
+        return form_page(&desk, sections, &fields.take_problems()).await;
+    };
+    let found = bulk_task::dry_run(ports, &desk.staff, asked.connection, (&asked.selection, asked.measures));
+    let found = match found.await {
+        Err(failure) if failure.code == ErrorCode::BadInput => {
+            let problem = Problem { field: String::new(), message: failure.what().to_string() };
+            return form_page(&desk, sections, &[problem]).await;
+        }
+        found => found?,
+    };
+    let digest = found.digest(ports)?.to_string();
+    let confirmed = fields.raw(ID).parse::<BulkTaskId>().ok().filter(|_| fields.raw(STAGE) == "start");
+    if let Some(id) = confirmed.filter(|_| fields.raw(SEEN) == digest && !found.users.is_empty()) {
+        bulk_task::request(ports, &desk.staff, id, &found, &asked.reason).await?;
+        return Ok(Redirect::to(&task::address(id)).into_response());
+    }
+    let note = format!("dry run of a bulk task by {}: {}", desk.staff.display_name, found.selected);
+    ports.record(desk.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let mut carried = fields.sent();
+    carried.retain(|(name, _)| ![STAGE, ID, SEEN].contains(&name.as_str()));
+    carried.extend([(ID.to_owned(), fresh_uuid(&*ports.entropy).to_string()), (SEEN.to_owned(), digest)]);
+    render(&DryRunPage {
+        page: desk.page("Dry run")?,
+        part: PART,
+        found,
+        carried,
+        needs_approval: config.general.factors.staff.bulk_approval,
+        has_changed: confirmed.is_some(),
+    })
+}

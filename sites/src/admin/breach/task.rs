@@ -1,0 +1,163 @@
+//! The page of one bulk task: its progress, its users, and the buttons to approve and to stop it.
+
+use super::PART;
+use crate::admin::edit::Desk;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render};
+use askama::Template;
+use axum::extract::{OriginalUri, Path};
+use axum::response::{IntoResponse, Redirect, Response};
+use passquorum_domain::state::State;
+use passquorum_domain::state::bulk_task::{BulkStatus, BulkTask};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::BulkTaskId;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::locale::text;
+use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::profiles::bulk_task;
+use passquorum_sites_engine::visitor::Form;
+
+/// The users on one page. Each costs a read in the directory.
+const ROWS: usize = 50;
+
+pub(super) struct Summary {
+    pub(super) address: String,
+    pub(super) task: BulkTask,
+    pub(super) measures: String,
+    status: BulkStatus,
+    /// What was decided, when, and by whom.
+    decisions: Vec<(&'static str, String, String)>,
+}
+
+impl Summary {
+    pub(super) fn of(ports: &Ports, (id, task): (BulkTaskId, &BulkTask)) -> Self {
+        let decisions = [
+            ("Requested", Some(&task.requested)),
+            ("Approved", task.approved.as_ref()),
+            ("Stopped", task.stopped.as_ref()),
+        ];
+        let decisions = decisions.into_iter().filter_map(|(what, decision)| {
+            let note = bulk_task::note(ports, decision?);
+            Some((what, text::utc(decision?.at), note.unwrap_or_else(|| "a restore of the realm".to_owned())))
+        });
+        Self {
+            address: address(id),
+            task: task.clone(),
+            measures: bulk_task::in_words(task.plan.measures).join(", "),
+            status: task.status(ports.now()),
+            decisions: decisions.collect(),
+        }
+    }
+
+    pub(super) fn requested(&self) -> String {
+        text::utc(self.task.requested.at)
+    }
+
+    /// The class and the words of its badge.
+    pub(super) fn badge(&self) -> (&'static str, &'static str) {
+        match self.status {
+            BulkStatus::AwaitsApproval => ("warn", "Awaits approval"),
+            BulkStatus::Expired => ("bad", "Not approved in time"),
+            BulkStatus::Running if self.task.trouble.is_some() => ("bad", "Waiting"),
+            BulkStatus::Running => ("", "Running"),
+            BulkStatus::Stopped => ("bad", "Stopped"),
+            BulkStatus::Done if self.task.failed > 0 => ("warn", "Done, with problems"),
+            BulkStatus::Done => ("good", "Done"),
+        }
+    }
+
+    fn is_open(&self) -> bool {
+        matches!(self.status, BulkStatus::AwaitsApproval | BulkStatus::Running)
+    }
+}
+
+#[derive(Template)]
+#[template(path = "admin/breach_task.html")]
+struct TaskPage {
+    page: Page,
+    part: &'static str,
+    summary: Summary,
+    may_approve: bool,
+    /// Whether the rows are the users with a problem.
+    only_problems: bool,
+    /// The name of each user, with their problem.
+    rows: Vec<(String, String)>,
+    /// The addresses of the rows before and after these.
+    earlier: Option<String>,
+    later: Option<String>,
+}
+
+#[derive(Template)]
+#[template(path = "admin/breach_progress.html")]
+struct Progress {
+    summary: Summary,
+}
+
+pub(super) fn address(id: BulkTaskId) -> String {
+    format!("{PART}/{id}")
+}
+
+fn find<'s>(state: &'s State, id: &str) -> Result<(BulkTaskId, &'s BulkTask), Failure> {
+    let found = id.parse().ok().and_then(|id| Some((id, state.bulk_task(id)?)));
+    let why = "The realm has no such task. It forgets a task after a week; the audit and the history keep what it did.";
+    found.ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(why))
+}
+
+pub(in crate::admin) async fn show(
+    desk: Desk,
+    Path(id): Path<String>,
+    OriginalUri(uri): OriginalUri,
+) -> Result<Response, PageError> {
+    let ports = &desk.app.ports;
+    let state = ports.current().await?;
+    let (id, task) = find(&state, &id)?;
+    let query = Form::parse(uri.query().unwrap_or("").as_bytes())?;
+    let only_problems = query.text("only") == Some("problems");
+    let first: usize = query.text("from").and_then(|from| from.parse().ok()).unwrap_or(0);
+    let all: Vec<u32> =
+        if only_problems { task.problems.keys().copied().collect() } else { (0..task.plan.users).collect() };
+    let places: Vec<u32> = all.iter().skip(first).take(ROWS).copied().collect();
+    let names = bulk_task::names(ports, &state, (id, task), &places).await?;
+    let problems = places.iter().map(|place| task.problems.get(place).cloned().unwrap_or_default());
+    let only = if only_problems { "only=problems&" } else { "" };
+    let from = |first: usize| format!("{}?{only}from={first}", address(id));
+    let summary = Summary::of(ports, (id, task));
+    render(&TaskPage {
+        page: desk.page("Bulk task")?,
+        part: PART,
+        may_approve: summary.status == BulkStatus::AwaitsApproval && task.requested.by != desk.staff.actor(),
+        summary,
+        only_problems,
+        rows: names.into_iter().zip(problems).collect(),
+        earlier: (first > 0).then(|| from(first.saturating_sub(ROWS))),
+        later: Some(first.saturating_add(ROWS)).filter(|next| *next < all.len()).map(from),
+    })
+}
+
+/// The part of the page that changes, for the script that refreshes it.
+pub(in crate::admin) async fn progress(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
+    let ports = &desk.app.ports;
+    let state = ports.current().await?;
+    render(&Progress { summary: Summary::of(ports, find(&state, &id)?) })
+}
+
+pub(in crate::admin) async fn approve(
+    desk: Desk,
+    Path(id): Path<String>,
+    _: Checked,
+) -> Result<Response, PageError> {
+    let id = find(&*desk.app.ports.current().await?, &id)?.0;
+    bulk_task::approve(&desk.app.ports, &desk.staff, id).await?;
+    Ok(Redirect::to(&address(id)).into_response())
+}
+
+pub(in crate::admin) async fn stop(
+    desk: Desk,
+    Path(id): Path<String>,
+    _: Checked,
+) -> Result<Response, PageError> {
+    let id = find(&*desk.app.ports.current().await?, &id)?.0;
+    bulk_task::stop(&desk.app.ports, &desk.staff, id).await?;
+    Ok(Redirect::to(&address(id)).into_response())
+}
