@@ -20,6 +20,7 @@ pub fn forms(data: &[u8]) {
         drop(form.password(name));
         drop(form.answer(name));
     }
+    form.iter().for_each(|(_, value)| admin::fuzzing::text(value));
     admin::fuzzing::fields(form);
 }
 
@@ -80,7 +81,12 @@ mod tests {
     fn every_input_of_forms_passes() {
         let policy = "name=Everyone&scope.00000000-0000-0000-0000-000000000001.allowed_ous=OU%3Dx%2CDC%3Dy%0d%0aDC%3Dz\
                       &length=on&length.min=8&length.max=+64&lockout.duration=900&qa.min_answer_length=3";
-        replay("forms", forms, seeds([("policy", policy), ("odd", "a=1+2%2B&b=%C3%A9&a=x&flag&=&c==")]));
+        let texts = "a=15+min&b=%23+T%0A%23%23+H%0A-+*a*+**b**+[c](d)+`e`%0A%0A|f|%0A|---|%0A|g|%0A```%0Ah";
+        replay(
+            "forms",
+            forms,
+            seeds([("policy", policy), ("texts", texts), ("odd", "a=1+2%2B&b=%C3%A9&a=x&flag&=&c==")]),
+        );
     }
 
     #[test]

@@ -88,6 +88,9 @@ pub fn names(data: &[u8]) {
     if let Ok(name) = LoginName::parse(first) {
         assert_eq!(LoginName::parse(&name.to_string()), Ok(name));
     }
+    for query in crate::directory::PersonQuery::for_operator(first).into_iter().flatten() {
+        let _ = query.matches(|_| Some(second));
+    }
     if let Ok(key) = LabelKey::parse(first) {
         assert_eq!(key.as_str(), first);
     }

@@ -1,12 +1,21 @@
 //! The part of the fuzz targets that needs this module's own forms.
 
 use super::fields::Fields;
-use super::policy_form;
+use super::manual::markdown;
 use super::translations::Languages;
+use super::{duration, policy_form};
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::visitor::Form;
 use uuid::Uuid;
+
+/// Parses a text as a length of time, and as a page of the manual.
+pub(crate) fn text(text: &str) {
+    if let Some(seconds) = duration::seconds(text) {
+        assert_eq!(duration::seconds(&duration::shown(seconds)), Some(seconds));
+    }
+    markdown::blocks(text, |target| Some(target.to_owned()));
+}
 
 /// Parses a form as a policy, and builds the form's sections again from the result.
 pub(crate) fn fields(form: Form) {

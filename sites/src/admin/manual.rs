@@ -1,6 +1,6 @@
 //! Shows the pages of the manual, which are built into the program. Each part of the site links to its own.
 
-mod markdown;
+pub(super) mod markdown;
 
 use super::edit::Desk;
 use crate::page_error::PageError;

@@ -1,6 +1,6 @@
 //! Reads the Markdown that the manual uses into blocks. It makes no HTML: the template escapes every text.
 
-pub(super) enum Block {
+pub(in crate::admin) enum Block {
     Heading { is_major: bool, id: String, text: String },
     Paragraph(Vec<Piece>),
     List { is_numbered: bool, items: Vec<Vec<Piece>> },
@@ -8,7 +8,7 @@ pub(super) enum Block {
     Table { head: Vec<Vec<Piece>>, rows: Vec<Vec<Vec<Piece>>> },
 }
 
-pub(super) enum Piece {
+pub(in crate::admin) enum Piece {
     Text(String),
     Code(String),
     Strong(String),
@@ -36,7 +36,7 @@ fn continues(line: &&str) -> bool {
 }
 
 /// The blocks after the title.
-pub(super) fn blocks(text: &str, address: Address) -> Vec<Block> {
+pub(in crate::admin) fn blocks(text: &str, address: Address) -> Vec<Block> {
     let (mut blocks, mut lines) = (Vec::new(), text.lines().skip(1).peekable());
     while let Some(line) = lines.next() {
         if is_fence(line) {
