@@ -1,4 +1,5 @@
-//! Fills an empty embedded store with plausible entries of 390 days, copies it to PostgreSQL, and times reading both.
+//! Fills an empty embedded store with plausible entries of 390 days, copies it to PostgreSQL, and times reading both, and
+//! reports from both. Each line ends with the most memory that the process held meanwhile.
 //!
 //! `fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]`, with the password in `PGPASSWORD`. Without an authority
 //! it connects without TLS, which only a loopback address allows. The stores have a key of their own: no realm reads them.
@@ -11,11 +12,14 @@
 #[path = "../tests/history/samples.rs"]
 mod samples;
 
-use passquorum_domain::config::{HistoryDatabase, PersonalData};
-use passquorum_domain::ports::history::Selection;
+use async_trait::async_trait;
+use passquorum_domain::config::{HistoryDatabase, PersonalData, RealmConfig, ReportKind};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, copy_users, verify};
+use passquorum_reports::{Calendar, Query, Rows, Table};
 use rustls::RootCertStore;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
@@ -30,10 +34,79 @@ const PERIOD: Span = Span::days(390);
 const BATCH: u64 = 1_000;
 
 async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()> {
+    // Resets the peak of the resident memory: proc_pid_clear_refs(5).
+    std::fs::write("/proc/self/clear_refs", "5")?;
     let begun = Instant::now();
     let count = work.await?;
-    println!("  {what:<28} {count:>9} in {:>8.3} s", begun.elapsed().as_secs_f64());
+    let seconds = begun.elapsed().as_secs_f64();
+    let status = std::fs::read_to_string("/proc/self/status")?;
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
+    let megabytes = peak.unwrap_or_default().trim().parse::<u64>()? / 1024;
+    println!("  {what:<44} {count:>9} in {seconds:>8.3} s, {megabytes:>4} MB");
     Ok(())
+}
+
+/// A store as the reports read it.
+struct Reader<'s>(&'s dyn Store);
+
+type Read<T> = std::result::Result<T, HistoryError>;
+
+fn readable<T>(result: std::result::Result<T, impl ToString>) -> Read<T> {
+    result.map_err(|error| HistoryError(error.to_string()))
+}
+
+#[async_trait]
+impl History for Reader<'_> {
+    async fn read(
+        &self,
+        selection: &Selection,
+        before: Option<Place>,
+        most: usize,
+    ) -> Read<Vec<(Place, Entry)>> {
+        readable(self.0.read(selection, before, most).await)
+    }
+
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Read<()> {
+        readable(self.0.keep_users(users).await)
+    }
+
+    async fn users(&self) -> Read<Vec<CountedUser>> {
+        readable(self.0.users(None, usize::MAX).await)
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Read<Option<CountedUser>> {
+        readable(self.0.user(subject).await)
+    }
+
+    async fn counted_at(&self) -> Read<Option<Timestamp>> {
+        readable(self.0.counted_at().await)
+    }
+}
+
+async fn reports(store: &dyn Store) -> Result<()> {
+    const PAGE: Rows = Rows { skip: 0, most: 200 };
+    let config = RealmConfig::empty();
+    let make = async |kind, days, rows| -> Result<Table> {
+        let query = Query::around(kind, Calendar::of(&config).day(END), days);
+        Ok(passquorum_reports::report(&Reader(store), &config, &query, rows).await?)
+    };
+    let rows = |table: &Table| table.rows.len() as u64;
+    for (kind, days) in [
+        (ReportKind::MustRegister, 1),
+        (ReportKind::UserActions, 391),
+        (ReportKind::MostHelped, 30),
+        (ReportKind::MostHelped, 391),
+        (ReportKind::Operators, 391),
+    ] {
+        timed(&format!("{}, {days} days", kind.name()), async { Ok(rows(&make(kind, days, PAGE).await?)) })
+            .await?;
+    }
+    let file = async |write: fn(&Table) -> Result<Vec<u8>>| {
+        let table = make(ReportKind::UserActions, 391, Rows::FILE).await?;
+        write(&table).map(|_| rows(&table))
+    };
+    timed("user-actions as CSV", file(|table| Ok(table.to_csv()))).await?;
+    timed("user-actions as XLSX", file(|table| Ok(table.to_xlsx()?))).await
 }
 
 async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
@@ -76,7 +149,8 @@ async fn measure(store: &dyn Store, keys: &Keys) -> Result<()> {
     timed("read one user", read(store, Selection { person: Some(subject(1)), ..all() })).await?;
     timed("read the operator", read(store, Selection { person: Some(subject(0)), ..all() })).await?;
     timed("list the users", async { Ok(store.users(None, usize::MAX).await?.len() as u64) }).await?;
-    timed("verify", async { Ok(verify(store, keys).await?.entries) }).await
+    timed("verify", async { Ok(verify(store, keys).await?.entries) }).await?;
+    reports(store).await
 }
 
 #[tokio::main]

@@ -124,6 +124,9 @@ const FOREIGN: [(&str, &[&str]); 16] = [
 /// Exceptions for tests only: the domain tests that its types survive encoding and decoding.
 const FOREIGN_IN_TESTS: [(&str, &str); 1] = [("passquorum-domain", "bincode")];
 
+/// The benchmark of the history makes reports from its stores. No program is built with this dependency.
+const OURS_IN_TESTS: (&str, &str) = ("passquorum-history", "passquorum-reports");
+
 /// Input and output, which the domain must not know at all.
 const IMPURE: [&str; 7] = ["tokio", "rand", "time", "chrono", "reqwest", "hyper", "rustls"];
 
@@ -138,8 +141,10 @@ fn crates_depend_on_one_another_only_along_the_arrows() {
         };
         for dependency in &package.dependencies {
             let ours = OURS.iter().any(|(name, _)| *name == dependency.name);
-            let rig = dependency.name == RIG && dependency.is_for_tests();
-            if ours && !rig && !allowed.contains(&dependency.name.as_str()) {
+            let is_exempt = dependency.is_for_tests()
+                && (dependency.name == RIG
+                    || (package.name.as_str(), dependency.name.as_str()) == OURS_IN_TESTS);
+            if ours && !is_exempt && !allowed.contains(&dependency.name.as_str()) {
                 wrong.push(format!("{} must not depend on {}", package.name, dependency.name));
             }
         }
