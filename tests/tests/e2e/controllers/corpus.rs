@@ -1,4 +1,4 @@
-//! Runs the corpus of the rules through the sites, the browser, and each way to change a password at each controller.
+//! Runs the corpus of the rules through the sites, the browser, and each way to change a password at a controller.
 
 use super::domain::Domain;
 use crate::journey::{look, screenshots, start_task};
@@ -89,9 +89,11 @@ pub(super) async fn runs_everywhere(domain: &Domain) {
     in_the_browser(domain, site).await;
     for group in groups() {
         at_the_sites(domain, site, group).await;
-        for (place, way) in (0..2).flat_map(|place| Way::ALL.map(|way| (place, way))) {
-            let user = format!("{}-{}", account(group), place + 1);
-            for (password, breaks) in cases(group) {
+        for (first, way) in Way::ALL.into_iter().enumerate() {
+            // The controllers take turns, so each gets every case and every way. Both for each would take minutes more.
+            for (turn, (password, breaks)) in (first..).zip(cases(group)) {
+                let place = turn % 2;
+                let user = format!("{}-{}", account(group), place + 1);
                 assert_eq!(
                     domain.change(place, way, &user, password).await,
                     expected(&breaks),
@@ -101,7 +103,7 @@ pub(super) async fn runs_everywhere(domain: &Domain) {
         }
     }
     eprintln!(
-        "{} cases got one verdict at the sites and in 4 ways at 2 controllers",
+        "{} cases got one verdict at the sites and in 4 ways, at 2 controllers in turn",
         groups().flat_map(cases).count()
     );
 }
