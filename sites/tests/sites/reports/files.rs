@@ -67,4 +67,5 @@ async fn a_report_with_more_rows_than_a_file_may_have_is_refused_and_never_cut()
     let mut root = reader(std::iter::repeat_n("", Rows::FILE.most + 1)).await;
     let page = root.submit(SHOW, &[("report", "user-actions"), ("as", "csv")]).await;
     assert!(page.html.contains("A file may have 200000 rows, and this report has more."), "{}", page.status);
+    assert!(page.html.contains(" data-file>"), "the form can be sent again after a download");
 }
