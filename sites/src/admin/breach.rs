@@ -119,7 +119,7 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 pub(super) async fn submit(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let (config, ports) = (desk.config().await?, &desk.app.ports);
     let (mut sections, mut fields) = (form::sections(&config), Fields::new(form));
-    lookup::resolve(&desk, &config, &sections, &mut fields).await;
+    lookup::resolve(&desk.app.ports, &config, &sections, &mut fields).await;
     refill(&mut sections, &fields);
     if fields.raw(STAGE) == "back" {
         return form_page(&desk, sections, &[]).await;

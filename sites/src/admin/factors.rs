@@ -182,7 +182,7 @@ pub(super) async fn save(
     let mut reading =
         Reading { fields: confirm::opened(&desk, posted), entered: BTreeMap::new(), places: Vec::new() };
     let editor = form.editor(&config);
-    super::lookup::resolve(&desk, &config, &editor.sections, &mut reading.fields).await;
+    super::lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut reading.fields).await;
     let mut next = stored.clone();
     form.read(&mut reading, &config, &mut next);
     let missing = service_secrets::fill(&desk.app.ports, &mut next, stored, &reading.entered);

@@ -188,7 +188,7 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
-    lookup::resolve(&desk, &config, &sections(&config), &mut fields).await;
+    lookup::resolve(&desk.app.ports, &config, &sections(&config), &mut fields).await;
     let general = read(&mut fields, &config);
     let leavers = general.leavers.clone();
     let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?.merging();

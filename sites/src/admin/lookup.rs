@@ -16,6 +16,7 @@ use passquorum_domain::directory::{DistinguishedName, PersonQuery};
 use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
 use serde::Serialize;
 
 /// The most suggestions or candidates from one domain.
@@ -124,7 +125,7 @@ async fn suggestions(
 
 /// Replaces each short name of a group or OU in a form by its distinguished name. A name that does not mean exactly one
 /// object is a problem of its field. Call it before the fields are read.
-pub(super) async fn resolve(desk: &Desk, config: &RealmConfig, sections: &[Section], fields: &mut Fields) {
+pub(super) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Section], fields: &mut Fields) {
     let mut searches = 0;
     for input in sections.iter().flat_map(|section| &section.inputs) {
         let Some(lookup @ Lookup::Objects(kind, _)) = input.lookup else { continue };
@@ -140,7 +141,7 @@ pub(super) async fn resolve(desk: &Desk, config: &RealmConfig, sections: &[Secti
                 fields.refuse(&input.name, &why);
                 break;
             }
-            match only(desk, config, (lookup, kind), line).await {
+            match only(ports, config, (lookup, kind), line).await {
                 Ok(dn) => *line = dn.to_string(),
                 Err(why) => fields.refuse(&input.name, &why),
             }
@@ -151,7 +152,7 @@ pub(super) async fn resolve(desk: &Desk, config: &RealmConfig, sections: &[Secti
 
 /// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
 async fn only(
-    desk: &Desk,
+    ports: &Ports,
     config: &RealmConfig,
     (lookup, kind): (Lookup, ObjectKind),
     name: &str,
@@ -161,7 +162,7 @@ async fn only(
         let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX).collect(), is_whole };
         let mut found = Vec::new();
         for domain in lookup.domains(config) {
-            found.extend(desk.app.ports.directories.open(domain.id).await?.objects(&query, MOST).await?);
+            found.extend(ports.directories.open(domain.id).await?.objects(&query, MOST).await?);
         }
         Ok::<_, DirectoryError>(found)
     };

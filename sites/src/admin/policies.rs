@@ -114,7 +114,7 @@ pub(super) async fn save(
     if !desk.rights.are_full() {
         fields.add_reserved(&editor.sections);
     }
-    lookup::resolve(&desk, &config, &editor.sections, &mut fields).await;
+    lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut fields).await;
     let policy = if is_short {
         read_people(&mut fields, &present, &config)
     } else {

@@ -165,7 +165,7 @@ pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
 pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.seen(&form).await?;
     let mut fields = Fields::new(form);
-    lookup::resolve(&desk, &config, &sections(&config), &mut fields).await;
+    lookup::resolve(&desk.app.ports, &config, &sections(&config), &mut fields).await;
     let administrators = read(&mut fields, &config);
     let helpdesk = read_groups(&mut fields, HELPDESK, &config);
     // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.

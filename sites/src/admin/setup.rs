@@ -180,6 +180,7 @@ pub(super) async fn submit(
             None => refused(admitted, fields, Vec::new()).await,
         };
     }
+    super::lookup::resolve(&app.ports, config, &forms::sections(*step, config), &mut fields).await;
     let change = changes::of(*step, &app.ports, config, &mut fields).await?;
     let Some(change) = change.filter(|_| fields.is_readable()) else {
         return refused(admitted, fields, Vec::new()).await;

@@ -78,13 +78,15 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     look(&browser, "setup-rights").await;
     browser.press("Back").await.unwrap();
     browser.wait_for_text("Who may use self-service?").await.unwrap();
-    send(&browser, &[("Users in these OUs", &format!("OU=People,{BASE}"))], "has every right that it needs")
-        .await;
+    send(&browser, &[("Users in these OUs", "People")], "has every right that it needs").await;
     browser.press("Continue").await.unwrap();
     browser.wait_for_text("Who administers the service?").await.unwrap();
-    let group = format!("CN=SSPR-Admins,OU=Svc,{BASE}");
-    send(&browser, &[("Group of the administrators", &group), ("Your own logon name", "ada")], "User name")
-        .await;
+    send(
+        &browser,
+        &[("Group of the administrators", "SSPR-Admins"), ("Your own logon name", "ada")],
+        "User name",
+    )
+    .await;
     send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Test with one user")
         .await;
 

@@ -175,7 +175,7 @@ pub(in crate::admin) async fn save(
     let present = stored_or_new(&config, parse(&id)?);
     let mut fields = Fields::new(posted);
     let editor = editor(&present, &config, &Languages::of(&desk.app));
-    lookup::resolve(&desk, &config, &editor.sections, &mut fields).await;
+    lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut fields).await;
     let (policy, prefixes) = read(&mut fields, &present, &config);
     let mut next = (*config.general.passwords).clone();
     next.policies.retain(|other| other.id != policy.id);

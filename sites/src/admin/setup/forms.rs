@@ -3,7 +3,9 @@
 use super::Step;
 use crate::admin::connection_form;
 use crate::admin::inputs::{Input, Section};
+use crate::admin::lookup::Lookup;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+use passquorum_domain::ports::ObjectKind;
 
 pub(super) const ORGANISATION: &str = "general.organisation";
 pub(super) const OUS: &str = "ous";
@@ -20,6 +22,7 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
         Some(DirectoryEndpoint::Embedded) | None => "DC=corp,DC=example",
     };
     let one = |title: &str, note: &str, inputs| vec![Section::new(title, note, inputs)];
+    let [groups, ous] = [ObjectKind::Group, ObjectKind::Ou].map(|kind| Lookup::Objects(kind, None));
     match step {
         Step::Organisation => one(
             "Welcome",
@@ -34,20 +37,24 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
         Step::Domain => domain(connection),
         Step::Users => {
             let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
-            let hint = |example: &str| format!("One distinguished name per line, such as {example},{base}.");
+            let hint = |kind: &str, name: &str| {
+                format!("One name per line, such as {name} or {kind}={name},{base}.")
+            };
             let inputs = vec![
                 Input::lines(
                     OUS,
                     "Users in these OUs",
-                    &hint("OU=People"),
+                    &hint("OU", "People"),
                     scopes().flat_map(|scope| &scope.allowed_ous),
-                ),
+                )
+                .looking_up(ous),
                 Input::lines(
                     GROUPS,
                     "Members of these groups",
-                    &hint("CN=Staff,CN=Users"),
+                    &hint("CN", "Staff"),
                     scopes().flat_map(|scope| &scope.allowed_groups),
-                ),
+                )
+                .looking_up(groups),
             ];
             one(
                 "Who may use self-service?",
@@ -72,11 +79,12 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
                 Input::line(
                     ADMINISTRATORS,
                     "Group of the administrators",
-                    &format!("Such as CN=SSPR-Admins,CN=Users,{base}."),
+                    &format!("Such as SSPR-Admins or CN=SSPR-Admins,CN=Users,{base}."),
                     "",
-                ),
+                )
+                .looking_up(groups),
                 Input::line(YOU, "Your own logon name", "The service checks that you are in that group.", ""),
-                Input::line(HELPDESK, "Group of the helpdesk", "Optional.", ""),
+                Input::line(HELPDESK, "Group of the helpdesk", "Optional.", "").looking_up(groups),
             ],
         ),
     }
