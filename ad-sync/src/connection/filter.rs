@@ -18,18 +18,18 @@ pub(crate) const WRITABLE_CONTROLLER: &str =
 /// `account@domain`.
 pub(crate) fn user_named(name: &LoginName, domain: Option<&str>) -> String {
     match name {
-        LoginName::Account { account, .. } => format!("(&{USER}(sAMAccountName={}))", value(account)),
+        LoginName::Account { account, .. } => users_among(&[format!("(sAMAccountName={})", value(account))]),
         LoginName::Address(address) => {
             let in_domain = address
                 .rsplit_once('@')
                 .filter(|(_, suffix)| domain.is_some_and(|domain| suffix.to_lowercase() == domain))
                 .map(|(account, _)| format!("(sAMAccountName={})", value(account)));
             let (address, implicit) = (value(address), in_domain.unwrap_or_default());
-            format!("(&{USER}(|(userPrincipalName={address})(mail={address}){implicit}))")
+            users_among(&[format!("(|(userPrincipalName={address})(mail={address}){implicit})")])
         }
         // The attribute's name comes from the configuration, which accepts only valid names.
         LoginName::Value { attribute, value: wanted, .. } => {
-            format!("(&{USER}({attribute}={}))", value(wanted))
+            users_among(&[format!("({attribute}={})", value(wanted))])
         }
     }
 }
@@ -44,16 +44,16 @@ pub(crate) fn users_like(query: &PersonQuery) -> String {
         words.iter().map(has).collect()
     };
     match query {
-        PersonQuery::Mail(address) => users_that(&[format!("(mail={})", value(address))]),
-        PersonQuery::Names(words) => users_that(&each(words, &["givenName", "sn", "displayName"], "")),
-        PersonQuery::Beginnings(words) => users_that(&each(words, &PersonQuery::INDEXED, "")),
+        PersonQuery::Mail(address) => users_among(&[format!("(mail={})", value(address))]),
+        PersonQuery::Names(words) => users_among(&each(words, &["givenName", "sn", "displayName"], "")),
+        PersonQuery::Beginnings(words) => users_among(&each(words, &PersonQuery::INDEXED, "")),
         PersonQuery::Parts { words, digits } => {
             let named = format!("(&{})", each(words, &PersonQuery::SCANNED, "*").concat());
             let called = digits.iter().flat_map(|digits| {
                 let spaced: String = digits.bytes().map(|digit| value([digit]) + "*").collect();
                 PersonQuery::TELEPHONES.map(|attribute| format!("({attribute}=*{spaced})"))
             });
-            users_that(&[any_of(std::iter::once(named).chain(called))])
+            users_among(&[any_of(std::iter::once(named).chain(called))])
         }
     }
 }
@@ -71,6 +71,11 @@ pub(crate) fn groups_with(groups: &[&[u8]], member: &str) -> String {
 
 pub(crate) fn users_that(conditions: &[String]) -> String {
     format!("(&{USER}{})", conditions.concat())
+}
+
+/// The same for conditions that few objects meet. They come first: Samba works from left to right, and would else begin with all users.
+fn users_among(conditions: &[String]) -> String {
+    format!("(&{}{USER})", conditions.concat())
 }
 
 pub(crate) fn groups_that(condition: &str) -> String {
@@ -176,14 +181,14 @@ mod tests {
     #[test]
     fn filter_syntax_in_a_name_is_only_text() {
         let filter = user_named(&account("*)(uid=*".to_owned()), None);
-        assert!(filter.ends_with("(sAMAccountName=\\2a\\29\\28uid\\3d\\2a))"), "{filter}");
+        assert!(filter.contains("(sAMAccountName=\\2a\\29\\28uid\\3d\\2a)(&"), "{filter}");
         let typed = LoginName::Address("a*)(mail=*@B".to_owned());
         let filter = user_named(&typed, Some("b"));
         assert_eq!(filter.matches('*').count(), 0, "{filter}");
-        assert!(filter.ends_with("(sAMAccountName=a\\2a\\29\\28mail\\3d\\2a)))"), "{filter}");
+        assert!(filter.contains("(sAMAccountName=a\\2a\\29\\28mail\\3d\\2a))(&"), "{filter}");
         assert!(!user_named(&typed, Some("c")).contains("sAMAccountName="), "of another domain");
         let filter = user_named(&employee("1*)(cn=*".to_owned()), None);
-        assert!(filter.ends_with("(employeeID=1\\2a\\29\\28cn\\3d\\2a))"), "{filter}");
+        assert!(filter.contains("(employeeID=1\\2a\\29\\28cn\\3d\\2a)(&"), "{filter}");
     }
 
     proptest! {

@@ -8,6 +8,7 @@ use ldap3::{Scope, SearchOptions};
 use std::time::Duration;
 use tokio::time::Instant;
 
+const OPERATIONS_ERROR: u32 = 1;
 const TIME_LIMIT_EXCEEDED: u32 = 3;
 
 impl Connection {
@@ -30,7 +31,10 @@ impl Connection {
             let Ok(Ok((entries, result))) = tokio::time::timeout(self.left(), answer).await else {
                 return Err(Fault::NotDone);
             };
-            if ![0, TIME_LIMIT_EXCEEDED].contains(&result.rc) {
+            // Samba may report the end of its time as an operations error.
+            let is_late =
+                result.rc == TIME_LIMIT_EXCEEDED || (result.rc == OPERATIONS_ERROR && Instant::now() >= end);
+            if result.rc != 0 && !is_late {
                 return Err(Fault::Refused(result));
             }
             found.extend(entries.into_iter().filter(&is_wanted));

@@ -28,7 +28,7 @@ impl PersonQuery {
     pub const SCANNED: [&'static str; 7] =
         ["displayName", "givenName", "sn", "sAMAccountName", "userPrincipalName", "mail", "department"];
     pub const TELEPHONES: [&'static str; 2] = ["telephoneNumber", "mobile"];
-    pub const SCAN_LIMIT: Span = Span(3000);
+    pub const SCAN_LIMIT: Span = Span(6000);
 
     /// Accepts a mail address or names, with at least two letters or digits in all. Keeps the first five words.
     ///
