@@ -79,12 +79,23 @@ def copy(database, template, first_rid, numbers, domain):
     database.transaction_commit()
 
 
+def delegate(directory, base, crowd):
+    """Gives the OU the rights of OU=People. With users in it already, Samba would rewrite each of them."""
+    database = ["-H", f"{directory}/private/sam.ldb", f"--configfile={directory}/etc/smb.conf"]
+    acl = ["samba-tool", "dsacl"]
+    people = f"--objectdn=OU=People,{base}"
+    told = subprocess.run([*acl, "get", *database, people], check=True, capture_output=True, text=True)
+    rights = "".join(re.findall(r"\(O[AU];CIIO;[^()]*\)", told.stdout))
+    subprocess.run([*acl, "set", *database, f"--objectdn={crowd}", f"--sddl={rights}"], check=True, capture_output=True)
+
+
 def main(count, directory):
     samdb = open_domain(directory)
     base = samdb.domain_dn()
     domain = samdb.domain_dns_name()
     crowd = f"OU=Crowd,{base}"
     samdb.add({"dn": crowd, "objectClass": "organizationalUnit"})
+    delegate(directory, base, crowd)
     template = f"CN=crowd1,{crowd}"
     samdb.add({"dn": template, "objectClass": "user", "userAccountControl": "544"} | person(1, domain))
     if count > 1:
@@ -95,13 +106,6 @@ def main(count, directory):
         dsdb._dsdb_set_schema_from_ldb(partition, samdb, False)
         record = partition.search(template, ldb.SCOPE_BASE)[0]
         copy(partition, record, first_rid, range(2, count + 1), domain)
-
-    database = ["-H", f"{directory}/private/sam.ldb", f"--configfile={directory}/etc/smb.conf"]
-    acl = ["samba-tool", "dsacl"]
-    people = f"--objectdn=OU=People,{base}"
-    told = subprocess.run([*acl, "get", *database, people], check=True, capture_output=True, text=True)
-    rights = "".join(re.findall(r"\(O[AU];CIIO;[^()]*\)", told.stdout))
-    subprocess.run([*acl, "set", *database, f"--objectdn={crowd}", f"--sddl={rights}"], check=True, capture_output=True)
 
 
 if __name__ == "__main__":
