@@ -60,12 +60,8 @@ impl DryRunPage {
         bulk_task::in_words(self.found.measures)
     }
 
-    /// Staff come first, since the list may be cut.
     fn users(&self) -> Vec<&FoundUser> {
-        let (mut users, others): (Vec<_>, Vec<_>) = self.found.users.iter().partition(|user| user.is_staff);
-        users.extend(others);
-        users.truncate(MOST_SHOWN);
-        users
+        self.found.users.iter().take(MOST_SHOWN).collect()
     }
 
     fn left_out(&self) -> impl Iterator<Item = &(String, &'static str)> {
@@ -74,13 +70,6 @@ impl DryRunPage {
 
     fn with_methods(&self) -> usize {
         self.found.users.iter().filter(|user| user.methods > 0).count()
-    }
-
-    /// How many members of staff the task could keep out of their sites.
-    fn staff_at_risk(&self) -> usize {
-        let measures = self.found.measures;
-        let keeps_out = measures.change_directory() || measures.end_methods;
-        self.found.users.iter().filter(|user| keeps_out && user.is_staff).count()
     }
 }
 

@@ -100,7 +100,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
     for words in [
         "3, of whom 1 with methods",
         "Lock self-service for 48 hours, Force a password change, Unregister",
-        "operators among them: 1.",
+        "Look for administrators and operators",
         "nobody</th><td>No user has this name.",
         "olga</th><td>This name belongs to another domain.",
         "root</th><td>This is your own account.",
@@ -169,13 +169,13 @@ async fn a_form_with_mistakes_comes_back_with_each_of_them() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     world.directory.lose("CN=Gone,DC=example,DC=com");
-    let many = "x\n".repeat(5001);
+    let many = "x\n".repeat(1001);
     for (fields, words) in [
         (&[FORCE][..], "enter users, a group or an OU"),
         (&[STAFF], "Choose what to do"),
         (&[STAFF, ("lock", "lock"), ("lock_for", "31 days")], "from 1 min to 30 days"),
         (&[STAFF, FORCE, ("reason", " ")], "say why"),
-        (&[("users", &many), FORCE], "at most 5000 lines"),
+        (&[("users", &many), FORCE], "at most 1000 lines"),
         (&[("groups", "CN=Gone,DC=example,DC=com"), FORCE], "does not exist in EXAMPLE"),
     ] {
         let page = dry_run(&mut browser, fields).await;

@@ -8,11 +8,11 @@ use crate::visitor::session::Staff;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Listing};
+use passquorum_domain::ports::{Directory, DirectoryError, Found, Listing};
 use passquorum_domain::state::bulk_task::{BulkTask, Measures};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// The users whom an administrator means, in one domain.
 pub struct Selection {
@@ -27,8 +27,6 @@ pub struct FoundUser {
     pub account: String,
     /// How many credentials they have.
     pub methods: usize,
-    /// Whether they have a role on the Admin site, or are an operator of the realm.
-    pub is_staff: bool,
 }
 
 pub struct DryRun {
@@ -44,7 +42,7 @@ pub struct DryRun {
 
 impl Selection {
     /// The most names. Each costs a search.
-    pub const MOST_NAMES: usize = 5_000;
+    pub const MOST_NAMES: usize = 1_000;
     /// The most groups, and the most OUs.
     pub const MOST_OBJECTS: usize = 20;
 
@@ -87,7 +85,8 @@ pub async fn dry_run(
             Err(why) => left_out.push((typed, why)),
         }
     }
-    let groups = selection.groups.iter().map(members);
+    let groups =
+        selection.groups.iter().map(|group| Listing { member_of: Some(group.clone()), ..Listing::default() });
     let ous = selection.ous.iter().map(|ou| Listing { below: Some(ou.clone()), ..Listing::default() });
     for listing in groups.chain(ous).collect::<Vec<_>>() {
         let mut pages = directory.list(&listing).await?;
@@ -101,19 +100,14 @@ pub async fn dry_run(
         }
     }
     left_out.extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
-    let all_staff = staff_of(&*directory, &config, connection.id).await?;
     let mut users = Vec::new();
     for (guid, ListedUser { account, .. }) in listed {
         let methods = state.credentials(people::subject(ports, guid)?).count();
-        users.push(FoundUser { guid, account, methods, is_staff: all_staff.contains(&guid) });
+        users.push(FoundUser { guid, account, methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());
     let selected = selection.in_words(&connection.alias);
     Ok(DryRun { connection: connection.id, measures, selected, users, left_out })
-}
-
-fn members(group: &DistinguishedName) -> Listing {
-    Listing { member_of: Some(group.clone()), ..Listing::default() }
 }
 
 /// The user with this name, or why there is none.
@@ -135,28 +129,4 @@ async fn named(
         Found::Several => Err("Several users have this name."),
         Found::One(record) => Ok(ListedUser::from(*record)),
     })
-}
-
-async fn staff_of(
-    directory: &dyn Directory,
-    config: &RealmConfig,
-    connection: ConnectionId,
-) -> Result<BTreeSet<ObjectGuid>, DirectoryError> {
-    let roles = config.administrators.iter().map(|group| group.members()).chain(config.helpdesk.clone());
-    let groups: BTreeSet<_> =
-        roles.filter(|role| role.connection == connection).map(|role| role.group).collect();
-    let mut staff = BTreeSet::new();
-    for group in &groups {
-        let read = async {
-            let mut pages = directory.list(&members(group)).await?;
-            while let Some(page) = pages.next().await? {
-                staff.extend(page.into_iter().map(|user| user.user.guid));
-            }
-            Ok::<_, DirectoryError>(())
-        };
-        // A group that no longer exists gives no role.
-        read.await
-            .or_else(|error| if error.reason == DirectoryReason::NotFound { Ok(()) } else { Err(error) })?;
-    }
-    Ok(staff)
 }
