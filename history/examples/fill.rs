@@ -92,7 +92,6 @@ async fn reports(store: &dyn Store) -> Result<()> {
     };
     let rows = |table: &Table| table.rows.len() as u64;
     for (kind, days) in [
-        (ReportKind::MustRegister, 1),
         (ReportKind::UserActions, 391),
         (ReportKind::MostHelped, 30),
         (ReportKind::MostHelped, 391),

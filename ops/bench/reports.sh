@@ -20,4 +20,4 @@ TIMEFORMAT='psql: the most helped users of all days in %R s'
 time RIG_SQL="SELECT subject, count(*) FROM passquorum_entries WHERE actor = 'helpdesk' AND outcome = 'success'
   AND event IN ('password.reset', 'account.unlock') GROUP BY subject ORDER BY 2 DESC LIMIT 100" \
   ops/rig/postgres.sh sql "$work/postgres" | wc --lines
-du --megabytes --summarize "$work/history.sqlite" "$work/postgres/data/base"
+du -m --summarize "$work/history.sqlite" "$work/postgres/data/base"

@@ -27,7 +27,7 @@ node_pid=$!
 curl -sfk --retry 30 --retry-all-errors --retry-delay 1 "$site/ready" >/dev/null
 pq connection set --alias CORP --server ldaps://127.0.0.61 --base $base --authorities "$work/domain/tls/ca.crt" \
   --bind-name svc-sspr@corp.example.test <<<Svc-Passw0rd-sspr1
-pq policy add --name Crowd --alias CORP --ou "OU=Crowd,$base"
+pq policy add --name Everyone --alias CORP --ou $base
 pq access set --site helpdesk --alias CORP --group "CN=SSPR-Helpdesk,OU=Svc,$base"
 pq access set --site admin --alias CORP --group "CN=SSPR-Admins,OU=Svc,$base"
 
@@ -43,9 +43,9 @@ sign_in() { { visit "/$1/sign-in" && visit "/$1/sign-in" "name=$2" "password=Sta
 peer() { # program, arguments...; prints milliseconds
   local begin
   begin=$(date +%s%3N)
-  # It ends with 3 or 4 at the limits of time and size.
+  # A search ends with an error at its limits of time and size.
   LDAPTLS_CACERT=$work/domain/tls/ca.crt "$1" -x -H ldaps://127.0.0.61 -D svc-sspr@corp.example.test -w Svc-Passw0rd-sspr1 \
-    "${@:2}" >/dev/null 2>&1 || (($? == 3 || $? == 4))
+    "${@:2}" >/dev/null 2>&1 || [ "$1" = ldapsearch ]
   echo $(($(date +%s%3N) - begin))
 }
 spread() { sort -n | awk '{v[NR] = $1} END {printf "%s (%s–%s)", v[int((NR + 1) / 2)], v[1], v[NR]}'; }
