@@ -1,5 +1,5 @@
-//! Measures whether sled limits the speed of the log. It runs the log writer's pattern (batches of entries with one
-//! sync each, and deletion of old entries) on sled, on fjall (a log-structured engine) and as plain appends to a
+//! Measures whether the engine limits the speed of the log. It runs the log writer's pattern (batches of entries with one
+//! sync each, and deletion of old entries) on the journal, on sled, on fjall (a log-structured engine) and as plain appends to a
 //! preallocated file. The last one, the floor, shows what the disk itself can do.
 //!
 //! `cargo run --release -p passquorum-storage --example engines -- DIRECTORY [SECONDS]` prints one JSON line for each
@@ -8,7 +8,7 @@
 #![allow(clippy::print_stdout, reason = "its output is its purpose")]
 
 use passquorum_storage::StoreError;
-use passquorum_storage::engine::{Batch, Durability, Engine, SledEngine, Visit};
+use passquorum_storage::engine::{Batch, Durability, Engine, JournalEngine, SledEngine, Visit};
 use std::error::Error;
 use std::fmt;
 use std::fs::File;
@@ -34,11 +34,17 @@ fn main() -> Result<(), Box<dyn Error>> {
     let seconds = arguments.next().map_or(Ok(5), |text| text.parse())?;
     for entries in [1, 16, 64] {
         let folder = tempfile::tempdir_in(&directory)?;
-        let (sled, fjall) = (folder.path().join("sled"), folder.path().join("fjall"));
+        let [journal, sled, fjall] = ["journal", "sled", "fjall"].map(|name| folder.path().join(name));
         let floor: Arc<dyn Engine> = Arc::new(Floor::create(&folder.path().join("floor"))?);
         let lock = Arc::new(File::create(folder.path().join("lock"))?);
         let mut runs = [
             Run::new("floor", folder.path(), floor, entries),
+            Run::new(
+                "journal",
+                &journal,
+                Arc::new(JournalEngine::create(&journal, Arc::clone(&lock))?),
+                entries,
+            ),
             Run::new("sled", &sled, Arc::new(SledEngine::open(&sled, lock)?), entries),
             Run::new("fjall", &fjall, Arc::new(Fjall::open(&fjall)?), entries),
         ];

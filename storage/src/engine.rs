@@ -5,10 +5,14 @@
 //! An engine knows neither Raft nor the meaning of its bytes.
 
 mod disk;
+pub(crate) mod journal;
+mod mark;
 mod memory;
+mod sled;
 
-pub use disk::SledEngine;
-pub(crate) use disk::sync_directory;
+pub use self::sled::SledEngine;
+pub(crate) use disk::DiskEngine;
+pub use journal::JournalEngine;
 pub use memory::{Crash, MemoryEngine, Refusal};
 
 use std::fmt;

@@ -9,7 +9,6 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU32, Ordering};
 
-use crate::engine::sync_directory;
 use crate::error::StoreError;
 
 /// The version of a new directory.
@@ -17,6 +16,8 @@ pub const FIRST: u32 = 1;
 /// The newest version that this release reads.
 pub const NEWEST: u32 = 7;
 const WORDS: &str = "passquorum storage format ";
+pub(crate) const JOURNAL_FOLDER: &str = "log";
+pub(crate) const SLED_FOLDER: &str = "raft";
 
 /// The version of one directory. A disk in memory has no file for it.
 #[derive(Debug)]
@@ -36,7 +37,7 @@ impl Format {
         let there = |path: &Path| path.try_exists().map_err(StoreError::io("look for", path));
         let version = if there(&path)? {
             read(&path, directory)?
-        } else if there(&directory.join("raft"))? {
+        } else if has_log(directory)? {
             return Err(StoreError::corrupt("data directory", format!("{} is missing", path.display())));
         } else {
             write(directory, FIRST)?;
@@ -45,17 +46,27 @@ impl Format {
         Ok(Self { directory: Some(directory.to_owned()), version: AtomicU32::new(version) })
     }
 
+    pub(crate) fn version(&self) -> u32 {
+        self.version.load(Ordering::Acquire)
+    }
+
     /// Raises the version. Must be called before the directory contains data that needs it.
     pub(crate) fn raise(&self, to: u32) -> Result<(), StoreError> {
-        if to <= self.version.load(Ordering::Relaxed) {
+        if to <= self.version() {
             return Ok(());
         }
         if let Some(directory) = &self.directory {
             write(directory, to)?;
         }
-        self.version.store(to, Ordering::Relaxed);
+        self.version.store(to, Ordering::Release);
         Ok(())
     }
+}
+
+/// Whether the directory has a log in either engine.
+pub(crate) fn has_log(directory: &Path) -> Result<bool, StoreError> {
+    let there = |name| directory.join(name).try_exists().map_err(StoreError::io("look into", directory));
+    Ok(there(JOURNAL_FOLDER)? || there(SLED_FOLDER)?)
 }
 
 fn read(path: &Path, directory: &Path) -> Result<u32, StoreError> {
@@ -80,4 +91,9 @@ fn write(directory: &Path, version: u32) -> Result<(), StoreError> {
         .map_err(StoreError::io("write", &unfinished))?;
     std::fs::rename(&unfinished, &path).map_err(StoreError::io("rename to", &path))?;
     sync_directory(directory)
+}
+
+/// Makes changes of a directory's entries durable.
+pub(crate) fn sync_directory(path: &Path) -> Result<(), StoreError> {
+    File::open(path).and_then(|d| d.sync_all()).map_err(StoreError::io("sync the directory", path))
 }

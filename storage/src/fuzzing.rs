@@ -1,8 +1,9 @@
-//! The fuzz target for the envelope. It is built only for tests and under `cfg(fuzzing)`. A finding is a panic.
+//! The fuzz targets for the envelope and the journal. They are built only for tests and under `cfg(fuzzing)`. A finding is a panic.
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use crate::codec::{Kind, OVERHEAD, decode, encode, open};
+use crate::engine::journal::record;
 use std::collections::BTreeMap;
 
 const KIND: Kind = Kind::new(900, 1);
@@ -29,6 +30,23 @@ pub fn envelopes(data: &[u8]) {
     }
 }
 
+/// Reads `data` as a record of the journal, and then as the changes in a record with a right checksum.
+pub fn journal_records(data: &[u8]) {
+    let Ok(length) = u32::try_from(data.len()) else { return };
+    let checked = [&length.to_be_bytes(), data].concat();
+    for bytes in [data, &[&crc32c::crc32c(&checked).to_be_bytes(), &checked[..]].concat()] {
+        let Some(read) = record::decode(bytes) else { continue };
+        let mut changes = Vec::new();
+        for (key, value) in read.changes {
+            assert!(value.is_none_or(|(at, value)| bytes.get(at..at + value.len()) == Some(value)));
+            changes.push((key.to_vec(), value.map(|(_, value)| value.to_vec())));
+        }
+        if let Ok(again) = record::encode(read.number, read.oldest, &changes) {
+            assert_eq!(Some(&again[..]), bytes.get(..read.length));
+        }
+    }
+}
+
 #[cfg(test)]
 #[path = "../../fuzz/replay.rs"]
 mod replay;
@@ -47,5 +65,17 @@ mod tests {
             ("flip", vec![20, 1, 2, 3, 4]),
         ];
         replay::replay("envelopes", envelopes, seeds);
+    }
+
+    /// The committed record also fixes the format on disk.
+    #[test]
+    fn every_input_of_journal_records_passes() {
+        let record =
+            record::encode(7, 1, &[(b"V".to_vec(), Some(b"vote".to_vec())), (b"C".to_vec(), None)]).unwrap();
+        replay::replay(
+            "journal_records",
+            journal_records,
+            vec![("changes", record[8..].to_vec()), ("record", record)],
+        );
     }
 }

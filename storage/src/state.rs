@@ -84,7 +84,7 @@ where
     /// log.
     pub(crate) fn open(
         snapshots: SnapshotStore,
-        format: Format,
+        format: Arc<Format>,
         durable: Durable,
     ) -> Result<Self, StoreError> {
         let (machine, applied) = match snapshots.newest::<C>()? {
@@ -98,14 +98,7 @@ where
         };
         format.raise(machine.format())?;
         let (published, _) = watch::channel(Arc::new(publish(&machine, &applied)));
-        Ok(Self {
-            snapshots: Arc::new(snapshots),
-            format: Arc::new(format),
-            applied,
-            machine,
-            published,
-            durable,
-        })
+        Ok(Self { snapshots: Arc::new(snapshots), format, applied, machine, published, durable })
     }
 
     /// Returns a receiver that always has the newest copy of the state.

@@ -3,7 +3,7 @@
 //! ```text
 //! LOCK         held while a process uses the directory
 //! FORMAT       the version of everything beside it (see `format`)
-//! raft/        log and vote
+//! log/         log and vote; below format 7 they are in raft/ (see `engine::disk`)
 //! snapshots/   the newest snapshot of the applied state
 //! ```
 
@@ -14,9 +14,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::RaftConfig;
-use crate::engine::{Crash, MemoryEngine, SledEngine, sync_directory};
+use crate::engine::{Crash, DiskEngine, MemoryEngine};
 use crate::error::StoreError;
-use crate::format::Format;
+use crate::format::{Format, has_log, sync_directory};
 use crate::log::LogStore;
 use crate::machine::Machine;
 use crate::snapshot::{MemorySnapshots, SnapshotStore};
@@ -81,13 +81,11 @@ where
             .create(directory)
             .map_err(StoreError::io("create", directory))?;
         let lock = Arc::new(lock(directory)?);
-        let format = Format::open(directory)?;
-        let (raft, snapshots) = (directory.join("raft"), directory.join("snapshots"));
-        let there = |path: &Path| path.try_exists().map_err(StoreError::io("look for", path));
-        if there(&snapshots)? && !there(&raft)? {
-            return Err(StoreError::corrupt("log", format!("{} is missing", raft.display())));
+        let (format, snapshots) = (Arc::new(Format::open(directory)?), directory.join("snapshots"));
+        if snapshots.try_exists().map_err(StoreError::io("look for", &snapshots))? && !has_log(directory)? {
+            return Err(StoreError::corrupt("log", format!("{} has none", directory.display())));
         }
-        let raft = SledEngine::open(&raft, lock)?;
+        let raft = DiskEngine::open(directory, Arc::clone(&format), lock)?;
         let snapshots = SnapshotStore::directory(&snapshots)?;
         sync_directory(directory)?;
         Self::assemble(LogStore::threaded(Arc::new(raft))?, snapshots, format)
@@ -99,7 +97,7 @@ where
     /// [`StoreError::Corrupt`] if the disk was damaged.
     pub fn memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
         let log = LogStore::inline(Arc::new(disk.raft.clone()))?;
-        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Format::memory())
+        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(Format::memory()))
     }
 
     /// Creates a data directory with this state, as if a snapshot had replaced all earlier entries. The first member of
@@ -127,7 +125,11 @@ where
         store.log.save_vote(&Vote::new(last.leader_id.term, node)).await.map_err(failed)
     }
 
-    fn assemble(mut log: LogStore<C>, snapshots: SnapshotStore, format: Format) -> Result<Self, StoreError> {
+    fn assemble(
+        mut log: LogStore<C>,
+        snapshots: SnapshotStore,
+        format: Arc<Format>,
+    ) -> Result<Self, StoreError> {
         let state = StateStore::open(snapshots, format, log.durable())?;
         let (purged, applied) = (log.last_purged(), state.last_applied());
         // A log is purged only up to its snapshot.

@@ -122,8 +122,8 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
     let (data, good) = (PathBuf::from(realm.data_dir(2)), folder.path().join("good"));
     copy(&data, &good);
     for (file, code) in [
-        ("store/raft/db", "PQ-CORRUPT"),
-        ("store/raft/mark", "PQ-CORRUPT"),
+        ("store/log/0000000001.segment", "PQ-CORRUPT"),
+        ("store/log/mark", "PQ-CORRUPT"),
         ("store/FORMAT", "PQ-CORRUPT"),
         ("keys/node.key", "keys"),
         ("node.toml", "node.toml"),

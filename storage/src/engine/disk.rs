@@ -1,204 +1,144 @@
-//! The engine on disk: a sled database with one tree.
+//! The engine of a data directory: sled in `raft/` as long as the release before may have to read it, and from then on the journal in
+//! `log/`.
 //!
-//! This module works around two weaknesses of sled. Its flush uses `sync_file_range` on Linux, which leaves the data in
-//! the disk's volatile cache. So each flush is followed by `fdatasync` on another handle of the same file. And sled
-//! treats a damaged byte in its file as the end of the file, and silently drops all data after it. So each sync has a
-//! number, which is stored in the database and, after the sync, in the file `mark` beside it. A database with a lower
-//! number than its mark has lost durable data.
+//! The first sync at the new format copies everything into `log.part/` and renames that. So after a crash the directory has either no
+//! journal or a whole one, and a journal always wins. If the copy fails, as on a full disk, sled serves until the next start.
 
-use std::fs::File;
-use std::io::{ErrorKind, Read};
-use std::os::unix::fs::FileExt;
+use std::fs::{self, File};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, PoisonError, RwLock};
 
-use crate::engine::{Batch, Durability, Engine, Visit};
+use crate::engine::{Batch, Durability, Engine, JournalEngine, SledEngine, Visit};
 use crate::error::StoreError;
+use crate::format::{Format, JOURNAL_FOLDER, SLED_FOLDER, sync_directory};
 
-const CACHE_BYTES: u64 = 16 << 20;
-/// The key for the number of the last sync. It comes after every key that a batch may use.
-const SYNC_KEY: [u8; 1] = [u8::MAX];
+/// The first format whose releases all read the journal.
+const JOURNAL_FROM: u32 = 7;
+const UNFINISHED: &str = "log.part";
+/// How many pairs one batch of the copy has.
+const COPIED_AT_ONCE: usize = 256;
 
-/// A sled database in its own directory.
 #[derive(Debug)]
-pub struct SledEngine {
-    db: sled::Db,
-    file: File,
-    mark: File,
-    /// The number of the last sync. The lock is held during a sync, so that both stored numbers only grow.
-    syncs: Mutex<u64>,
-    path: PathBuf,
-    /// Keeps the data directory locked for as long as the database is open.
-    _lock: Arc<File>,
+enum Present {
+    Sled(SledEngine),
+    Journal(JournalEngine),
+    /// The move failed after the journal may have replaced sled. Only a new start can tell.
+    Unknown(String),
 }
 
-impl SledEngine {
-    /// Opens or creates the database in `path`. Keeps `lock` until the database is closed.
-    ///
-    /// # Errors
-    /// [`StoreError::Corrupt`] if sled cannot read the database or has lost a part of it, [`StoreError::Io`] otherwise.
-    pub fn open(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
-        let failed = |e| failure("open the database", path, e);
-        let file_path = path.join("db");
-        wait_until_released(&file_path)?;
-        remove_unfinished(path)?;
-        let db = sled::Config::new()
-            .path(path)
-            .flush_every_ms(None)
-            .mode(sled::Mode::LowSpace)
-            .cache_capacity(CACHE_BYTES)
-            .open()
-            .map_err(failed)?;
-        let syncs = match db.get(SYNC_KEY).map_err(failed)? {
-            None => 0,
-            Some(bytes) => <[u8; 8]>::try_from(&*bytes)
-                .map(u64::from_be_bytes)
-                .map_err(|_| StoreError::corrupt("database", format!("{}: sync number", path.display())))?,
+#[derive(Debug)]
+pub(crate) struct DiskEngine {
+    present: RwLock<Present>,
+    directory: PathBuf,
+    format: Arc<Format>,
+    lock: Arc<File>,
+    has_tried: AtomicBool,
+}
+
+fn remove(path: &Path) -> Result<(), StoreError> {
+    match fs::remove_dir_all(path) {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(StoreError::io("remove", path)(error)),
+        _ => Ok(()),
+    }
+}
+
+impl DiskEngine {
+    pub(crate) fn open(directory: &Path, format: Arc<Format>, lock: Arc<File>) -> Result<Self, StoreError> {
+        let (journal, sled) = (directory.join(JOURNAL_FOLDER), directory.join(SLED_FOLDER));
+        let present = if journal.try_exists().map_err(StoreError::io("look for", &journal))? {
+            let journal = JournalEngine::open(&journal, Arc::clone(&lock))?;
+            sync_directory(directory)?;
+            remove(&sled)?;
+            Present::Journal(journal)
+        } else {
+            Present::Sled(SledEngine::open(&sled, Arc::clone(&lock))?)
         };
-        let file = File::open(&file_path).map_err(StoreError::io("open", &file_path))?;
-        let (mark, marked) = open_mark(&path.join("mark"))?;
-        if syncs < marked {
-            return Err(StoreError::corrupt(
-                "database",
-                format!("{}: it ends at sync {syncs}, but sync {marked} was completed", path.display()),
-            ));
-        }
-        let engine = Self { db, file, mark, syncs: Mutex::new(syncs), path: path.to_owned(), _lock: lock };
-        engine.sync()?;
-        engine.mark.sync_all().map_err(StoreError::io("sync the mark of", path))?;
-        sync_directory(path)?;
-        if let Some(parent) = path.parent() {
-            sync_directory(parent)?;
-        }
-        Ok(engine)
+        Ok(Self {
+            present: RwLock::new(present),
+            directory: directory.to_owned(),
+            format,
+            lock,
+            has_tried: AtomicBool::new(false),
+        })
     }
 
-    /// Applies a batch together with the number of this sync, and syncs.
-    fn apply_synced(&self, mut changes: sled::Batch) -> Result<(), StoreError> {
-        let mut syncs = self.syncs.lock().unwrap_or_else(PoisonError::into_inner);
-        let number = *syncs + 1;
-        changes.insert(&SYNC_KEY, &number.to_be_bytes());
-        self.db.apply_batch(changes).map_err(|e| failure("write to the database", &self.path, e))?;
-        self.db.flush().map_err(|e| failure("flush the database", &self.path, e))?;
-        self.file.sync_data().map_err(StoreError::io("sync", &self.path))?;
-        self.mark
-            .write_all_at(&encode_mark(number), 0)
-            .map_err(StoreError::io("write the mark of", &self.path))?;
-        *syncs = number;
+    fn with<T>(&self, work: impl FnOnce(&dyn Engine) -> Result<T, StoreError>) -> Result<T, StoreError> {
+        match &*self.present.read().unwrap_or_else(PoisonError::into_inner) {
+            Present::Sled(engine) => work(engine),
+            Present::Journal(engine) => work(engine),
+            Present::Unknown(failure) => Err(StoreError::Stopped(failure.clone())),
+        }
+    }
+
+    fn move_if_due(&self) -> Result<(), StoreError> {
+        if self.format.version() < JOURNAL_FROM || self.has_tried.swap(true, Ordering::Relaxed) {
+            return Ok(());
+        }
+        let mut present = self.present.write().unwrap_or_else(PoisonError::into_inner);
+        let Present::Sled(sled) = &*present else { return Ok(()) };
+        let unfinished = self.directory.join(UNFINISHED);
+        if let Err(error) = self.copy(sled, &unfinished) {
+            tracing::warn!(%error, "cannot move the log into its faster form; the next start tries again");
+            // The next try removes what stays.
+            drop(remove(&unfinished));
+            return Ok(());
+        }
+        match self.put_in_place(&unfinished) {
+            Ok(journal) => *present = Present::Journal(journal),
+            Err(error) => {
+                *present = Present::Unknown(error.to_string());
+                return Err(error);
+            }
+        }
+        drop(present);
+        if let Err(error) = remove(&self.directory.join(SLED_FOLDER)) {
+            tracing::warn!(%error, "the log's former files stay until the next start");
+        }
         Ok(())
     }
+
+    fn copy(&self, sled: &SledEngine, unfinished: &Path) -> Result<(), StoreError> {
+        remove(unfinished)?;
+        let (journal, mut batch) =
+            (JournalEngine::create(unfinished, Arc::clone(&self.lock))?, Batch::default());
+        sled.scan(&[], &[u8::MAX], &mut |key, value| {
+            batch.put(key, value.to_vec());
+            if batch.changes.len() >= COPIED_AT_ONCE {
+                journal.write(std::mem::take(&mut batch), Durability::Buffered)?;
+            }
+            Ok(true)
+        })?;
+        journal.write(batch, Durability::Synced)
+    }
+
+    fn put_in_place(&self, unfinished: &Path) -> Result<JournalEngine, StoreError> {
+        let finished = self.directory.join(JOURNAL_FOLDER);
+        fs::rename(unfinished, &finished).map_err(StoreError::io("rename to", &finished))?;
+        sync_directory(&self.directory)?;
+        JournalEngine::open(&finished, Arc::clone(&self.lock))
+    }
 }
 
-impl Engine for SledEngine {
+impl Engine for DiskEngine {
     fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
-        let failed = |e| failure("write to the database", &self.path, e);
-        let mut changes = sled::Batch::default();
-        for (from, to) in batch.ranges {
-            for key in self.db.range(from..to).keys() {
-                changes.remove(key.map_err(failed)?);
-            }
+        if durability == Durability::Synced {
+            self.move_if_due()?;
         }
-        for (key, value) in batch.changes {
-            match value {
-                Some(value) => changes.insert(key, value),
-                None => changes.remove(key),
-            }
-        }
-        match durability {
-            Durability::Buffered => self.db.apply_batch(changes).map_err(failed),
-            Durability::Synced => self.apply_synced(changes),
-        }
+        self.with(|engine| engine.write(batch, durability))
     }
 
     fn sync(&self) -> Result<(), StoreError> {
-        self.apply_synced(sled::Batch::default())
+        self.move_if_due()?;
+        self.with(|engine| engine.sync())
     }
 
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
-        let value = self.db.get(key).map_err(|e| failure("read the database", &self.path, e))?;
-        Ok(value.map(|v| v.to_vec()))
+        self.with(|engine| engine.get(key))
     }
 
     fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
-        for pair in self.db.range(from..to) {
-            let (key, value) = pair.map_err(|e| failure("read the database", &self.path, e))?;
-            if !visit(&key, &value)? {
-                break;
-            }
-        }
-        Ok(())
-    }
-}
-
-/// Waits until sled's own lock is free. This process has locked the data directory, so any other holder will release
-/// sled's lock soon. It can be a thread of a database that this process has just closed, or a process that is starting
-/// and still shares this one's open files. sled itself would fail instead of waiting.
-fn wait_until_released(path: &Path) -> Result<(), StoreError> {
-    match File::open(path) {
-        Ok(file) => file.lock().map_err(StoreError::io("wait for the lock of", path)),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        Err(error) => Err(StoreError::io("open", path)(error)),
-    }
-}
-
-/// Removes snapshots that sled has not finished, for instance because the disk was full. Otherwise sled would take one
-/// for its newest snapshot and report a damaged database. The former snapshot stays until the new one is complete.
-fn remove_unfinished(path: &Path) -> Result<(), StoreError> {
-    let files = match std::fs::read_dir(path) {
-        Ok(files) => files,
-        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
-        Err(error) => return Err(StoreError::io("list", path)(error)),
-    };
-    for file in files {
-        let file = file.map_err(StoreError::io("list", path))?.path();
-        if file.extension().is_some_and(|extension| extension == "generating") {
-            std::fs::remove_file(&file).map_err(StoreError::io("remove", &file))?;
-        }
-    }
-    Ok(())
-}
-
-/// Opens the mark, or creates it with 0, and returns its number. The mark is written after the sync that it counts. So
-/// after a power failure it may be too low, but never too high.
-fn open_mark(path: &Path) -> Result<(File, u64), StoreError> {
-    let mut file = File::options()
-        .create(true)
-        .truncate(false)
-        .read(true)
-        .write(true)
-        .open(path)
-        .map_err(StoreError::io("open", path))?;
-    let mut found = Vec::new();
-    file.read_to_end(&mut found).map_err(StoreError::io("read", path))?;
-    if found.is_empty() {
-        return Ok((file, 0));
-    }
-    let number = found.first_chunk::<8>().map_or(0, |number| u64::from_be_bytes(*number));
-    if found != encode_mark(number) {
-        return Err(StoreError::corrupt("mark", format!("{} is not readable", path.display())));
-    }
-    Ok((file, number))
-}
-
-fn encode_mark(number: u64) -> [u8; 12] {
-    let mut bytes = [0; 12];
-    let checksum = crc32c::crc32c(&number.to_be_bytes());
-    for (to, from) in bytes.iter_mut().zip(number.to_be_bytes().into_iter().chain(checksum.to_be_bytes())) {
-        *to = from;
-    }
-    bytes
-}
-
-/// Makes changes of a directory's entries durable.
-pub(crate) fn sync_directory(path: &Path) -> Result<(), StoreError> {
-    File::open(path).and_then(|d| d.sync_all()).map_err(StoreError::io("sync the directory", path))
-}
-
-fn failure(operation: &'static str, path: &Path, error: sled::Error) -> StoreError {
-    match error {
-        sled::Error::Io(source) if source.kind() != ErrorKind::InvalidData => {
-            StoreError::Io { operation, path: path.to_owned(), source }
-        }
-        other => StoreError::corrupt("database", format!("{}: {operation}: {other}", path.display())),
+        self.with(|engine| engine.scan(from, to, visit))
     }
 }

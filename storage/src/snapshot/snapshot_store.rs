@@ -8,8 +8,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use openraft::LogId;
 
 use crate::RaftConfig;
-use crate::engine::sync_directory;
 use crate::error::StoreError;
+use crate::format::sync_directory;
 use crate::snapshot::{Arriving, SnapshotBody, Source, format};
 
 const KEPT: &str = "snapshot";

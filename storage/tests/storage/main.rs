@@ -9,6 +9,8 @@ mod faults;
 #[cfg(test)]
 mod golden;
 #[cfg(test)]
+mod journal;
+#[cfg(test)]
 mod leader;
 #[cfg(test)]
 mod lingering;

@@ -8,16 +8,20 @@ use std::fs::File;
 use std::path::Path;
 use std::sync::Arc;
 
-use passquorum_storage::engine::{Batch, Crash, Durability, Engine, MemoryEngine, SledEngine};
+use passquorum_storage::engine::{Batch, Crash, Durability, Engine, JournalEngine, MemoryEngine, SledEngine};
 use proptest::prelude::*;
 use tempfile::TempDir;
 
 /// The size of the unit that a disk writes atomically.
 const SECTOR: usize = 512;
 
-fn open(directory: &Path) -> SledEngine {
-    let lock = File::create(directory.join("LOCK")).unwrap();
-    SledEngine::open(&directory.join("raft"), Arc::new(lock)).unwrap()
+fn open(directory: &Path, is_sled: bool) -> Box<dyn Engine> {
+    let (path, lock) = (directory.join("engine"), Arc::new(File::create(directory.join("LOCK")).unwrap()));
+    match (is_sled, path.exists()) {
+        (true, _) => Box::new(SledEngine::open(&path, lock).unwrap()),
+        (false, true) => Box::new(JournalEngine::open(&path, lock).unwrap()),
+        (false, false) => Box::new(JournalEngine::create(&path, lock).unwrap()),
+    }
 }
 
 /// A batch with two keys that are far apart.
@@ -48,7 +52,7 @@ fn kept(engine: &dyn Engine, sizes: &[usize]) -> usize {
 }
 
 /// Copies the present files of a database.
-fn copy(from: &Path, to: &Path) {
+pub(crate) fn copy(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).unwrap();
     for file in std::fs::read_dir(from).unwrap() {
         let file = file.unwrap();
@@ -68,10 +72,11 @@ fn reached() -> impl Strategy<Value = Vec<bool>> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 64, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 96, ..ProptestConfig::default() })]
 
     #[test]
     fn a_power_failure_during_a_flush_leaves_whole_batches_and_the_oldest_ones(
+        is_sled: bool,
         filler in 0_usize..160,
         synced in prop::collection::vec(1_usize..4000, 0..12),
         unsynced in prop::collection::vec(1_usize..4000, 1..12),
@@ -79,8 +84,8 @@ proptest! {
     ) {
         let sizes: Vec<usize> = synced.iter().chain(&unsynced).copied().collect();
         let (live, torn) = (TempDir::new().unwrap(), TempDir::new().unwrap());
-        let engine = open(live.path());
-        // This data moves the damaged part to any place in the file's segments of 512 KiB.
+        let engine = open(live.path(), is_sled);
+        // This data moves the damaged part to any place in the pieces by which the file grows.
         let mut fill = Batch::default();
         (0..filler).for_each(|key| fill.put([b"f", key.to_be_bytes().as_slice()].concat(), vec![0; 4000]));
         engine.write(fill, Durability::Synced).unwrap();
@@ -93,8 +98,9 @@ proptest! {
         }
         engine.sync().unwrap();
 
-        let file = torn.path().join("raft/db");
-        let (before, after) = (std::fs::read(&file).unwrap(), std::fs::read(live.path().join("raft/db")).unwrap());
+        let name = if is_sled { "engine/db" } else { "engine/0000000001.segment" };
+        let file = torn.path().join(name);
+        let (before, after) = (std::fs::read(&file).unwrap(), std::fs::read(live.path().join(name)).unwrap());
         let mut bytes = after.clone();
         let mut changed = reached.iter().cycle();
         for (at, sector) in bytes.chunks_mut(SECTOR).enumerate() {
@@ -106,7 +112,7 @@ proptest! {
             }
         }
         std::fs::write(&file, bytes).unwrap();
-        let kept = kept(&open(torn.path()), &sizes);
+        let kept = kept(&*open(torn.path(), is_sled), &sizes);
         prop_assert!(kept >= synced.len(), "{kept} of {} synced batches are left", synced.len());
     }
 

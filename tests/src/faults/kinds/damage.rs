@@ -14,29 +14,32 @@ const SOON: Duration = Duration::from_secs(20);
 const LABEL: &str = "marked";
 const MARK: &str = "c5c1b8e2-this-value-is-looked-for-in-the-file";
 
-/// Damages `file` in a follower's store. `harm` gets the file's bytes and the offsets of the marks.
+/// Damages the segment of a follower's log that has the mark. `harm` gets the file's bytes and the offsets of the marks.
 pub(super) async fn strike(
     world: &mut World,
-    file: &str,
     harm: impl FnOnce(&mut Vec<u8>, &[usize]),
 ) -> Result<(), RigError> {
     let (helper, victim) = world.leader_and_follower().await?;
     mark(world, victim).await?;
     world.nodes.cluster.terminate(victim).await?;
-    let path = world.nodes.data(victim).join("store").join(file);
-    let what = path.display().to_string();
-    let mut bytes = std::fs::read(&path).map_err(RigError::io(&what))?;
-    let marks: Vec<usize> = find(&bytes, MARK.as_bytes());
-    if marks.is_empty() {
-        return Err(RigError::Contract { who: "the store", answer: format!("the mark is not in {file}") });
-    }
+    let folder = world.nodes.data(victim).join("store/log");
+    let what = folder.display().to_string();
+    let marked = std::fs::read_dir(&folder).map_err(RigError::io(&what))?.find_map(|file| {
+        let path = file.ok()?.path();
+        let bytes = std::fs::read(&path).ok()?;
+        let marks = find(&bytes, MARK.as_bytes());
+        (!marks.is_empty()).then_some((path, bytes, marks))
+    });
+    let Some((path, mut bytes, marks)) = marked else {
+        return Err(RigError::Contract { who: "the store", answer: "the mark is not in its log".to_owned() });
+    };
     harm(&mut bytes, &marks);
     std::fs::write(&path, bytes).map_err(RigError::io(&what))?;
 
     let before = world.nodes.log(victim, 0).len();
     world.nodes.cluster.launch(victim)?;
     if world.serves_or_ended(victim).await? {
-        world.problem(format!("{file} was damaged, and the node started"));
+        world.problem("its log was damaged, and the node started");
         return Ok(());
     }
     let log = world.nodes.log(victim, before);

@@ -4,7 +4,7 @@ use super::{World, damage};
 use crate::rig::RigError;
 
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
-    damage::strike(world, "raft/db", |bytes, marks| {
+    damage::strike(world, |bytes, marks| {
         bytes.truncate(marks.first().copied().unwrap_or(0));
     })
     .await

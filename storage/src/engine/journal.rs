@@ -1,0 +1,274 @@
+//! The engine for a Raft log: batches are appended to numbered segment files, and an index in memory finds the values. A synced batch
+//! costs one write and one `fdatasync`, on the caller's thread.
+//!
+//! It suits data whose oldest part is deleted first. The oldest segment goes when little of it is in use, and that rest is appended again.
+//!
+//! Invariants: a segment is durable before the next one exists; records have consecutive numbers; the journal ends before the first
+//! record that is not whole, and is refused if its [mark](super::mark) shows that this record was durable.
+
+mod index;
+pub(crate) mod record;
+
+use std::fs::{self, File};
+use std::os::unix::fs::FileExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+
+use super::mark::Mark;
+use crate::engine::{Batch, Durability, Engine, Visit};
+use crate::error::StoreError;
+use crate::format::sync_directory;
+use index::{Index, Located};
+
+/// A segment takes no more records once it has this size.
+const SEGMENT_BYTES: u64 = 4 << 20;
+/// A segment grows by this many zeros at a time. The syncs in between write no metadata.
+const GROWTH: u64 = 64 << 10;
+/// The most bytes in use that are moved out of the oldest segment.
+const MOVED_BYTES: usize = 64 << 10;
+/// How many keys a scan takes from the index at a time.
+const SCAN_KEYS: usize = 256;
+
+type Change = (Vec<u8>, Option<Vec<u8>>);
+
+/// A journal in its own directory.
+#[derive(Debug)]
+pub struct JournalEngine {
+    path: PathBuf,
+    // Whoever needs several of these locks takes them in this order.
+    tail: Mutex<Tail>,
+    /// Held during a sync.
+    mark: Mutex<Mark>,
+    index: Mutex<Index>,
+    /// The first failure. The kernel reports a failed write once, so a later sync could succeed without the data.
+    failure: OnceLock<String>,
+    /// Keeps the data directory locked.
+    _lock: Arc<File>,
+}
+
+/// The end of the journal.
+#[derive(Debug)]
+struct Tail {
+    file: Arc<File>,
+    segment: u32,
+    /// The offset of the next record, and the size of the file.
+    end: u64,
+    size: u64,
+    /// The number of the last record.
+    last: u64,
+    oldest: u32,
+}
+
+fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+fn segment_path(directory: &Path, number: u32) -> PathBuf {
+    directory.join(format!("{number:010}.segment"))
+}
+
+fn open_segment(directory: &Path, number: u32, is_new: bool) -> Result<Arc<File>, StoreError> {
+    let path = segment_path(directory, number);
+    let opened = File::options().read(true).write(true).create_new(is_new).open(&path);
+    opened.map(Arc::new).map_err(StoreError::io("open", &path))
+}
+
+/// The numbers of the segments in a directory, in order.
+fn segments(directory: &Path) -> Result<Vec<u32>, StoreError> {
+    let mut numbers = Vec::new();
+    for file in fs::read_dir(directory).map_err(StoreError::io("list", directory))? {
+        let name = file.map_err(StoreError::io("list", directory))?.file_name();
+        numbers.extend(name.to_str().and_then(|name| name.strip_suffix(".segment")?.parse::<u32>().ok()));
+    }
+    numbers.sort_unstable();
+    Ok(numbers)
+}
+
+impl JournalEngine {
+    /// Creates an empty journal in a new directory. Keeps `lock` until it is dropped.
+    ///
+    /// # Errors
+    /// [`StoreError::Io`].
+    pub fn create(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
+        fs::create_dir(path).map_err(StoreError::io("create", path))?;
+        open_segment(path, 1, true)?;
+        Mark::open(path)?;
+        Self::open(path, lock)
+    }
+
+    /// Opens a journal. A damaged one is left as it is.
+    ///
+    /// # Errors
+    /// [`StoreError::Corrupt`] if it has lost durable data, [`StoreError::Io`] otherwise.
+    pub fn open(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
+        let corrupt = |what: String| StoreError::corrupt("database", format!("{}: {what}", path.display()));
+        let numbers = segments(path)?;
+        let (Some(&first), Some(&newest), true) =
+            (numbers.first(), numbers.last(), path.join(Mark::NAME).is_file())
+        else {
+            return Err(corrupt("files are missing".to_owned()));
+        };
+        let (mark, mut index) = (Mark::open(path)?, Index::default());
+        let (mut last, mut oldest, mut end, mut unmarked) = (None::<u64>, 1, 0, Vec::new());
+        for &segment in &numbers {
+            let file = segment_path(path, segment);
+            let bytes = fs::read(&file).map_err(StoreError::io("read", &file))?;
+            index.add_segment(segment, open_segment(path, segment, false)?);
+            (end, unmarked) = (0, Vec::new());
+            // A power failure can leave an older record in a block that the file system has reused.
+            while let Some(record) =
+                bytes.get(end..).and_then(record::decode).filter(|record| Some(record.number) > last)
+            {
+                if let Some(before) = last.filter(|before| before + 1 != record.number) {
+                    return Err(corrupt(format!("write {} follows write {before}", record.number)));
+                }
+                index.apply(&record, segment, end as u64);
+                if record.number > mark.number() {
+                    unmarked.extend(bytes.iter().skip(end).take(record.length));
+                }
+                (last, oldest, end) = (Some(record.number), record.oldest, end + record.length);
+            }
+            if segment != newest
+                && ((end as u64) < SEGMENT_BYTES || bytes.iter().skip(end).any(|byte| *byte != 0))
+            {
+                return Err(corrupt(format!("segment {segment} is damaged at byte {end}")));
+            }
+        }
+        if first > oldest || oldest > newest || (newest - first) as usize >= numbers.len() {
+            return Err(corrupt(format!("one of the segments from {oldest} on is missing")));
+        }
+        let (last, end, file) = (last.unwrap_or(0), end as u64, open_segment(path, newest, false)?);
+        mark.check(last)?;
+        // After a failed sync the kernel may still show records that it will never write. And later records of a torn write must not
+        // come back to life behind new ones.
+        let rewritten = file.write_all_at(&unmarked, end - unmarked.len() as u64);
+        let shortened = rewritten.and_then(|()| file.set_len(end)).and_then(|()| file.sync_all());
+        shortened.map_err(StoreError::io("settle the last segment of", path))?;
+        let tail = Mutex::new(Tail { file, segment: newest, end, size: end, last, oldest });
+        let (mark, index, failure) = (Mutex::new(mark), Mutex::new(index), OnceLock::new());
+        let engine = Self { path: path.to_owned(), tail, mark, index, failure, _lock: lock };
+        engine.sync()?;
+        locked(&engine.mark).sync()?;
+        sync_directory(path)?;
+        (first..oldest).try_for_each(|segment| engine.delete(segment))?;
+        Ok(engine)
+    }
+
+    /// Runs a step that changes files, unless an earlier one has failed.
+    fn guarded(&self, step: impl FnOnce() -> Result<(), StoreError>) -> Result<(), StoreError> {
+        if let Some(failure) = self.failure.get() {
+            return Err(StoreError::Stopped(failure.clone()));
+        }
+        step().inspect_err(|error| drop(self.failure.set(error.to_string())))
+    }
+
+    fn append(&self, tail: &mut Tail, changes: &[Change]) -> Result<(), StoreError> {
+        let mut bytes = record::encode(tail.last + 1, tail.oldest, changes)?;
+        let end = tail.end + bytes.len() as u64;
+        if end > tail.size {
+            tail.size = end.next_multiple_of(GROWTH);
+            bytes.resize(usize::try_from(tail.size - tail.end).unwrap_or(bytes.len()), 0);
+        }
+        tail.file.write_all_at(&bytes, tail.end).map_err(StoreError::io("write to", &self.path))?;
+        let record =
+            record::decode(&bytes).ok_or_else(|| StoreError::Refused("a batch is not readable".into()))?;
+        locked(&self.index).apply(&record, tail.segment, tail.end);
+        (tail.end, tail.last) = (end, record.number);
+        Ok(())
+    }
+
+    /// Makes the records up to `last` durable. The last of them is in `file`.
+    fn sync_to(&self, file: &File, last: u64) -> Result<(), StoreError> {
+        let mut mark = locked(&self.mark);
+        self.guarded(|| {
+            file.sync_data().map_err(StoreError::io("sync", &self.path))?;
+            let last = last.max(mark.number());
+            mark.set(last)
+        })
+    }
+
+    fn begin_segment(&self, tail: &mut Tail) -> Result<(), StoreError> {
+        self.sync_to(&tail.file, tail.last)?;
+        let (segment, file) = (tail.segment + 1, open_segment(&self.path, tail.segment + 1, true)?);
+        sync_directory(&self.path)?;
+        locked(&self.index).add_segment(segment, Arc::clone(&file));
+        *tail = Tail { file, segment, end: 0, size: 0, ..*tail };
+        Ok(())
+    }
+
+    /// Deletes the oldest segment, if little of it is in use.
+    fn reclaim(&self, tail: &mut Tail) -> Result<(), StoreError> {
+        let segment = tail.oldest;
+        if segment == tail.segment || locked(&self.index).live_bytes(segment) > MOVED_BYTES {
+            return Ok(());
+        }
+        let rest = locked(&self.index).in_segment(segment);
+        let moved =
+            rest.into_iter().map(|located| self.read(&located).map(|value| (located.key, Some(value))));
+        let moved = moved.collect::<Result<Vec<_>, _>>()?;
+        tail.oldest += 1;
+        self.append(tail, &moved)?;
+        self.sync_to(&tail.file, tail.last)?;
+        self.delete(segment)
+    }
+
+    fn delete(&self, segment: u32) -> Result<(), StoreError> {
+        locked(&self.index).remove_segment(segment);
+        let path = segment_path(&self.path, segment);
+        fs::remove_file(&path).map_err(StoreError::io("remove", &path))?;
+        sync_directory(&self.path)
+    }
+
+    fn read(&self, located: &Located) -> Result<Vec<u8>, StoreError> {
+        let mut value = vec![0; located.length];
+        located.file.read_exact_at(&mut value, located.offset).map_err(StoreError::io("read", &self.path))?;
+        Ok(value)
+    }
+}
+
+impl Engine for JournalEngine {
+    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+        let mut tail = locked(&self.tail);
+        self.guarded(|| {
+            if tail.end >= SEGMENT_BYTES {
+                self.begin_segment(&mut tail)?;
+            }
+            let mut changes = Vec::new();
+            for (from, to) in &batch.ranges {
+                changes.extend(locked(&self.index).range(from, to).map(|located| (located.key, None)));
+            }
+            changes.extend(batch.changes);
+            self.append(&mut tail, &changes)?;
+            self.reclaim(&mut tail)
+        })?;
+        drop(tail);
+        if durability == Durability::Synced { self.sync() } else { Ok(()) }
+    }
+
+    fn sync(&self) -> Result<(), StoreError> {
+        let tail = locked(&self.tail);
+        let (file, last) = (Arc::clone(&tail.file), tail.last);
+        // Buffered writes of other threads do not wait for the disk.
+        drop(tail);
+        self.sync_to(&file, last)
+    }
+
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
+        let located = locked(&self.index).get(key);
+        located.map(|located| self.read(&located)).transpose()
+    }
+
+    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
+        let mut from = from.to_vec();
+        loop {
+            let some: Vec<Located> = locked(&self.index).range(&from, to).take(SCAN_KEYS).collect();
+            let Some(last) = some.last() else { return Ok(()) };
+            from = [&last.key[..], &[0]].concat();
+            for located in &some {
+                if !visit(&located.key, &self.read(located)?)? {
+                    return Ok(());
+                }
+            }
+        }
+    }
+}
