@@ -19,7 +19,8 @@ use tables::Tables;
 use tokio::sync::Mutex;
 
 pub struct Embedded {
-    path: PathBuf,
+    /// None for a store in memory.
+    path: Option<PathBuf>,
     keys: Keys,
     /// Callers wait for it without a thread, so a slow disk takes only one.
     connection: Arc<Mutex<Option<Connection>>>,
@@ -29,7 +30,28 @@ impl Embedded {
     /// The first use creates or opens the file.
     #[must_use]
     pub fn at(path: PathBuf, keys: Keys) -> Self {
-        Self { path, keys, connection: Arc::default() }
+        Self { path: Some(path), keys, connection: Arc::default() }
+    }
+
+    /// A store without a file. It uses no thread, so that a simulated run can be repeated exactly.
+    #[must_use]
+    pub fn in_memory(keys: Keys) -> Self {
+        Self { path: None, keys, connection: Arc::default() }
+    }
+
+    /// Like [`Store::append`], for rows that take long to make. Returns how many there were, and how many it appended.
+    ///
+    /// # Errors
+    /// The rows cannot be made, or the store cannot be written.
+    pub async fn append_made<M>(&self, after: Option<Head>, make: M) -> Result<(usize, u64)>
+    where
+        M: FnOnce(&Keys) -> Result<Vec<Row>> + Send + 'static,
+    {
+        self.run(move |tables| {
+            let rows = make(tables.keys)?;
+            Ok((rows.len(), tables.append(after.as_ref(), &rows)?))
+        })
+        .await
     }
 
     /// Runs blocking work on its own thread. A damaged file is set aside, and the next call finds an empty store.
@@ -40,23 +62,28 @@ impl Embedded {
     {
         let mut held = Arc::clone(&self.connection).lock_owned().await;
         let (path, keys) = (self.path.clone(), self.keys.clone());
-        let done = tokio::task::spawn_blocking(move || {
-            let done = held.take().map_or_else(|| file::open(&path, &keys), Ok).and_then(|connection| {
-                let result = work(&Tables { connection: &connection, keys: &keys, path: &path })?;
+        let job = move || {
+            let path = path.as_deref();
+            let open = || path.map_or_else(|| file::in_memory(&keys), |path| file::open(path, &keys));
+            let done = held.take().map_or_else(open, Ok).and_then(|connection| {
+                let result = work(&Tables { connection: &connection, keys: &keys, path })?;
                 *held = Some(connection);
                 Ok(result)
             });
-            done.map_err(|trouble| match trouble {
-                Trouble::Other(why) => why,
-                Trouble::Damaged(why) => match file::set_aside(&path) {
+            done.map_err(|trouble| match (trouble, path) {
+                (Trouble::Damaged(why), Some(path)) => match file::set_aside(path) {
                     Ok(aside) => {
                         format!("{why}; it was renamed to {}, and the node fills a new one", aside.display())
                     }
                     Err(error) => format!("{why}; it cannot be renamed: {error}"),
                 },
+                (Trouble::Damaged(why) | Trouble::Other(why), _) => why,
             })
-        });
-        let done = done.await.unwrap_or_else(|error| Err(error.to_string()));
+        };
+        let done = match self.path {
+            Some(_) => tokio::task::spawn_blocking(job).await.unwrap_or_else(|error| Err(error.to_string())),
+            None => job(),
+        };
         done.map_err(|why| HistoryError(format!("{}: {why}", self.location())))
     }
 }
@@ -64,7 +91,7 @@ impl Embedded {
 #[async_trait]
 impl Store for Embedded {
     fn location(&self) -> String {
-        self.path.display().to_string()
+        self.path.as_ref().map_or_else(|| "memory".to_owned(), |path| path.display().to_string())
     }
 
     async fn head(&self) -> Result<Option<Head>> {

@@ -138,7 +138,8 @@ impl Row {
     }
 
     /// The user whose personal data it erases.
-    pub(crate) fn erases(&self) -> Option<&str> {
+    #[must_use]
+    pub fn erases(&self) -> Option<&str> {
         self.subject.as_deref().filter(|_| self.event == ERASE)
     }
 }

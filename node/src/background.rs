@@ -4,6 +4,6 @@
 pub mod backup;
 pub mod controllers;
 pub mod extensions;
-pub(crate) mod history;
+pub mod history;
 pub mod mail;
 pub(crate) mod webhooks;

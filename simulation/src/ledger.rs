@@ -5,7 +5,7 @@
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::state::State;
 use passquorum_domain::state::ticket::TicketKind;
-use passquorum_domain::types::ids::{AttemptId, KeyedHash, MailId, NodeId, TicketId};
+use passquorum_domain::types::ids::{AttemptId, BulkTaskId, KeyedHash, MailId, NodeId, TicketId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_offline::code::{Challenge, Response};
 use passquorum_offline::keys::{PublicKey, SecretKey};
@@ -143,6 +143,12 @@ pub enum Fact {
     Challenged { run: Run, user: ObjectGuid, laptop: Laptop, challenge: Challenge },
     /// In a run, a user sent this new password and read this response.
     Responded(Run, String, Response),
+    /// The cluster confirmed to a node that it remembers a new password of this user.
+    Remembered(KeyedHash),
+    /// An administrator is about to request a bulk task.
+    BulkRequested { id: BulkTaskId, users: Vec<ObjectGuid>, needs_approval: bool },
+    /// Another administrator is about to approve it.
+    BulkApproved(BulkTaskId),
 }
 
 #[derive(Debug, Default)]
@@ -160,6 +166,29 @@ impl Ledger {
     #[must_use]
     pub fn facts(&self) -> Vec<Fact> {
         self.lock().clone()
+    }
+
+    /// The latest password of a user at a moment when the cluster had confirmed to remember all of their new ones.
+    #[must_use]
+    pub fn remembered(&self, user: ObjectGuid, subject: KeyedHash) -> Option<String> {
+        let facts = self.lock();
+        let (mut unconfirmed, mut passwords, mut confirmed) = (0_u32, Vec::new(), 0);
+        for fact in facts.iter() {
+            match fact {
+                Fact::Made(_, guid, Change::Reset(new) | Change::Replaced(new)) if *guid == user => {
+                    unconfirmed += 1;
+                    passwords.push(new);
+                }
+                Fact::Remembered(of) if *of == subject => unconfirmed = unconfirmed.saturating_sub(1),
+                _ => continue,
+            }
+            if unconfirmed == 0 {
+                confirmed = passwords.len();
+            }
+        }
+        // The realm may forget an old one.
+        let place = confirmed.checked_sub(1).filter(|place| passwords.len() - place < 10)?;
+        passwords.get(place).copied().cloned()
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Fact>> {

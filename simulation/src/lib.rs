@@ -20,6 +20,7 @@ pub mod determinism;
 pub mod directory;
 pub mod domain_run;
 pub mod fault;
+pub mod historians;
 pub mod history;
 pub mod invariant;
 pub mod judge;

@@ -30,6 +30,7 @@ const PEER_PORT: u16 = 7000;
 #[derive(Clone)]
 pub struct Ports {
     pub node: NodeId,
+    pub role: Role,
     /// The cluster member, which implements `Consensus` and `Membership`.
     pub cluster: Arc<Cluster>,
     pub clock: Arc<dyn Clock>,
@@ -199,6 +200,7 @@ impl SimulatedNode {
         *self.jobs.lock().unwrap_or_else(PoisonError::into_inner) = Some(sender);
         let ports = Ports {
             node: self.id,
+            role: self.role,
             cluster: Arc::clone(&cluster),
             clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
             entropy: Arc::clone(&self.entropy) as Arc<dyn Entropy>,

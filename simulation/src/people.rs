@@ -5,15 +5,16 @@
 //!
 //! Half of the runs with users have a realm at the first feature level. The other realms are at the newest one and send mail. There a
 //! code by mail or a passcode of the helpdesk can also prove who a user is. In further runs the users have [`factors`] instead,
-//! or [`travel`] with laptops.
+//! [`travel`] with laptops, or try their earlier passwords; or administrators respond to a [`breach`].
 //!
 //! The ledger records everything, and [`Company`]'s `judge` passes it to the invariants.
 
+mod breach;
 mod browser;
 mod desk;
 mod factors;
 mod form;
-mod keys;
+pub(crate) mod keys;
 mod persons;
 pub mod plant;
 mod post;
@@ -28,6 +29,7 @@ pub use plant::Plant;
 
 use crate::clients;
 use crate::directory::{Climate, Controller};
+use crate::historians::Historians;
 use crate::invariant::{self, Broken};
 use crate::ledger::{Evidence, Ledger, Run};
 use crate::node::{Guest, Ports};
@@ -81,6 +83,8 @@ enum Theme {
     Everyday,
     Factors,
     Laptops,
+    Passwords,
+    Breach,
 }
 
 /// The users of a run, and the sites that they use.
@@ -130,7 +134,7 @@ impl Company {
 }
 
 /// The guests of a seed. Every third seed has users, and half of these realms send mail. Of the other seeds, every fourth has users with
-/// factors, and every eighth has users with laptops. With a planted bug that only users can reveal, every seed has them.
+/// factors, and every eighth each has laptops, a password policy, a breach or history stores. With a planted bug that only users can reveal, every seed has them.
 #[must_use]
 pub fn guests(seed: u64, plant: Option<crate::plant::Plant>) -> Vec<Arc<dyn Guest>> {
     let own = match plant {
@@ -141,9 +145,21 @@ pub fn guests(seed: u64, plant: Option<crate::plant::Plant>) -> Vec<Arc<dyn Gues
         let company = Company::of(seed, true, own).map(Company::with_factors);
         return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Guest>).collect();
     }
-    if plant.map_or(seed % 12 == 11, |plant| plant.name() == "answer-again") {
-        let company =
-            Company::of(seed, true, own).map(|company| Company { theme: Theme::Laptops, ..company });
+    let is_chosen =
+        |rest, bugs: &[&str]| plant.map_or(seed % 12 == rest, |plant| bugs.contains(&plant.name()));
+    if is_chosen(2, &["keep-erased-notes", "copy-skips-entry"]) {
+        return Historians::of(seed, plant)
+            .into_iter()
+            .map(|guest| Arc::new(guest) as Arc<dyn Guest>)
+            .collect();
+    }
+    let themes: [(Theme, u64, &[&str]); 3] = [
+        (Theme::Laptops, 11, &["answer-again"]),
+        (Theme::Passwords, 8, &["forget-passwords"]),
+        (Theme::Breach, 5, &["approve-own-task", "bulk-skips-user"]),
+    ];
+    if let Some((theme, ..)) = themes.into_iter().find(|(_, rest, bugs)| is_chosen(*rest, bugs)) {
+        let company = Company::of(seed, true, own).map(|company| Company { theme, ..company });
         return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Guest>).collect();
     }
     let needs_mail = plant.is_some_and(plant::needs_mail);
@@ -157,8 +173,9 @@ impl Guest for Company {
     fn run(&self, ports: Ports) -> BoxFuture<'static, ()> {
         // Open the sites before anything else, so that no request reaches those of the previous process.
         match self.sites.open(&ports) {
-            Some(postman) => Box::pin(postman.run()),
-            None => Box::pin(async {}),
+            (_, Some(tasks)) if self.theme == Theme::Breach => Box::pin(breach::work_off(tasks)),
+            (Some(postman), _) => Box::pin(postman.run()),
+            (None, _) => Box::pin(async {}),
         }
     }
 
@@ -182,6 +199,12 @@ impl Guest for Company {
                 let screens = travel::Screens::default();
                 let users = (0..active_users * 2).map(|_| people.clone().travel(&screens));
                 join(join_all(users), people.clone().keep_laptops(&screens)).await;
+            } else if is_set_up && people.theme == Theme::Breach {
+                if let Err(broken) = people.clone().respond_to_a_breach().await {
+                    people.stage.surroundings.watch.breaks(broken);
+                }
+            } else if is_set_up && people.theme == Theme::Passwords {
+                join_all((0..active_users).map(|_| people.clone().change_passwords())).await;
             } else if is_set_up {
                 let work = (0..active_users).map(|_| people.clone().work());
                 let others = join(people.clone().attack(), people.clone().upheaval());
@@ -207,6 +230,10 @@ impl Guest for Company {
             state: Arc::clone(state),
             threshold: self.threshold,
         };
+        if self.theme == Theme::Breach {
+            return invariant::bulk_exact::check(&evidence);
+        }
+        invariant::no_password_twice::check(&evidence)?;
         invariant::ended_runs::check(&evidence)?;
         invariant::nobody_elses_code::check(&evidence)?;
         invariant::code_in_its_run::check(&evidence)?;
@@ -305,6 +332,9 @@ impl People {
         if self.theme == Theme::Laptops {
             travel::add_to(&mut config)?;
         }
+        if self.theme == Theme::Passwords {
+            config.general.passwords.policies.push(realm::with_history());
+        }
         Some(config)
     }
 
@@ -325,6 +355,20 @@ impl People {
             if let Some(kept) = walk.kept.take().filter(|_| rng.gen_bool(0.3)) {
                 walk.replay(kept).await;
             }
+        }
+    }
+
+    /// Changes the passwords of two users again and again.
+    async fn change_passwords(self: Arc<Self>) {
+        let mut rng = self.stage.generator();
+        while self.is_on() {
+            sleep(PAUSE.mul_f64(rng.r#gen())).await;
+            let Some(person) = self.persons.all().into_iter().nth(rng.gen_range(0..2)) else { return };
+            let by_answers = if person.answers.is_empty() { "register" } else { "forgot-password" };
+            let task = if rng.r#gen() { by_answers } else { "change-password" };
+            Walk::new(&self, Browser::new(&self.stage, &self.sites), person, Manner::Honest)
+                .through(task, 7)
+                .await;
         }
     }
 

@@ -10,6 +10,8 @@ use passquorum_storage::planted as storage;
 pub enum Plant {
     /// The simulated domain controller accepts the mirror's writes without comparing the fence.
     MirrorWithoutFence,
+    /// A voter leaves out an entry when another node copies its history.
+    CopySkipsEntry,
     Storage(storage::Plant),
     Domain(domain::Plant),
     Raft(raft::Plant),
@@ -18,7 +20,7 @@ pub enum Plant {
 }
 
 impl Plant {
-    pub const ALL: [(&'static str, Self); 27] = [
+    pub const ALL: [(&'static str, Self); 32] = [
         ("ack-before-flush", Self::Storage(storage::Plant::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::Plant::SkipVoteFlush)),
@@ -34,6 +36,11 @@ impl Plant {
         ("reuse-recovery-code", Self::Domain(domain::Plant::ReuseRecoveryCode)),
         ("repeat-exchange", Self::Domain(domain::Plant::RepeatExchange)),
         ("answer-again", Self::Domain(domain::Plant::AnswerAgain)),
+        ("approve-own-task", Self::Domain(domain::Plant::ApproveOwnTask)),
+        ("bulk-skips-user", Self::Domain(domain::Plant::BulkSkipsUser)),
+        ("keep-erased-notes", Self::Domain(domain::Plant::KeepErasedNotes)),
+        ("copy-skips-entry", Self::CopySkipsEntry),
+        ("forget-passwords", Self::People(people::Plant::ForgetPasswords)),
         ("challenge-of-any-run", Self::People(people::Plant::ChallengeOfAnyRun)),
         ("count-after-check", Self::People(people::Plant::CountAfterCheck)),
         ("reset-by-name", Self::People(people::Plant::ResetByName)),
@@ -67,7 +74,7 @@ impl Plant {
             Some(Self::Storage(plant)) => storage = Some(plant),
             Some(Self::Domain(plant)) => domain = Some(plant),
             Some(Self::Raft(plant)) => raft = Some(plant),
-            Some(Self::MirrorWithoutFence | Self::People(_)) | None => {}
+            Some(Self::MirrorWithoutFence | Self::CopySkipsEntry | Self::People(_)) | None => {}
         }
         storage::set(storage);
         domain::set(domain);

@@ -52,13 +52,20 @@ pub(super) fn open(path: &Path, keys: &Keys) -> Result<Connection, Trouble> {
         // SQLite gives its other files the mode of this one.
         OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
     }
-    let mut connection = Connection::open(path)?;
+    prepare(Connection::open(path)?, &realm)
+}
+
+pub(super) fn in_memory(keys: &Keys) -> Result<Connection, Trouble> {
+    prepare(Connection::open_in_memory()?, &keys.realm_mark()?)
+}
+
+fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, Trouble> {
     connection.execute_batch(SETTINGS)?;
     match connection.query_row("PRAGMA user_version", [], |row| row.get(0))? {
         0 => {
             let change = connection.transaction()?;
             change.execute_batch(include_str!("schema.sql"))?;
-            change.execute("INSERT INTO store (realm) VALUES (?1)", [&realm])?;
+            change.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
             change.pragma_update(None, "user_version", FORMAT)?;
             change.commit()?;
             return Ok(connection);
@@ -66,7 +73,7 @@ pub(super) fn open(path: &Path, keys: &Keys) -> Result<Connection, Trouble> {
         FORMAT => {}
         other => return Err(Trouble::Other(other_format(other))),
     }
-    if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([&realm])? {
+    if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
         return Err(Trouble::Damaged("it belongs to another realm".to_owned()));
     }
     // The node may have ended between an erasure and its checkpoint.

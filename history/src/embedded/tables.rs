@@ -4,6 +4,7 @@ use super::file::{self, Trouble};
 use crate::keys::{Cipher, Keys};
 use crate::row::{DAY, FORKS, Head, Row, hex, millis, signed, unsigned};
 use crate::store::EXPIRED_AT_ONCE;
+use passquorum_domain::planted::{self, Plant};
 use passquorum_domain::ports::history::{CountedUser, Selection};
 use passquorum_domain::ports::history_care::{ChainFindingKind, Extent};
 use passquorum_domain::types::time::Timestamp;
@@ -17,7 +18,8 @@ const COLUMNS: &str = "place, seq, time, event, outcome, actor, actor_id, subjec
 pub(super) struct Tables<'a> {
     pub(super) connection: &'a Connection,
     pub(super) keys: &'a Keys,
-    pub(super) path: &'a Path,
+    /// None for a store in memory.
+    pub(super) path: Option<&'a Path>,
 }
 
 fn row(found: &rusqlite::Row<'_>, cipher: &Cipher<'_>) -> rusqlite::Result<Row> {
@@ -92,7 +94,8 @@ impl Tables<'_> {
             ];
             let added = self.execute(&insert, values)?;
             taken += added;
-            if let Some(subject) = row.erases().filter(|_| added > 0) {
+            if let Some(subject) = row.erases().filter(|_| added > 0 && !planted::on(Plant::KeepErasedNotes))
+            {
                 self.execute(
                     "UPDATE entries SET note = NULL WHERE subject = ?1 OR actor_id = ?1",
                     [subject],
@@ -107,9 +110,9 @@ impl Tables<'_> {
             [end, DAY],
         )?;
         change.commit()?;
-        if let Some(at) = erased_at {
+        if let Some((at, path)) = erased_at.zip(self.path) {
             file::checkpoint(self.connection)?;
-            file::remove_aside(self.path, at)?;
+            file::remove_aside(path, at)?;
         }
         Ok(taken)
     }

@@ -3,7 +3,7 @@
 //! stops the node.
 
 mod care;
-mod fill;
+pub mod fill;
 mod upkeep;
 
 use crate::host::data_dir::DataDir;
@@ -18,7 +18,6 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, peer};
 use passquorum_raft::{Cluster, HistorySource};
 use rustls::RootCertStore;
-use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::time::timeout;
@@ -32,12 +31,9 @@ pub(crate) struct NodeHistory {
     cluster: Arc<Cluster>,
     vault: Arc<dyn Vault>,
     clock: Arc<dyn Clock>,
-    data: DataDir,
     keys: Keys,
     embedded: Arc<Embedded>,
-    filler: tokio::sync::Mutex<Filler>,
-    /// The entries that came from voters.
-    copied: AtomicU64,
+    filler: Filler,
     /// The realm's database, with the settings that it was opened for.
     database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<Postgres>)>>,
     verifying: tokio::sync::Mutex<()>,
@@ -59,13 +55,15 @@ impl NodeHistory {
         cluster: Arc<Cluster>,
         vault: Arc<dyn Vault>,
         clock: Arc<dyn Clock>,
-        data: DataDir,
+        data: &DataDir,
     ) -> Arc<Self> {
         let keys = Keys::new(Arc::clone(&vault));
         let embedded = Arc::new(Embedded::at(data.history(), keys.clone()));
         cluster.share_history(Arc::new(Shared(Arc::clone(&embedded))));
-        let (filler, copied, database, verifying) = Default::default();
-        Arc::new(Self { cluster, vault, clock, data, keys, embedded, filler, copied, database, verifying })
+        let disk = Some(data.path().to_owned());
+        let filler = Filler::new(Arc::clone(&cluster), Arc::clone(&vault), Arc::clone(&embedded), disk);
+        let (database, verifying) = Default::default();
+        Arc::new(Self { cluster, vault, clock, keys, embedded, filler, database, verifying })
     }
 
     fn open(&self, database: &HistoryDatabase, shown: PersonalData) -> Result<Postgres> {
@@ -114,7 +112,7 @@ impl NodeHistory {
     async fn catch_up(&self) -> Result<()> {
         let filled = async {
             loop {
-                match self.fill().await? {
+                match self.filler.fill().await? {
                     Progress::More => {}
                     Progress::Done => return Ok(true),
                     Progress::Waiting => return Ok(false),
@@ -167,7 +165,7 @@ impl History for NodeHistory {
     }
 
     async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()> {
-        self.check_room()?;
+        self.filler.check_room()?;
         let Some(database) = self.database()? else { return self.embedded.keep_users(users).await };
         let kept = self.embedded.keep_users(users.clone()).await;
         database.keep_users(users).await.and(kept)

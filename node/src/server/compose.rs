@@ -392,7 +392,7 @@ impl Parts<'_> {
         };
         let controllers = self.controller_watch(Arc::clone(&directories));
         let (vault, clock) = (Arc::clone(self.keyring), Arc::clone(&self.env.clock));
-        let history = NodeHistory::new(Arc::clone(cluster), vault, clock, self.config.data.clone());
+        let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
         let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
         let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
         let messenger = self.messenger(&ports);

@@ -24,10 +24,7 @@ pub mod directory;
 #[doc(hidden)]
 pub mod fuzzing;
 pub mod mail;
-#[cfg(feature = "planted")]
 pub mod planted;
-#[cfg(not(feature = "planted"))]
-mod planted;
 pub mod policy;
 pub mod ports;
 pub mod projections;

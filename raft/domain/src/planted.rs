@@ -2,7 +2,6 @@
 //! at compile time.
 
 /// A deliberate bug.
-#[cfg_attr(not(feature = "planted"), allow(dead_code, unreachable_pub, reason = "in use with the feature"))]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Plant {
     /// A command takes effect at the time when it is applied, not at its own.
@@ -25,6 +24,12 @@ pub enum Plant {
     RepeatExchange,
     /// The realm forgets that it has answered a computer's challenge.
     AnswerAgain,
+    /// An administrator can approve their own bulk task.
+    ApproveOwnTask,
+    /// A step of a bulk task moves past one more user than it has changed in the directory.
+    BulkSkipsUser,
+    /// An erasure leaves the notes that a history store already has.
+    KeepErasedNotes,
 }
 
 #[cfg(feature = "planted")]
@@ -78,6 +83,6 @@ pub use place::{on, set};
 /// Whether a bug is planted: never.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub(crate) const fn on(_plant: Plant) -> bool {
+pub const fn on(_plant: Plant) -> bool {
     false
 }

@@ -138,7 +138,11 @@ impl Directory for SimulatedDirectory {
                 .map(|(guid, user)| user.record(this.reference(*guid), &domain.rules, now))
                 .filter(|_| listing.foreign_in.is_none())
                 .filter(|record| listing.below.as_ref().is_none_or(|below| record.dn.is_within(below)))
-                .map(ListedUser::from);
+                .map(|record| {
+                    let value = |name| Some((name, record.attribute(name)?.to_owned()));
+                    let searched = listing.searched_attributes().into_iter().filter_map(value).collect();
+                    ListedUser { searched, ..record.into() }
+                });
             Ok(listed.collect::<Vec<_>>())
         });
         Ok(Box::new(vec![users.await?].into_iter()))

@@ -5,23 +5,23 @@ use crate::time::SeededEntropy;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{Entropy, Vault as _, VaultError};
 use passquorum_domain::state::offline::OfflineKey;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{BulkTaskId, KeyedHash};
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_node::keys::keyring::{Keyring, WrapKey};
 use passquorum_offline::keys::SecretKey;
 use std::sync::Arc;
 
-pub(super) struct RealmKeys(Keyring);
+pub(crate) struct RealmKeys(Keyring);
 
 impl RealmKeys {
     /// Generates the key from a seed.
     #[must_use]
-    pub(super) fn new(seed: u64) -> Self {
+    pub(crate) fn new(seed: u64) -> Self {
         Self(Keyring::create(Arc::new(SeededEntropy::new(seed)), REALM))
     }
 
     /// The key ring of a node's process. It receives the realm key wrapped, as from the log.
-    pub(super) fn ring(&self, entropy: &Arc<dyn Entropy>) -> Result<Keyring, VaultError> {
+    pub(crate) fn ring(&self, entropy: &Arc<dyn Entropy>) -> Result<Keyring, VaultError> {
         let own = WrapKey::generate(entropy.as_ref());
         let wrap = self.0.wrap_for(&own.public())?;
         let ring = Keyring::empty(Arc::clone(entropy));
@@ -36,6 +36,12 @@ impl RealmKeys {
 
     pub(super) fn seal_offline_key(&self, key: &SecretKey) -> Result<Sealed, VaultError> {
         self.0.seal(Purpose::OfflineKey, &OfflineKey::context(key.public()), key.expose())
+    }
+
+    /// Seals the list of a bulk task, as the Admin site would.
+    pub(super) fn seal_users(&self, task: BulkTaskId, users: &[ObjectGuid]) -> Result<Sealed, VaultError> {
+        let list: Vec<u8> = users.iter().flat_map(|user| user.0).collect();
+        self.0.seal(Purpose::BulkUsers, task.0.as_bytes(), &list)
     }
 
     /// The key of a user's counters and tickets.

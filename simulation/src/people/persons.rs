@@ -140,6 +140,13 @@ impl Persons {
         }
     }
 
+    /// Adds a user who never visits the sites.
+    pub(super) fn hire(&self, account: &str, rng: &mut SmallRng) -> Result<ObjectGuid, NameError> {
+        let guid = self.controller.with(|domain| realm::add(domain, account, rng))?;
+        self.ever.lock().unwrap_or_else(PoisonError::into_inner).push(guid);
+        Ok(guid)
+    }
+
     /// Deletes a user and creates another one with the same name.
     pub(super) fn replace(&self, rng: &mut SmallRng) -> Result<(), NameError> {
         let mut people = self.lock();

@@ -34,13 +34,18 @@ pub enum Plant {
     ForgetEnds,
     /// The challenge for a passkey is the same in every run.
     ChallengeOfAnyRun,
+    /// The realm confirms that it remembers a password, and does not.
+    ForgetPasswords,
 }
 
 /// Whether a bug can only show in a realm that sends mail.
 pub(super) fn needs_mail(plant: crate::plant::Plant) -> bool {
     match plant {
         crate::plant::Plant::People(plant) => match plant {
-            Plant::CountAfterCheck | Plant::ResetByName | Plant::ChallengeOfAnyRun => false,
+            Plant::CountAfterCheck
+            | Plant::ResetByName
+            | Plant::ChallengeOfAnyRun
+            | Plant::ForgetPasswords => false,
             Plant::CodeOfAnyRun
             | Plant::AnyCode
             | Plant::LoseMail
@@ -103,6 +108,7 @@ impl Consensus for BuggyConsensus {
             }
             Action::ClaimMail { .. } if self.plant == Plant::SendUnclaimed => Ok(Ok(Effect::Done)),
             Action::EndSession { .. } if self.plant == Plant::ForgetEnds => Ok(Ok(Effect::Done)),
+            Action::RememberPasswords { .. } if self.plant == Plant::ForgetPasswords => Ok(Ok(Effect::Done)),
             Action::SpendMailCode { .. } if self.plant == Plant::AnyCode => {
                 match self.inner.propose(command).await {
                     Ok(Err(Rejection::TokenInvalid)) => Ok(Ok(Effect::Done)),

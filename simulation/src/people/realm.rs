@@ -8,6 +8,7 @@ use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig
 use passquorum_domain::directory::{DistinguishedName, NameError, ObjectGuid};
 use passquorum_domain::mail::{MailSecurity, MailServer, MailSettings, NotAnAddress, Notices};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope};
 use passquorum_domain::policy::password_rules::{LengthRule, PasswordRule};
 use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
@@ -19,6 +20,7 @@ use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, Workflow
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::translations::Translations;
+use passquorum_rules::rule::{HistoryRule, Rule};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, RngCore as _};
 use std::collections::BTreeMap;
@@ -83,6 +85,13 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
     };
     config.policies.insert(0, policy);
     Ok(config)
+}
+
+/// A password policy for all users that refuses their earlier passwords.
+pub(super) fn with_history() -> PasswordPolicy {
+    let (id, history) = (PolicyId(Uuid::from_u128(0xb1)), Rule::History(HistoryRule { remembered: 50 }));
+    let scope = vec![PasswordScope { connection: CONNECTION, ous: Vec::new(), groups: Vec::new() }];
+    PasswordPolicy { scope, ..PasswordPolicy::of_rules(id, "History", [history]) }
 }
 
 /// The mail settings.

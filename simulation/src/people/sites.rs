@@ -24,7 +24,7 @@ use passquorum_node::background::mail::Postman;
 use passquorum_node::keys::certifier::RealmCertifier;
 use passquorum_node::realm::admission::RealmAdmission;
 use passquorum_node::realm::bundles::RealmBundles;
-use passquorum_sites::{Hashing, Ports, SiteSettings};
+use passquorum_sites::{DailyTasks, Hashing, Ports, SiteSettings};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -77,16 +77,19 @@ impl Sites {
         self.routers.lock().unwrap_or_else(PoisonError::into_inner).get(&node).cloned()
     }
 
-    /// Opens the sites of a new process and returns its mail sender. Without the realm key there is neither.
-    pub(super) fn open(&self, ports: &node::Ports) -> Option<Postman> {
-        let (router, postman) = self.build(ports).ok().unzip();
+    /// Opens the sites of a new process, and returns its mail sender and its tasks. Without the realm key there is none of these.
+    pub(super) fn open(&self, ports: &node::Ports) -> (Option<Postman>, Option<DailyTasks>) {
+        let (sites, postman) = self.build(ports).ok().unzip();
+        let (leadership, reads) = (ports.cluster.leadership(), Arc::clone(&ports.cluster));
+        let tasks = sites.as_ref().map(|sites| sites.daily_tasks(leadership, reads));
+        let router = sites.map(|sites| sites.router());
         let mut routers = self.routers.lock().unwrap_or_else(PoisonError::into_inner);
         routers.remove(&ports.node);
         routers.extend(router.map(|router| (ports.node, router)));
-        postman.flatten()
+        (postman.flatten(), tasks)
     }
 
-    fn build(&self, ports: &node::Ports) -> Result<(Router, Option<Postman>), VaultError> {
+    fn build(&self, ports: &node::Ports) -> Result<(passquorum_sites::Sites, Option<Postman>), VaultError> {
         let keyring = Arc::new(self.keys.ring(&ports.entropy)?);
         let consensus: Arc<dyn Consensus> = Arc::new(Witness {
             inner: with_bug(Arc::clone(&ports.cluster) as _, self.plant),
@@ -150,6 +153,6 @@ impl Sites {
         settings.hashing = Hashing::InPlace;
         settings.answer_cost = HashCost::LEAST;
         settings.answer_grid = Duration::from_millis(20);
-        Ok((passquorum_sites::Sites::new(sites, settings).router(), postman))
+        Ok((passquorum_sites::Sites::new(sites, settings), postman))
     }
 }

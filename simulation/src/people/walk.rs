@@ -139,7 +139,11 @@ impl Walk {
     }
 
     fn choose_password(&mut self, form: &mut Form) -> Wish {
-        let new = realm::password(&mut self.browser.rng);
+        let (people, user) = (&self.people, self.person.guid);
+        let earlier =
+            people.sites.keys.subject(user).ok().and_then(|subject| people.ledger.remembered(user, subject));
+        let earlier = earlier.filter(|_| self.browser.rng.r#gen());
+        let new = earlier.unwrap_or_else(|| realm::password(&mut self.browser.rng));
         form.fill("new", &new);
         form.fill("confirm", &new);
         Wish::Password(new)

@@ -83,6 +83,7 @@ impl Consensus for Witness {
                 when_taken_again = Some((again(&command), Fact::PasscodeTakenAgain(*subject)));
             }
             Action::EndSession { subject: Some(subject), .. } => when_done = Some(Fact::Ended(*subject)),
+            Action::RememberPasswords { subject, .. } => when_done = Some(Fact::Remembered(*subject)),
             Action::ClaimMail { id, claim } => {
                 when_done = Some(Fact::Claimed(*id, command.at, claim.until));
             }

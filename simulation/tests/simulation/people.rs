@@ -63,6 +63,17 @@ fn a_second_answer_to_a_computers_challenge_is_caught() {
     are_caught(&[("answer-again", "answered-once", 0)]);
 }
 
+#[test]
+fn bugs_of_bulk_tasks_password_policies_and_history_stores_are_caught() {
+    are_caught(&[
+        ("approve-own-task", "bulk-exact", 0),
+        ("bulk-skips-user", "bulk-exact", 0),
+        ("forget-passwords", "no-password-twice", 0),
+        ("keep-erased-notes", "history-complete", 0),
+        ("copy-skips-entry", "history-complete", 0),
+    ]);
+}
+
 fn are_caught(plants: &[(&str, &str, u64)]) {
     for &(plant, property, first) in plants {
         let is_caught = |seed| run(seed, plant).broken.is_some_and(|(by, _)| by == property);

@@ -11,7 +11,6 @@ use passquorum_domain::ports::history_care::{
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_history::{Gaps, Postgres, Store, copy_entries, copy_users, verify};
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::time::Instant;
 
@@ -62,8 +61,7 @@ impl HistoryCare for NodeHistory {
                 problem: Some(why),
             }),
         };
-        let (retention_days, copied) =
-            (config.general.history.retention_days, self.copied.load(Ordering::Relaxed));
+        let (retention_days, copied) = (config.general.history.retention_days, self.filler.copied());
         Ok(HistoryStatus { retention_days, last_record, copied, embedded, database })
     }
 
@@ -102,7 +100,7 @@ impl HistoryCare for NodeHistory {
             return Ok(MoveStep { copied: 0, done: true });
         };
         if needs_all && present.is_none() {
-            self.check_reach().await.map_err(or_abandon)?;
+            self.filler.check_reach().await.map_err(or_abandon)?;
         }
         // A new password for the same database is a move too, and the old password may not work any more.
         let present = present.filter(|present| present.location() != target.label());

@@ -1,6 +1,6 @@
 //! Fills the embedded store: from the window of the state, and from a voter where the window does not reach back.
 
-use super::{NodeHistory, Result};
+use super::Result;
 use futures::future::join_all;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{Consensus as _, Vault};
@@ -8,12 +8,15 @@ use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::time::Span;
-use passquorum_history::{Head, Keys, Row, Store as _, peer};
+use passquorum_history::{Embedded, Head, Keys, Row, Store as _, peer};
+use passquorum_raft::Cluster;
 use passquorum_sites_engine::locale::audit_text;
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::Arc;
-use std::sync::atomic::Ordering;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
+use tokio::sync::Mutex;
 use tokio::time::Instant;
 
 const BATCH: usize = 1_000;
@@ -24,16 +27,26 @@ const SHORT_PATIENCE: Duration = Duration::from_secs(5);
 /// The history leaves this much of the disk to Raft.
 const RESERVE: u64 = 256 << 20;
 
-pub(super) enum Progress {
+pub enum Progress {
     Done,
     More,
     /// For a voter that does not answer.
     Waiting,
 }
 
+pub struct Filler {
+    cluster: Arc<Cluster>,
+    vault: Arc<dyn Vault>,
+    embedded: Arc<Embedded>,
+    /// A folder on the disk of the store. None for a store in memory.
+    disk: Option<PathBuf>,
+    copying: Mutex<Copying>,
+    copied: AtomicU64,
+}
+
 /// The state of a copy from a voter.
 #[derive(Default)]
-pub(super) struct Filler {
+struct Copying {
     source: Option<NodeId>,
     waiting_since: Option<Instant>,
 }
@@ -93,10 +106,28 @@ fn rows(state: &State, after: u64, vault: &dyn Vault, keys: &Keys) -> Result<Vec
     state.audit_after(after).take(BATCH).map(row).collect()
 }
 
-impl NodeHistory {
+impl Filler {
+    #[must_use]
+    pub fn new(
+        cluster: Arc<Cluster>,
+        vault: Arc<dyn Vault>,
+        embedded: Arc<Embedded>,
+        disk: Option<PathBuf>,
+    ) -> Self {
+        Self { cluster, vault, embedded, disk, copying: Mutex::default(), copied: AtomicU64::default() }
+    }
+
+    /// The entries that came from voters.
+    pub(super) fn copied(&self) -> u64 {
+        self.copied.load(Ordering::Relaxed)
+    }
+
     /// Stores one batch.
-    pub(super) async fn fill(&self) -> Result<Progress> {
-        let mut filler = self.filler.lock().await;
+    ///
+    /// # Errors
+    /// The store cannot be used, or its disk is nearly full.
+    pub async fn fill(&self) -> Result<Progress> {
+        let mut copying = self.copying.lock().await;
         let (head, state) = (self.embedded.head().await?, self.cluster.local());
         let Some(first) = state.audit().next().map(|record| record.seq) else { return Ok(Progress::Done) };
         let after = match next(&state, head.as_ref()) {
@@ -104,28 +135,27 @@ impl NodeHistory {
             Next::After(seq) => seq,
             Next::Gap => {
                 self.check_room()?;
-                match self.copy(&mut filler, head.as_ref(), first).await? {
+                match self.copy(&mut copying, head.as_ref(), first).await? {
                     Progress::Done => head.as_ref().map_or(0, |head| head.seq),
                     progress => return Ok(progress),
                 }
             }
         };
         self.check_room()?;
-        *filler = Filler::default();
-        let (vault, keys) = (Arc::clone(&self.vault), self.keys.clone());
-        let rows = tokio::task::spawn_blocking(move || rows(&state, after, &*vault, &keys)).await;
-        let rows = rows.map_err(|error| HistoryError(error.to_string()))??;
-        let is_full = rows.len() == BATCH;
-        let taken = self.embedded.append(head, rows).await?;
-        Ok(if is_full && taken > 0 { Progress::More } else { Progress::Done })
+        *copying = Copying::default();
+        let vault = Arc::clone(&self.vault);
+        let (made, taken) =
+            self.embedded.append_made(head, move |keys| rows(&state, after, &*vault, keys)).await?;
+        Ok(if made == BATCH && taken > 0 { Progress::More } else { Progress::Done })
     }
 
     pub(super) fn check_room(&self) -> Result<()> {
-        match rustix::fs::statvfs(self.data.path()) {
+        let Some(folder) = &self.disk else { return Ok(()) };
+        match rustix::fs::statvfs(folder) {
             Ok(disk) if disk.f_bavail.saturating_mul(disk.f_frsize) < RESERVE => Err(HistoryError(format!(
                 "less than {} MiB are free in {}; the history pauses until there is room",
                 RESERVE >> 20,
-                self.data.path().display()
+                folder.display()
             ))),
             _ => Ok(()),
         }
@@ -151,8 +181,8 @@ impl NodeHistory {
 
     /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
     /// `first` is the first record of the window.
-    async fn copy(&self, filler: &mut Filler, head: Option<&Head>, first: u64) -> Result<Progress> {
-        if let Some(source) = filler.source
+    async fn copy(&self, copying: &mut Copying, head: Option<&Head>, first: u64) -> Result<Progress> {
+        if let Some(source) = copying.source
             && let Some(rows) = self.entries_of(source, head).await
             && rows.first().is_some_and(|row| row.follows(head))
         {
@@ -171,7 +201,7 @@ impl NodeHistory {
         let is_whole = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
         if !is_whole
             && !have_all_answered
-            && filler.waiting_since.get_or_insert_with(Instant::now).elapsed() < patience
+            && copying.waiting_since.get_or_insert_with(Instant::now).elapsed() < patience
         {
             return Ok(Progress::Waiting);
         }
@@ -186,7 +216,7 @@ impl NodeHistory {
         };
         tracing::info!(%voter, "copying the history from a voter");
         self.copy_users(voter).await?;
-        filler.source = Some(voter);
+        copying.source = Some(voter);
         self.take(head, rows).await
     }
 

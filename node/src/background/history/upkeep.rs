@@ -65,7 +65,7 @@ impl NodeHistory {
     async fn embedded_round(&self, rounds: &mut Rounds) -> Result<()> {
         // This also runs without new records: a reader may have found the file damaged.
         let filled = loop {
-            match self.fill().await {
+            match self.filler.fill().await {
                 Ok(Progress::More) => {}
                 ended => break ended.map(drop),
             }
