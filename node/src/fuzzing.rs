@@ -3,6 +3,8 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
+pub mod documents;
+
 use crate::background::backup::Backup;
 use crate::background::mail;
 use crate::cli::commands;
