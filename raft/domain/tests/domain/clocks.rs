@@ -7,7 +7,7 @@ use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::{CellKey, State};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::ids::RequestId;
+use passquorum_domain::types::ids::{NodeId, RequestId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
 use std::collections::BTreeMap;
@@ -29,6 +29,31 @@ fn write(number: u128, at: u64) -> Command {
     let action = Action::PutLabel { key, value: Blob::from(&b""[..]), condition: LabelCondition::Always };
     let request = RequestId::internal(Timestamp(at), Uuid::from_u128(number));
     Command { request, ..command(0, at, action) }
+}
+
+#[test]
+fn a_sweep_forgets_a_burst_of_requests_once_every_node_does_so() {
+    for (level, is_forgotten) in [(6, false), (7, true)] {
+        let mut state = realm();
+        while state.level().number() < level {
+            let raise =
+                Action::RaiseLevel { from: state.level(), to: state.level().next(), asked: vec![NodeId(1)] };
+            state
+                .apply(Command { action: raise, ..write(state.level().number().into(), START) })
+                .outcome
+                .unwrap();
+        }
+        let burst: Vec<_> = (100..1_200).map(|number| write(number, START + 1_000)).collect();
+        let young = write(2_000, START + MINUTE);
+        burst.iter().chain([&young]).for_each(|command| drop(state.apply(command.clone())));
+        assert!(!state.sweep_is_due(Timestamp(START + MINUTE)));
+        let later = START + 2 * MINUTE + 2_000;
+        assert_eq!(state.sweep_is_due(Timestamp(later)), is_forgotten);
+        state.apply(Command { action: Action::Sweep, ..write(3_000, later) }).outcome.unwrap();
+        let last = burst.last().unwrap();
+        assert_eq!(state.apply(last.clone()).outcome == Err(Rejection::TooOld), is_forgotten);
+        assert!(state.answered(young.request).is_some() && !state.sweep_is_due(Timestamp(later)));
+    }
 }
 
 #[test]

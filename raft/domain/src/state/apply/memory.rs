@@ -12,6 +12,7 @@ use super::Change;
 use crate::planted::{self, Plant};
 use crate::state::outcome::{Outcome, Rejection};
 use crate::state::{CellKey, Remembered, State};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::RequestId;
 use crate::types::time::{Span, Timestamp};
 use uuid::Uuid;
@@ -24,6 +25,10 @@ const KEEP_CLIENT: Span = Span::hours(24);
 const SET_BACK: Span = Span::minutes(5);
 /// The maximum number of old requests that each new one evicts, so that a command stays cheap.
 const FORGET_AT_ONCE: usize = 2;
+/// The same for a sweep. After a burst of writes no further commands may come to evict them.
+const FORGET_IN_SWEEP: usize = 50_000;
+/// Up to this many internal requests are not worth a sweep.
+const FEW: usize = 1_000;
 
 /// How long a request is remembered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,26 +54,33 @@ impl Memory {
 }
 
 impl State {
-    /// The oldest expired requests of one kind. Examines at most [`FORGET_AT_ONCE`], so a command's cost does not
+    /// The oldest expired requests of one kind. Examines at most `most`, so a command's cost does not
     /// depend on how many are remembered.
     ///
     /// Internal request ids begin with their time, so the oldest sort first. A request whose id has another time is
     /// evicted late, or delays the others until it expires.
-    fn overdue(&self, memory: Memory) -> Vec<(Timestamp, RequestId)> {
-        let past = |at: &Timestamp| self.totals.latest.since(*at) > memory.span();
+    fn overdue(&self, memory: Memory, now: Timestamp, most: usize) -> Vec<(Timestamp, RequestId)> {
+        let past = |at: &Timestamp| now.since(*at) > memory.span();
         match memory {
             Memory::Internal => self
                 .requests
                 .range(RequestId::Internal(Uuid::nil())..RequestId::Client(Uuid::nil()))
                 .map(|(request, remembered)| (remembered.at, *request))
-                .take(FORGET_AT_ONCE)
+                .take(most)
                 .take_while(|(at, _)| past(at))
                 .collect(),
             Memory::Client => {
-                let first = self.client_requests.iter().take(FORGET_AT_ONCE);
+                let first = self.client_requests.iter().take(most);
                 first.take_while(|(at, _)| past(at)).copied().collect()
             }
         }
+    }
+
+    /// Whether a sweep at this time would evict requests. The release before does not, so no node may until the upgrade is finished.
+    pub(super) fn has_needless_requests(&self, at: Timestamp) -> bool {
+        self.level >= FeatureLevel::SEVENTH
+            && self.requests.len().saturating_sub(self.client_requests.len()) > FEW
+            && !self.overdue(Memory::Internal, at, 1).is_empty()
     }
 
     /// Continues from a command's time if clocks were set back before it. Returns the cells that this
@@ -123,22 +135,28 @@ impl Change<'_> {
         self.state.totals.latest = self.state.totals.latest.max(at);
         self.state.keep_request(request, Remembered { at, outcome: outcome.clone() });
         self.touch(CellKey::Request(request));
-        self.forget_old_requests();
+        for memory in [Memory::Internal, Memory::Client] {
+            self.forget(memory, self.state.totals.latest, FORGET_AT_ONCE);
+        }
     }
 
-    fn forget_old_requests(&mut self) {
-        for memory in [Memory::Internal, Memory::Client] {
-            for (at, request) in self.state.overdue(memory) {
-                self.state.requests.remove(&request);
-                match memory {
-                    Memory::Internal => {
-                        let horizon = &mut self.state.totals.forgotten_before;
-                        *horizon = (*horizon).max(Timestamp(at.0.saturating_add(1)));
-                    }
-                    Memory::Client => drop(self.state.client_requests.remove(&(at, request))),
+    pub(super) fn sweep_requests(&mut self) {
+        if self.state.has_needless_requests(self.at) {
+            self.forget(Memory::Internal, self.at, FORGET_IN_SWEEP);
+        }
+    }
+
+    fn forget(&mut self, memory: Memory, now: Timestamp, most: usize) {
+        for (at, request) in self.state.overdue(memory, now, most) {
+            self.state.requests.remove(&request);
+            match memory {
+                Memory::Internal => {
+                    let horizon = &mut self.state.totals.forgotten_before;
+                    *horizon = (*horizon).max(Timestamp(at.0.saturating_add(1)));
                 }
-                self.touch(CellKey::Request(request));
+                Memory::Client => drop(self.state.client_requests.remove(&(at, request))),
             }
+            self.touch(CellKey::Request(request));
         }
     }
 }

@@ -33,6 +33,7 @@ impl State {
             || self.offline.responses.values().any(|kept| at >= kept.until)
             || self.bulk_tasks.values().any(|task| task.is_past(at))
             || self.has_needless_passwords()
+            || self.has_needless_requests(at)
             || self.outbox.values().any(|mail| mail.is_overdue(at) || mail.is_past(at))
     }
 }
@@ -132,6 +133,7 @@ impl Change<'_> {
         if self.state.keys.as_ref().is_some_and(|keys| keys.is_overdue(at)) {
             self.use_next_key();
         }
+        self.sweep_requests();
         self.forget_passcodes();
         self.forget_mail_codes();
         self.forget_sessions();
