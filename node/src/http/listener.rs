@@ -9,6 +9,7 @@ use crate::http::connection;
 use crate::http::connection_limiter::ConnectionLimiter;
 use axum::Router;
 use passquorum_sites::PeerAddress;
+use socket2::SockRef;
 use std::io;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -17,6 +18,8 @@ use tokio::net::{TcpListener, TcpStream, lookup_host};
 use tokio_rustls::TlsAcceptor;
 
 const HANDSHAKE_TIME: Duration = Duration::from_secs(10);
+/// How many new connections the kernel holds. Beyond the library's 128, a rush of visitors would lose packets and wait a second.
+const BACKLOG: i32 = 4096;
 
 #[derive(Debug, thiserror::Error)]
 pub enum ListenError {
@@ -25,8 +28,12 @@ pub enum ListenError {
 }
 
 pub async fn bind(address: &str) -> Result<TcpListener, ListenError> {
-    let bound = TcpListener::bind(address).await;
-    bound.map_err(|source| ListenError::Bind { address: address.to_owned(), source })
+    let bound = async {
+        let listener = TcpListener::bind(address).await?;
+        SockRef::from(&listener).listen(BACKLOG)?;
+        Ok(listener)
+    };
+    bound.await.map_err(|source| ListenError::Bind { address: address.to_owned(), source })
 }
 
 /// Logs a warning if a configured name resolves to loopback, where other hosts cannot connect. On many hosts
