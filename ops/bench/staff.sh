@@ -61,18 +61,27 @@ search() { # what, typed, filter of the peer
   echo "| $1 | $(grep -c 'href="/helpdesk/user/' "$page") | $(spread <"$work/ours") | $(spread <"$work/peer") |"
 }
 beginning() { echo "(|(givenName=$1*)(sn=$1*)(displayName=$1*)(sAMAccountName=$1*)(mail=$1*))"; }
+echo "the first search after a start: $(visit /helpdesk/find name=ali) ms"
+begin=$SECONDS before=$(awk '/^RssAnon/ {print $2}' /proc/$node_pid/status)
+until visit /helpdesk/find name=ali >/dev/null && grep -q 'new and renamed' "$page"; do
+  ((SECONDS - begin < 600)) || { echo 'the node has no address book after ten minutes' >&2; exit 1; }
+  sleep 10
+done
+echo "address book: after at most $((SECONDS - begin)) s, $((($(awk '/^RssAnon/ {print $2}' /proc/$node_pid/status) - before) / 1024)) MB"
 echo '| typed | users listed | ours, ms | ldapsearch, ms |'
 search 'a logon name' crowd777 '(sAMAccountName=crowd777)'
 search 'the beginning of a name' 'ali' "$(beginning ali)"
 search 'the beginning of all names' 'cro' "$(beginning cro)"
 search 'a part inside a name' 'wd7777' '(|(displayName=*wd7777*)(sAMAccountName=*wd7777*))'
+search 'what no user has' 'qqq' '(|(displayName=*qqq*)(sAMAccountName=*qqq*))'
 
 sign_in admin ada
 visit /admin/breach >/dev/null
 task=("users=$(seq -f 'crowd%g' 1 500)" force_change=on lock=lock 'lock_for=1 day' reason=Benchmark)
 echo "dry run for 500 names: $(visit /admin/breach "${task[@]}") ms"
-id=$(field task) begin=$SECONDS
-visit /admin/breach "${task[@]}" "task=$id" "seen=$(field seen)" do=start >/dev/null
+begin=$SECONDS
+visit /admin/breach "${task[@]}" "task=$(field task)" "seen=$(field seen)" do=start >/dev/null
+id=$(grep -o '/admin/breach/[0-9a-f-]\{36\}' "$page" | head -1 | sed 's|.*/||')
 until visit "/admin/breach/$id/progress" >/dev/null && grep -q '500 of 500' "$page"; do
   ((SECONDS - begin < 600)) || { echo 'the task has not ended after ten minutes' >&2; exit 1; }
   sleep 0.5

@@ -25,6 +25,8 @@ struct Run {
     target: Target,
     kind: Kind,
     length: Length,
+    /// The least time between two requests of a client.
+    pace: Option<Duration>,
     begin: Instant,
     sent: AtomicU64,
 }
@@ -34,7 +36,7 @@ pub(crate) async fn run(
     target: Target,
     kind: Kind,
     clients: usize,
-    length: Length,
+    (length, pace): (Length, Option<Duration>),
     servers: &[u32],
 ) -> Result<(), Failure> {
     let mut connections = Vec::new();
@@ -46,7 +48,7 @@ pub(crate) async fn run(
     let own = [std::process::id()];
     let (servers_before, own_before) = (cpu::of(servers)?, cpu::of(&own)?);
     let begin = Instant::now();
-    let run = Arc::new(Run { target, kind, length, begin, sent: AtomicU64::new(0) });
+    let run = Arc::new(Run { target, kind, length, pace, begin, sent: AtomicU64::new(0) });
     let tasks: Vec<_> = connections
         .into_iter()
         .enumerate()
@@ -84,6 +86,7 @@ async fn one(
     mut connection: Connection,
 ) -> Result<(Vec<Duration>, u64), Failure> {
     let (mut latencies, mut errors) = (Vec::new(), 0);
+    let mut turns = run.pace.map(tokio::time::interval);
     while run.goes_on() {
         let request = match run.kind {
             Kind::Writes => run.target.write(client, latencies.len() as u64),
@@ -96,6 +99,9 @@ async fn one(
                 errors += 1;
                 connection = run.target.connect(client).await?;
             }
+        }
+        if let Some(turns) = &mut turns {
+            turns.tick().await;
         }
     }
     Ok((latencies, errors))

@@ -19,17 +19,21 @@ mod ldaps;
 mod load;
 mod options;
 mod resets;
+mod rush;
 mod target;
 mod visitor;
 
 use crowd::Fate;
 use load::{Kind, Length};
 use options::Options;
+use std::time::Duration;
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 
-const USAGE: &str = "use: bench writes|reads|failover --system passquorum|etcd --endpoints URL,… --ca FILE
-  writes|reads: --clients N (--seconds S | --requests N) [--pids PID,…]
+const USAGE: &str =
+    "use: bench writes|reads|failover|rush --system passquorum|etcd --endpoints URL,… --ca FILE
+  writes|reads: --clients N (--seconds S | --requests N) [--every-ms N] [--pids PID,…]
+  rush:         --clients N --path PATH [--pids PID,…]
   failover:     --kill PID
   passquorum:   --token TOKEN
 or: bench register|resets|visits --site URL --ca FILE
@@ -50,7 +54,13 @@ fn main() -> Result<(), Failure> {
             };
             let kind = if verb == "reads" { Kind::Reads } else { Kind::Writes };
             let clients = options.number("--clients")?;
-            runtime.block_on(load::run(options.target()?, kind, clients, length, &options.pids()?))
+            let pace =
+                options.get("--every-ms").map(|ms| ms.parse().map(Duration::from_millis)).transpose()?;
+            runtime.block_on(load::run(options.target()?, kind, clients, (length, pace), &options.pids()?))
+        }
+        "rush" => {
+            let (path, visitors) = (options.required("--path")?, options.number("--clients")?);
+            runtime.block_on(rush::run(options.target()?, &path, visitors, &options.pids()?))
         }
         "failover" => {
             runtime.block_on(failover::run(options.target()?, options.required("--kill")?.parse()?))

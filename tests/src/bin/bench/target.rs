@@ -55,6 +55,17 @@ impl Target {
         })
     }
 
+    pub(crate) fn without_resumption(self) -> Self {
+        let mut tls = rustls::ClientConfig::clone(&self.tls);
+        tls.resumption = rustls::client::Resumption::disabled();
+        Self { tls: Arc::new(tls), ..self }
+    }
+
+    /// An anonymous visitor's request for a page.
+    pub(crate) fn page(&self, path: &str) -> Vec<u8> {
+        Self { authorization: String::new(), ..self.clone() }.request("GET", path, b"")
+    }
+
     /// How many endpoints there are.
     pub(crate) fn endpoints(&self) -> usize {
         self.endpoints.len()
