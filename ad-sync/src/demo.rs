@@ -352,6 +352,9 @@ impl Directory for DemoDirectory {
                 created: None,
                 password_expires: None,
                 password_set: None,
+                searched: (listing.searched_attributes().into_iter())
+                    .filter_map(|name| Some((name, user.value(name)?.to_owned())))
+                    .collect(),
             };
             Ok(domain.users.iter().filter(is_meant).map(listed).collect::<Vec<_>>())
         });

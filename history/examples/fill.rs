@@ -88,7 +88,7 @@ async fn reports(store: &dyn Store) -> Result<()> {
     let config = RealmConfig::empty();
     let make = async |kind, days, rows| -> Result<Table> {
         let query = Query::around(kind, Calendar::of(&config).day(END), days);
-        Ok(passquorum_reports::report(&Reader(store), &config, &query, rows).await?)
+        Ok(passquorum_reports::report((&Reader(store), &|_| Vec::new()), &config, &query, rows).await?)
     };
     let rows = |table: &Table| table.rows.len() as u64;
     for (kind, days) in [

@@ -23,16 +23,20 @@ pub use xlsx::XlsxError;
 
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{History, HistoryError};
+use passquorum_domain::types::ids::KeyedHash;
 use roster::Roster;
+
+/// Returns the keys under which the sign-ins of a user at the staff's sites are counted.
+pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
 
 /// Makes some rows of a report.
 pub async fn report(
-    history: &dyn History,
+    (history, sign_in_keys): (&dyn History, SignInKeys<'_>),
     config: &RealmConfig,
     query: &Query,
     rows: Rows,
 ) -> Result<Table, HistoryError> {
-    let roster = Roster::new(config, query, history.users().await?);
+    let roster = Roster::new(config, query, history.users().await?, sign_in_keys);
     let mut table = Table::new(query.kind, rows, Calendar::of(config), roster.counted());
     table.missed = roster.missed();
     match query.kind {

@@ -1,5 +1,6 @@
 //! The census as one report sees it: the users that its query selects, and their names as the realm lets pages show them.
 
+use crate::SignInKeys;
 use crate::calendar::Calendar;
 use crate::query::Query;
 use crate::table::Cell;
@@ -8,6 +9,7 @@ use passquorum_domain::ports::history::{CountedUser, Entry, Selection};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, HashMap};
+use std::sync::OnceLock;
 
 pub(crate) struct Roster<'a> {
     pub(crate) config: &'a RealmConfig,
@@ -16,6 +18,9 @@ pub(crate) struct Roster<'a> {
     users: HashMap<KeyedHash, (CountedUser, bool)>,
     /// The latest census of each domain. A user whom it did not find has left.
     counted: BTreeMap<ConnectionId, Timestamp>,
+    sign_in_keys: SignInKeys<'a>,
+    /// The user of each such key. Only a report that meets an unknown key pays for this.
+    signing_in: OnceLock<HashMap<KeyedHash, KeyedHash>>,
 }
 
 /// A census visits only the domains that a policy names.
@@ -24,7 +29,12 @@ fn is_served(config: &RealmConfig, connection: ConnectionId) -> bool {
 }
 
 impl<'a> Roster<'a> {
-    pub(crate) fn new(config: &'a RealmConfig, query: &'a Query, users: Vec<CountedUser>) -> Self {
+    pub(crate) fn new(
+        config: &'a RealmConfig,
+        query: &'a Query,
+        users: Vec<CountedUser>,
+        sign_in_keys: SignInKeys<'a>,
+    ) -> Self {
         let mut counted = BTreeMap::new();
         for user in users.iter().filter(|user| is_served(config, user.connection)) {
             let latest = counted.entry(user.connection).or_insert(user.seen);
@@ -37,7 +47,14 @@ impl<'a> Roster<'a> {
                 && query.unit.as_ref().is_none_or(is_in);
             (user.subject, (user, is_selected))
         };
-        Self { config, query, users: users.into_iter().map(selected).collect(), counted }
+        Self {
+            config,
+            query,
+            users: users.into_iter().map(selected).collect(),
+            counted,
+            sign_in_keys,
+            signing_in: OnceLock::new(),
+        }
     }
 
     pub(crate) fn counted(&self) -> Vec<(String, Timestamp)> {
@@ -86,10 +103,16 @@ impl<'a> Roster<'a> {
     }
 
     pub(crate) fn name(&self, subject: KeyedHash) -> Cell {
-        match self.users.get(&subject) {
-            Some((user, _)) => Cell::text(self.config.general.personal_data.account(&user.name)),
-            None => Cell::Text(format!("Unknown user {subject}")),
-        }
+        let name =
+            |subject| Some(self.config.general.personal_data.account(&self.users.get(subject)?.0.name));
+        let of_staff = || {
+            let keys =
+                |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
+            let users = self.signing_in.get_or_init(|| self.users.keys().flat_map(keys).collect());
+            Some(Cell::Text(format!("{} (sign-in of staff)", name(users.get(&subject)?)?)))
+        };
+        let known = name(&subject).map(Cell::text).or_else(of_staff);
+        known.unwrap_or_else(|| Cell::Text(format!("Unknown user {subject}")))
     }
 
     pub(crate) fn policy(&self, subject: KeyedHash) -> Cell {

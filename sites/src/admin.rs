@@ -117,6 +117,7 @@ pub const ROUTES: &[Route] = &[
     Route::open(Method::GET, "/admin/sign-in/kerberos", || routing::get(staff::kerberos::sign_in)),
     Route::open(Method::GET, SETUP, || routing::get(setup::show)),
     Route::open(Method::POST, SETUP, || routing::post(setup::submit)),
+    Route::open(Method::POST, "/admin/setup/lookup", || routing::post(setup::suggest)),
     Route::get(setup::finish::PATH, || routing::get(setup::finish::show)).takes(Permission::Administer),
     Route::post(setup::finish::PATH, || routing::post(setup::finish::check)).takes(Permission::Administer),
     Route::post("/admin/sign-out", || {
@@ -259,16 +260,15 @@ pub const ROUTES: &[Route] = &[
         .fresh(),
     Route::get("/admin/tasks", || routing::get(tasks::page)).takes(Permission::SeeSettings),
     Route::post("/admin/tasks/run", || routing::post(tasks::run)).takes(Permission::Administer).fresh(),
-    Route::get(breach::PART, || routing::get(breach::show)).takes(Permission::Administer).fresh(),
-    Route::post(breach::PART, || routing::post(breach::submit)).takes(Permission::Administer).fresh(),
-    Route::get("/admin/breach/{id}", || routing::get(breach::task::show)).takes(Permission::Administer),
+    Route::get(breach::PART, || routing::get(breach::show)).takes(Permission::Respond).fresh(),
+    Route::post(breach::PART, || routing::post(breach::submit)).takes(Permission::Respond).fresh(),
+    Route::get("/admin/breach/{id}", || routing::get(breach::task::show)).takes(Permission::Respond),
     Route::get("/admin/breach/{id}/progress", || routing::get(breach::task::progress))
-        .takes(Permission::Administer),
+        .takes(Permission::Respond),
     Route::post("/admin/breach/{id}/approve", || routing::post(breach::task::approve))
         .takes(Permission::Administer)
         .fresh(),
-    Route::post("/admin/breach/{id}/stop", || routing::post(breach::task::stop))
-        .takes(Permission::Administer),
+    Route::post("/admin/breach/{id}/stop", || routing::post(breach::task::stop)).takes(Permission::Respond),
     Route::get("/admin/history", || routing::get(history::list)).takes(Permission::SeeHistory),
     Route::get("/admin/history/{id}", || routing::get(history::show)).takes(Permission::SeeHistory),
     Route::post("/admin/history/{id}/rollback", || routing::post(history::roll_back))
@@ -281,7 +281,7 @@ pub const ROUTES: &[Route] = &[
         .takes(Permission::TakeBack)
         .fresh(),
     Route::get("/admin/manual", || routing::get(manual::page)).takes(Permission::Enter),
-    Route::post("/admin/lookup", || routing::post(lookup::suggest)).takes(Permission::Administer),
+    Route::post("/admin/lookup", || routing::post(lookup::suggest)).takes(Permission::LookUp),
     Route::post("/admin/policies/{id}/lookup", || routing::post(lookup::suggest))
         .takes(Permission::EditPolicy),
     Route::get("/admin/search", || routing::get(search::page)).takes(Permission::SeePolicies),

@@ -84,6 +84,13 @@ function guard(forms) {
   });
 }
 
+// Saves a click: a picture that was chosen goes straight to the check of the changes. The hint says so beforehand.
+function sendOnChoice(chooser) {
+  document.getElementById(`${chooser.id}-hint`)?.append(" When you have chosen a file, the page shows your changes for a check.");
+  chooser.addEventListener("change", () => chooser.files.length > 0 && chooser.form.requestSubmit());
+}
+
+document.querySelectorAll("form[data-edit] input[type=file][accept^='image/']").forEach(sendOnChoice);
 const sections = [...document.querySelectorAll("[data-tab]")];
 if (new Set(sections.map((section) => section.dataset.tab)).size > 1) addTabs(sections);
 document.querySelectorAll("[data-lookup]").forEach(addLookup);

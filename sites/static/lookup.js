@@ -5,7 +5,8 @@ const PAUSE = 200;
 
 // Where this administrator may ask. Administrators of a policy ask within it, and only for groups.
 function address(kind) {
-  if (document.querySelector("[data-administers]")) return "/admin/lookup";
+  const everywhere = document.querySelector("[data-lookup-at]");
+  if (everywhere) return everywhere.dataset.lookupAt;
   const policy = /^\/admin\/policies\/[0-9a-f-]{36}/.exec(location.pathname);
   return policy && kind === "group" ? `${policy[0]}/lookup` : null;
 }

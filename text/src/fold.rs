@@ -29,6 +29,12 @@ pub fn folded(text: &str) -> String {
     folded
 }
 
+/// [`folded`], and without accents, as Active Directory compares names.
+#[must_use]
+pub fn unaccented(text: &str) -> String {
+    folded(text).nfd().filter(|character| !('\u{300}'..='\u{36f}').contains(character)).nfc().collect()
+}
+
 /// Whether two texts count as equal.
 #[must_use]
 pub fn same(one: &str, other: &str) -> bool {

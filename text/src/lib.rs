@@ -18,6 +18,6 @@ mod lookalike;
 
 pub use certificates::{Certificates, NoCertificate, authorities, holds_key, plain_pem};
 pub use decode::{Decoded, Encoding, NotText, decode};
-pub use fold::{folded, same};
+pub use fold::{folded, same, unaccented};
 pub use lines::{Line, LineError, Lines, raw_line};
 pub use lookalike::with_lookalike;

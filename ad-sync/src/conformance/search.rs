@@ -2,6 +2,7 @@
 
 use super::{Suite, Violation, same, seen};
 use passquorum_domain::directory::PersonQuery;
+use passquorum_domain::ports::Listing;
 
 impl Suite<'_> {
     pub(super) async fn searches(&self) -> Result<(), Violation> {
@@ -16,6 +17,18 @@ impl Suite<'_> {
         let unmatched = format!("{start} nobody-has-this");
         for text in [&unmatched, "al*", "al*ce", "*)(mail=*", "al\\69ce"] {
             same(rule, &self.found(rule, text, 9).await?, &[Vec::new(), Vec::new()])?;
+        }
+
+        let rule = "a list has the searched values on request only";
+        for (searched, expected) in [(true, Some(known.mail.clone())), (false, None)] {
+            let mut pages =
+                seen(rule, self.directory.list(&Listing { searched, ..Listing::default() }).await)?;
+            let mut mails = Vec::new();
+            while let Some(page) = seen(rule, pages.next().await)? {
+                let own = page.into_iter().filter(|listed| listed.account == known.account);
+                mails.extend(own.map(|listed| listed.searched.get("mail").cloned()));
+            }
+            same(rule, &mails, &vec![expected])?;
         }
 
         let rule = "an operator's search keeps to the limit";

@@ -10,6 +10,7 @@ use crate::users::{find, scope};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRef};
 use passquorum_domain::ports::{DirectoryReason, HavingProfile, Listing};
 use passquorum_domain::types::ids::ConnectionId;
+use std::collections::BTreeSet;
 
 /// The most pages without a user in one list. Missing rights can make some pages empty; a broken controller could send
 /// them endlessly.
@@ -25,6 +26,7 @@ pub(crate) struct List {
     empty: u32,
     /// Whether to read when each password was set and expires.
     expiry: bool,
+    searched: Vec<&'static str>,
 }
 
 /// When a password expires under the present rules of the domain or of the PSO (MS-ADTS 3.1.1.4.5.38). The controller
@@ -73,7 +75,8 @@ impl List {
             None => base.clone(),
         };
         let filter = filter::users_that(&conditions);
-        Ok(Self { connection: connection.clone(), base, filter, place, empty: 0, expiry: listing.expiry })
+        let (expiry, searched) = (listing.expiry, listing.searched_attributes());
+        Ok(Self { connection: connection.clone(), base, filter, place, empty: 0, expiry, searched })
     }
 
     /// The next page; `None` after the last.
@@ -88,7 +91,8 @@ impl List {
         };
         let always = ["objectGUID", "sAMAccountName", "whenCreated"];
         let of_password = [EXPIRY, "pwdLastSet", "userAccountControl"].into_iter().filter(|_| self.expiry);
-        let attributes: Vec<&str> = always.into_iter().chain(of_password).collect();
+        let attributes = always.into_iter().chain(of_password).chain(self.searched.iter().copied());
+        let attributes = Vec::from_iter(attributes.collect::<BTreeSet<&str>>());
         let page =
             self.connection.page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE, cookie).await?;
         if !page.cookie.is_empty() {
@@ -100,12 +104,16 @@ impl List {
         if self.empty > MOST_EMPTY {
             return Err(Fault::NotDone);
         }
-        Ok(Some(page.entries.iter().filter_map(|entry| listed(entry, origin)).collect()))
+        Ok(Some(page.entries.iter().filter_map(|entry| listed(entry, origin, &self.searched)).collect()))
     }
 }
 
 /// Leaves out a user who cannot be read, so that one broken object does not end a task for all others.
-fn listed(entry: &Entry, (connection, dc): (ConnectionId, &str)) -> Option<ListedUser> {
+fn listed(
+    entry: &Entry,
+    (connection, dc): (ConnectionId, &str),
+    searched: &[&'static str],
+) -> Option<ListedUser> {
     let read = || {
         let user = UserRef { connection, guid: entry.guid()?, dc: dc.to_owned() };
         let dn = DistinguishedName::parse(entry.dn()).ok()?;
@@ -118,6 +126,10 @@ fn listed(entry: &Entry, (connection, dc): (ConnectionId, &str)) -> Option<Liste
             created: entry.text("whenCreated").and_then(find::instant),
             password_expires: entry.number(EXPIRY).and_then(find::instant_of),
             password_set: entry.number("pwdLastSet").and_then(find::instant_of).filter(|_| can_be_demanded),
+            searched: searched
+                .iter()
+                .filter_map(|name| Some((*name, entry.text(name)?.to_owned())))
+                .collect(),
         })
     };
     let listed = read();

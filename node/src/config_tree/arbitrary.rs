@@ -399,11 +399,11 @@ fn admin_role(number: u8, place: usize, policies: &[ManagementPolicy]) -> AdminR
         1 => AdminRole::ReadOnly,
         2 => AdminRole::Auditor,
         3 if !named.is_empty() => AdminRole::PolicyAdministrator(named),
+        4 => AdminRole::Responder,
         _ => AdminRole::Full,
     }
 }
 
-/// Any valid configuration.
 pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
     reports::added_to(passwords::added_to(factors::added_to(without_factors().boxed()).boxed()).boxed())
         .prop_filter("not valid", |config| config.problems().is_empty())
@@ -411,7 +411,7 @@ pub(crate) fn config() -> impl Strategy<Value = RealmConfig> {
 
 fn without_factors() -> impl Strategy<Value = RealmConfig> {
     let roles = || vec((0_usize..3, dn()), 0..3);
-    let limited = vec((0_usize..3, dn(), 0_u8..4), 0..3);
+    let limited = vec((0_usize..3, dn(), 0_u8..5), 0..3);
     let mirror = proptest::option::of((0_usize..3, dn()));
     let monitors =
         vec(any::<std::net::IpAddr>().prop_map(|address| address.to_string().parse().unwrap()), 0..3);

@@ -56,6 +56,7 @@ pub(super) enum AdminRoleName {
     Full,
     ReadOnly,
     Auditor,
+    Responder,
     PolicyAdministrator,
 }
 

@@ -410,6 +410,7 @@ impl<'a> Reader<'a> {
             AdminRoleName::Full => AdminRole::Full,
             AdminRoleName::ReadOnly => AdminRole::ReadOnly,
             AdminRoleName::Auditor => AdminRole::Auditor,
+            AdminRoleName::Responder => AdminRole::Responder,
         };
         if !file.policies.is_empty() {
             let message = format!("{field}: only the role policy-administrator names policies");

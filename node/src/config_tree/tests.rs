@@ -155,8 +155,8 @@ MII=
 ";
     assert_eq!(tree.0["connections/corp.toml"], connection);
     let administrators = "\
-# Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor, or
-# policy-administrator with the names of its `policies`.
+# Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor,
+# responder, or policy-administrator with the names of its `policies`.
 
 groups = [
     { connection = \"CORP\", group = \"CN=Admins,DC=x\" },

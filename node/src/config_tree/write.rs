@@ -29,8 +29,8 @@ realm; `passquorum factors set-secret` enters another. Changing the domain of pa
 const PASSWORDS: &str = "Password policies in their order, their word lists, and the domains whose controllers enforce them. A user whom
 none of them is for gets the rules in password.toml of the policy that serves them.";
 const LOOKS: &str = "The branding of the pages. The logo is a PNG, JPEG or SVG picture in base64.";
-const ADMINISTRATORS: &str = "Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor, or
-policy-administrator with the names of its `policies`.";
+const ADMINISTRATORS: &str = "Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor,
+responder, or policy-administrator with the names of its `policies`.";
 const HELPDESK: &str = "Members of these groups may use the Helpdesk site.";
 const CONNECTION: &str =
     "A domain that users live in. The access account's password is never here: \"kept\" leaves it as it is in
@@ -125,6 +125,7 @@ impl Writer<'_> {
             AdminRole::Full => (AdminRoleName::Full, None),
             AdminRole::ReadOnly => (AdminRoleName::ReadOnly, None),
             AdminRole::Auditor => (AdminRoleName::Auditor, None),
+            AdminRole::Responder => (AdminRoleName::Responder, None),
             AdminRole::PolicyAdministrator(policies) => (AdminRoleName::PolicyAdministrator, Some(policies)),
         };
         let name = |id| self.config.policy(id).map_or_else(|| id.to_string(), |policy| policy.name.clone());

@@ -166,10 +166,8 @@ impl ConfigChange {
             Self::SetGeneral(general) => general.needs(),
             Self::Replace(config) => config.needs(),
             Self::PutPolicy(policy) => policy.needs(),
-            Self::RemoveConnection(_)
-            | Self::RemovePolicy(_)
-            | Self::SetAdministrators(_)
-            | Self::SetHelpdesk(_) => FeatureLevel::START,
+            Self::SetAdministrators(groups) => AdministratorGroup::all_need(groups),
+            Self::RemoveConnection(_) | Self::RemovePolicy(_) | Self::SetHelpdesk(_) => FeatureLevel::START,
         }
     }
 }
@@ -225,7 +223,8 @@ impl RealmConfig {
     pub fn needs(&self) -> FeatureLevel {
         let connections = self.connections.iter().map(DomainConnection::needs);
         let policies = self.policies.iter().map(ManagementPolicy::needs);
-        connections.chain(policies).max().unwrap_or_default().max(self.general.needs())
+        let others = [self.general.needs(), AdministratorGroup::all_need(&self.administrators)];
+        connections.chain(policies).chain(others).max().unwrap_or_default()
     }
 
     #[must_use]

@@ -10,13 +10,14 @@ mod spelling;
 pub use ad_site::AdSite;
 pub use computer::{Computer, ComputerName};
 pub use login_name::{LoginName, implicit_upn};
-pub use person_query::PersonQuery;
+pub use person_query::{PersonQuery, digits_of};
 pub use server::{Address, AddressError, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, Server};
 pub use spelling::Misspelling;
 
 use crate::types::ids::ConnectionId;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// `objectGUID`: what a profile, a counter and a ticket are bound to, never a name or DN (MS-ADTS 3.1.1.1.4).
@@ -260,11 +261,21 @@ pub struct ListedUser {
     pub password_expires: Option<Timestamp>,
     /// When the password was set, if that was requested and the domain can demand a change of it.
     pub password_set: Option<Timestamp>,
+    /// The values in which operators search, by attribute, if they were requested.
+    pub searched: BTreeMap<&'static str, String>,
 }
 
 impl From<UserRecord> for ListedUser {
     fn from(UserRecord { user, dn, account, .. }: UserRecord) -> Self {
-        Self { user, dn, account, created: None, password_expires: None, password_set: None }
+        Self {
+            user,
+            dn,
+            account,
+            created: None,
+            password_expires: None,
+            password_set: None,
+            searched: BTreeMap::new(),
+        }
     }
 }
 

@@ -1,5 +1,6 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
+pub mod address_book;
 pub mod app;
 pub mod attempt;
 pub mod breaches;

@@ -439,6 +439,7 @@ find-more = Es passen noch mehr Konten. Geben Sie mehr ein, etwa Vor- und Nachna
 find-untold = Wenn der Benutzer fehlt, geben Sie mehr ein, etwa Vor- und Nachnamen.
 find-unfinished = Das Verzeichnis hat zu lange gebraucht, daher können Benutzer fehlen. Der Anfang eines Namens wird schneller gefunden.
 find-further = Auch innerhalb von Namen, Abteilungen und Nummern suchen
+find-in-directory = Auch neue und umbenannte Benutzer suchen (langsamer)
 fact-name = Name
 fact-department = Abteilung
 fact-mail = Mailadresse

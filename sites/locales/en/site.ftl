@@ -416,6 +416,7 @@ find-more = More accounts match. Type more, such as the first and the last name.
 find-untold = If the user is missing, type more, such as the first and the last name.
 find-unfinished = The directory took too long, so users may be missing. The beginning of a name is found more quickly.
 find-further = Also search inside names, departments and numbers
+find-in-directory = Also search for new and renamed users (slower)
 fact-name = Name
 fact-department = Department
 fact-mail = Mail address

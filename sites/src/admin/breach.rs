@@ -18,9 +18,9 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::BulkTaskId;
 use passquorum_sites_engine::profiles::bulk_task::{self, DryRun, FoundUser};
 use task::Summary;
+use uuid::Uuid;
 
 pub(super) const PART: &str = "/admin/breach";
 /// The most users and left-out names that a dry run lists.
@@ -125,9 +125,9 @@ pub(super) async fn submit(desk: Desk, Checked(form): Checked) -> Result<Respons
         found => found?,
     };
     let digest = found.digest(ports)?.to_string();
-    let confirmed = fields.raw(ID).parse::<BulkTaskId>().ok().filter(|_| fields.raw(STAGE) == "start");
-    if let Some(id) = confirmed.filter(|_| fields.raw(SEEN) == digest && !found.users.is_empty()) {
-        bulk_task::request(ports, &desk.staff, id, &found, &asked.reason).await?;
+    let confirmed = fields.raw(ID).parse::<Uuid>().ok().filter(|_| fields.raw(STAGE) == "start");
+    if let Some(form) = confirmed.filter(|_| fields.raw(SEEN) == digest && !found.users.is_empty()) {
+        let id = bulk_task::request(ports, (&desk.staff, &desk.rights), form, &found, &asked.reason).await?;
         return Ok(Redirect::to(&task::address(id)).into_response());
     }
     let note = format!("dry run of a bulk task by {}: {}", desk.staff.display_name, found.selected);
@@ -140,7 +140,7 @@ pub(super) async fn submit(desk: Desk, Checked(form): Checked) -> Result<Respons
         part: PART,
         found,
         carried,
-        needs_approval: config.general.factors.staff.bulk_approval,
+        needs_approval: config.general.factors.staff.bulk_approval || !desk.rights.are_full(),
         has_changed: confirmed.is_some(),
     })
 }

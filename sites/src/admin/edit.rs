@@ -35,6 +35,10 @@ use std::sync::Arc;
 
 const MERGED: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
 
+/// The ids of the boxes that a link may tick in a form. Links from anywhere reach the site, so this is no more than the dashboard needs.
+pub(super) const HELPDESK_RESETS: &str = "f-helpdesk-tasks-reset-password";
+pub(super) const TEST_MAIL: &str = "f-test";
+
 /// The administrator and their request. Every handler behind the guard takes one.
 pub(super) struct Desk {
     pub(super) app: App,
@@ -44,6 +48,8 @@ pub(super) struct Desk {
     pub(super) rights: Rights,
     /// The new revision, if this page follows a successful save.
     pub(super) saved: Option<Revision>,
+    /// The id of the box that the link to this page ticks.
+    ticked: Option<&'static str>,
 }
 
 impl FromRequestParts<App> for Desk {
@@ -55,7 +61,9 @@ impl FromRequestParts<App> for Desk {
         let rights = staff::rights(parts)?;
         let query = parts.uri.query().unwrap_or("");
         let saved = query.strip_prefix("saved=").and_then(|number| number.parse().ok()).map(Revision);
-        Ok(Self { app: app.clone(), visit, staff, rights, saved })
+        let ticked =
+            [HELPDESK_RESETS, TEST_MAIL].into_iter().find(|id| query.strip_prefix("tick=") == Some(id));
+        Ok(Self { app: app.clone(), visit, staff, rights, saved, ticked })
     }
 }
 
@@ -310,7 +318,18 @@ impl Editor {
     }
 
     /// Shows the form for editing.
-    pub(super) fn show(self, desk: &Desk, revision: Revision, notice: Notice) -> Result<Response, PageError> {
+    pub(super) fn show(
+        mut self,
+        desk: &Desk,
+        revision: Revision,
+        mut notice: Notice,
+    ) -> Result<Response, PageError> {
+        for input in self.sections.iter_mut().flat_map(|section| &mut section.inputs) {
+            if matches!(input.control, Control::Check(false)) && desk.ticked == Some(&input.id()) {
+                input.control = Control::Check(true);
+                notice = Notice::Good(format!("“{}” is ticked for you. Nothing is saved yet.", input.label));
+            }
+        }
         self.render(desk, StatusCode::OK, revision, notice, &[], None)
     }
 

@@ -1,7 +1,7 @@
 //! Finds users, groups and OUs in the directory by their names: for the suggestions while an administrator types, and
 //! for the short names in a form that is saved.
 //!
-//! Invariants: only administrators who may edit get suggestions. Names travel in the body of a request, never in its
+//! Invariants: only administrators with the full role get suggestions of users. Names travel in the body of a request, never in its
 //! URL.
 
 use super::edit::Desk;
@@ -16,7 +16,9 @@ use passquorum_domain::directory::{DistinguishedName, PersonQuery};
 use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::permission::Permission;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::visitor::Form;
 use serde::Serialize;
 
 /// The most suggestions or candidates from one domain.
@@ -74,18 +76,33 @@ pub(super) struct Suggestion {
 
 /// Suggests users, groups or OUs. Administrators of a policy get groups only, since they enter nothing else.
 pub(super) async fn suggest(desk: Desk, Checked(form): Checked) -> Result<Json<Vec<Suggestion>>, PageError> {
+    let kinds = [
+        ("group", true),
+        ("OU", desk.rights.permit(Permission::LookUp, None)),
+        ("user", desk.rights.are_full()),
+    ];
+    let allowed: Vec<_> = kinds.into_iter().filter_map(|(kind, may)| may.then_some(kind)).collect();
+    suggest_among(&desk.app.ports, &allowed, &form).await
+}
+
+/// Suggests what the form asks for, if that is one of these kinds.
+pub(super) async fn suggest_among(
+    ports: &Ports,
+    kinds: &[&str],
+    form: &Form,
+) -> Result<Json<Vec<Suggestion>>, PageError> {
     let domain = form.text("domain").and_then(|id| id.parse().ok());
-    let lookup = match (form.text("kind"), desk.rights.are_full()) {
-        (Some("group"), _) => Lookup::Objects(ObjectKind::Group, domain),
-        (Some("OU"), true) => Lookup::Objects(ObjectKind::Ou, domain),
-        (Some("user"), true) => Lookup::User,
+    let lookup = match form.text("kind").filter(|kind| kinds.contains(kind)) {
+        Some("group") => Lookup::Objects(ObjectKind::Group, domain),
+        Some("OU") => Lookup::Objects(ObjectKind::Ou, domain),
+        Some("user") => Lookup::User,
         _ => return Err(Failure::bad_input("The request names nothing that you can search for.").into()),
     };
     let text = form.text("text").unwrap_or("").trim();
     // The limits of a search for users suit groups and OUs too.
     let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
-    let config = desk.config().await?;
-    let searches = lookup.domains(&config).map(|domain| suggestions(&desk, domain, lookup, (text, &people)));
+    let config = ports.current_config().await?;
+    let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, (text, &people)));
     let mut found = answered(join_all(searches).await).map_err(Failure::from)?;
     found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
     Ok(Json(found))
@@ -99,12 +116,12 @@ fn answered<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, D
 }
 
 async fn suggestions(
-    desk: &Desk,
+    ports: &Ports,
     domain: &DomainConnection,
     lookup: Lookup,
     (text, people): (&str, &PersonQuery),
 ) -> Result<Vec<Suggestion>, DirectoryError> {
-    let directory = desk.app.ports.directories.open(domain.id).await?;
+    let directory = ports.directories.open(domain.id).await?;
     let Lookup::Objects(kind, _) = lookup else {
         let users = directory.search(people, &[], MOST).await?.into_iter().map(|found| Suggestion {
             value: format!("{}\\{}", domain.alias, found.record.account),
@@ -151,7 +168,7 @@ pub(super) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Sec
 }
 
 /// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
-async fn only(
+pub(super) async fn only(
     ports: &Ports,
     config: &RealmConfig,
     (lookup, kind): (Lookup, ObjectKind),

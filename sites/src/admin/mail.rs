@@ -24,6 +24,8 @@ pub(super) const PART: &str = "/admin/mail";
 const MORE: usize = 1;
 
 const AT: &str = "general.mail";
+/// The box that asks for a test mail after the save. It is no setting.
+const TEST: &str = "test";
 
 /// The path of a server in the configuration.
 fn place(index: usize) -> String {
@@ -64,10 +66,11 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     let mail = config.general.mail.as_deref();
     let servers = mail.map(|mail| mail.servers.as_slice()).unwrap_or_default();
     let usual = Usual { sender_name: &config.general.organisation, language: Language::default() };
-    let inputs = match mail {
+    let mut inputs = match mail {
         Some(mail) => described::inputs(AT, settings::MAIL, mail),
         None => described::inputs(AT, settings::MAIL, &usual),
     };
+    inputs.push(Input::check(TEST, "Send a test mail to the administrators after saving", "", false));
     let note =
         "Without a server the service sends no mail. Each policy decides who gets a mail when a task ends.";
     let mut sections = vec![
@@ -214,9 +217,14 @@ pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response,
     let config = desk.seen(&form).await?;
     let mut fields = confirm::opened(&desk, form);
     let mail = read(&desk, &mut fields, &config)?;
+    if fields.is_checked(TEST) && fields.is_readable() && mail == config.general.mail {
+        return send_test(&desk, "").await;
+    }
     let change = ConfigChange::SetGeneral(GeneralSettings { mail, ..config.general.clone() });
     let edit = Edit::new(&mut fields, change)?.merging();
-    editor(&config).save(&desk, &fields, edit, located).await
+    let response = editor(&config).save(&desk, &fields, edit, located).await?;
+    let is_saved = response.status().is_redirection();
+    if is_saved && fields.is_checked(TEST) { send_test(&desk, "Saved. ").await } else { Ok(response) }
 }
 
 /// Maps a problem with a whole login to the input for its user name.
@@ -228,13 +236,17 @@ fn located(problems: Vec<Problem>) -> Vec<Problem> {
     problems.into_iter().map(of_account).collect()
 }
 
-/// Sends a test mail to each administrator, and shows what became of them.
 pub(super) async fn test(desk: Desk, _: Checked) -> Result<Response, PageError> {
+    send_test(&desk, "").await
+}
+
+/// Sends a test mail to each administrator, and shows what became of them after the words `first`.
+async fn send_test(desk: &Desk, first: &str) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let settings = config.general.mail.as_ref();
     let notice = match settings.filter(|settings| !settings.administrators.is_empty()) {
-        None => Notice::Bad("Enter and save a server and an administrator's address first.".to_owned()),
-        Some(settings) => trial::send(&desk, settings).await?,
+        None => Notice::Bad(format!("{first}Enter and save a server and an administrator's address first.")),
+        Some(settings) => trial::send(desk, settings, first).await?,
     };
-    editor(&config).show(&desk, config.revision, notice)
+    editor(&config).show(desk, config.revision, notice)
 }

@@ -17,6 +17,7 @@ use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
 use passquorum_reports::{Cell, Query, Rows, Table, direction};
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::people::sign_in;
 use passquorum_sites_engine::profiles::census::{self, Census};
 use passquorum_sites_engine::visitor::Form;
 use std::sync::Arc;
@@ -132,7 +133,7 @@ pub(super) async fn show(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Re
 pub(super) async fn send(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
     let config = desk.config().await?;
     let mut asked = Asked::read(&form)?;
-    let found = asked.look_up_name(&desk, &config).await?;
+    let found = asked.look_up_name(&desk, &config).await?.and(asked.look_up_unit(&desk, &config).await);
     let query = match found.and_then(|()| asked.query(&desk, &config)) {
         Ok(query) => query,
         Err(mistake) => return refuse(&desk, config, asked, mistake),
@@ -184,7 +185,8 @@ async fn read(
     form: &str,
 ) -> Result<Table, Failure> {
     let ports = &desk.app.ports;
-    let table = passquorum_reports::report(&*ports.history, config, query, rows).await?;
+    let keys = |user| sign_in::counters(ports, user);
+    let table = passquorum_reports::report((&*ports.history, &keys), config, query, rows).await?;
     let of = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
     let note = format!("{query}{of}, as {form}, by {}", desk.staff.display_name);
     ports.record(desk.staff.actor(), AuditEvent::ReportRead, None, &note).await?;

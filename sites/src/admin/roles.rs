@@ -50,6 +50,12 @@ fn kinds(config: &RealmConfig) -> Vec<Kind> {
             "Auditors",
             "They can view the audit, the history of the configuration and the cluster, but change nothing.",
         ),
+        kind(
+            "responder",
+            AdminRole::Responder,
+            "Responders",
+            "After a breach they can request measures for many users. An administrator with the full role approves each request.",
+        ),
     ]);
     kinds.extend(config.policies.iter().map(|policy: &ManagementPolicy| Kind {
         at: format!("policy.{}", policy.id),
@@ -71,7 +77,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
         let groups: Vec<_> =
             config.administrators.iter().filter(has_role).map(AdministratorGroup::members).collect();
         let tab = match kind.role {
-            AdminRole::Full => "Administrators",
+            AdminRole::Full | AdminRole::Responder => "Administrators",
             AdminRole::ReadOnly | AdminRole::Auditor => "Readers and auditors",
             AdminRole::PolicyAdministrator(_) => "Policy administrators",
         };

@@ -8,10 +8,12 @@ mod forms;
 
 use super::fields::Fields;
 use super::inputs::{Control, Section, element_id, mark, refill};
+use super::lookup::{self, Suggestion};
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
 use crate::view::{Page, go_to, render_as};
 use askama::Template;
+use axum::Json;
 use axum::extract::{OriginalUri, State};
 use axum::response::{IntoResponse, Response};
 use findings::Found;
@@ -180,7 +182,7 @@ pub(super) async fn submit(
             None => refused(admitted, fields, Vec::new()).await,
         };
     }
-    super::lookup::resolve(&app.ports, config, &forms::sections(*step, config), &mut fields).await;
+    lookup::resolve(&app.ports, config, &forms::sections(*step, config), &mut fields).await;
     let change = changes::of(*step, &app.ports, config, &mut fields).await?;
     let Some(change) = change.filter(|_| fields.is_readable()) else {
         return refused(admitted, fields, Vec::new()).await;
@@ -206,6 +208,16 @@ pub(super) async fn submit(
         Err(Refusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
         Err(Refusal::Failed(failure)) => Err(failure.into()),
     }
+}
+
+/// Suggests groups and OUs to the browser that has used the link.
+pub(super) async fn suggest(
+    State(app): State<App>,
+    visit: Visit,
+    Checked(form): Checked,
+) -> Result<Json<Vec<Suggestion>>, PageError> {
+    let admitted = Admitted::of(app, visit, &Form::default()).await?;
+    lookup::suggest_among(&admitted.app.ports, &["group", "OU"], &form).await
 }
 
 async fn refused(admitted: Admitted, mut fields: Fields, more: Vec<Problem>) -> Result<Response, PageError> {

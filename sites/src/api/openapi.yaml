@@ -2179,7 +2179,7 @@ components:
       properties: {connection: {$ref: '#/components/schemas/Id'}, group: {$ref: '#/components/schemas/Name'}, role: {$ref: '#/components/schemas/AdminRole'}}
     AdminRole:
       oneOf:
-        - {enum: [full, read-only, auditor]}
+        - {enum: [full, read-only, auditor, responder]}
         - {type: object, additionalProperties: false, required: [policy-administrator], properties: {policy-administrator: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Id'}, description: The policies that they may edit.}}}
     RoleScope:
       type: object
@@ -3071,11 +3071,11 @@ components:
         kerberos: {type: array, items: {$ref: '#/components/schemas/KerberosDomain'}, title: 'Sign-in by Kerberos', description: 'The browser''s ticket must be for the domain''s access account.'}
         single_sign_on_only: {type: boolean, title: 'Refuse the sign-in with a password', description: 'Members of the emergency groups can still use theirs.'}
         emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is away.'}
-        second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
+        second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff register theirs on the Self-Service site.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'A sign-in is fresh for', description: 'After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
-        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Four eyes for the page After a breach. Both administrators need the full role.'}
+        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Four eyes for tasks of the full role on the page After a breach. Tasks of responders always need an approval.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}

@@ -29,15 +29,15 @@ struct StartPage {
     users: Vec<(Listed, Option<String>)>,
     /// Why a matching user may be missing.
     gap: Option<Key>,
-    /// Whether to offer the slow search.
-    was_quick: bool,
+    /// The words that offer the full search.
+    further: Option<Key>,
 }
 
 impl StartPage {
     fn new(desk: &Desk, name: &str, nobody: Option<Key>) -> Result<Self, Failure> {
         let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("find-user"))?
             .reloaded_from(START.to_owned());
-        Ok(Self { page, name: name.to_owned(), nobody, users: Vec::new(), gap: None, was_quick: false })
+        Ok(Self { page, name: name.to_owned(), nobody, users: Vec::new(), gap: None, further: None })
     }
 }
 
@@ -71,7 +71,7 @@ pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response,
     let page = StartPage {
         users: found.users.into_iter().map(with_address).collect(),
         gap: found.gap.map(results::Gap::words),
-        was_quick: found.was_quick,
+        further: found.further,
         ..StartPage::new(&desk, typed, nobody)?
     };
     render_as(status, &page)

@@ -45,7 +45,11 @@ async fn only_the_sign_in_answers_who_is_not_signed_in() {
         let path = concrete(route.path);
         match (route.access, route.method == Method::GET) {
             (Access::Open, _) => {
-                assert!(path.starts_with("/admin/sign-in") || path == "/admin/setup", "{path}")
+                assert!(
+                    path.starts_with("/admin/sign-in")
+                        || ["/admin/setup", "/admin/setup/lookup"].contains(&path.as_ref()),
+                    "{path}"
+                )
             }
             (Access::SignedIn, true) => {
                 assert_eq!(location(&look(&mut browser, &path).await), "/admin/sign-in", "{path}")

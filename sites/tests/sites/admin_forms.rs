@@ -204,6 +204,37 @@ async fn a_test_mail_that_no_server_took_is_not_reported_as_a_success() {
     assert!(page.html.contains("role=\"alert\">To it@example.com: No result yet."), "{}", page.html);
 }
 
+/// The fields of the form that a job of the dashboard leads to.
+async fn job(browser: &mut Browser, label: &str) -> (String, Vec<(String, String)>) {
+    let dashboard = browser.get("/admin/").await.html;
+    let link = dashboard.split(&format!("\">{label}<")).next().unwrap().rsplit('"').next().unwrap();
+    let address = link.split('#').next().unwrap();
+    (address.split('?').next().unwrap().to_owned(), fields_of(&browser.get(address).await))
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_link_of_a_job_ticks_its_box_and_no_other() {
+    let world = World::raised();
+    let mut policy = crate::fakes::policy();
+    policy.helpdesk.tasks.clear();
+    world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
+    let tasks = || world.consensus.state().config().unwrap().policies[0].helpdesk.tasks.len();
+    let mut browser = administrator(&world).await;
+    let (path, fields) = job(&mut browser, "Let the helpdesk reset passwords").await;
+    let other = browser.get(&format!("{path}?tick=f-helpdesk-tasks-assign-passcode")).await.html;
+    assert!(other.contains("id=\"f-helpdesk-tasks-assign-passcode\"") && !other.contains("is ticked"));
+    assert_eq!(tasks(), 0);
+    send(&mut browser, &path, &fields).await;
+    assert_eq!(tasks(), 1);
+
+    let (path, mut fields) = job(&mut browser, "Set up and test mail").await;
+    set(&mut fields, "general.mail.sender", "pw@example.com");
+    set(&mut fields, "general.mail.administrators", "it@example.com");
+    set(&mut fields, "general.mail.servers[0].host", "mail.example.com");
+    let page = send(&mut browser, &path, &fields).await;
+    assert!(page.html.contains("Saved. To it@example.com: No result yet."), "{}", page.html);
+}
+
 #[tokio::test]
 async fn a_page_leads_to_its_part_of_the_manual_which_shows_no_markup() {
     let world = World::new();

@@ -11,13 +11,14 @@ use crate::staff::{administrator, fields_of, location, send, set, sign_in};
 use http::StatusCode;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::config::admin_role::AdminRole;
+use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{AttemptId, BulkTaskId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use uuid::Uuid;
@@ -82,6 +83,64 @@ fn demand_approval(world: &World) {
     let mut general = world.consensus.state().config().unwrap().general.clone();
     general.factors.staff.bulk_approval = true;
     world.consensus.configure(ConfigChange::SetGeneral(general));
+}
+
+#[tokio::test]
+async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role() {
+    let world = World::raised();
+    give(&world, "olga", AdminRole::Responder);
+    give(&world, "hilda", AdminRole::Responder);
+    let (mut olga, mut hilda) = (signed_in(&world, "olga").await, signed_in(&world, "hilda").await);
+    let address = request(&mut olga, &[("users", "alice"), FORCE]).await;
+    for (browser, button) in [(&mut olga, "approve"), (&mut hilda, "stop")] {
+        let path = format!("{address}/{button}");
+        assert!(!browser.get(&address).await.html.contains(&path), "{button}");
+        assert_eq!(browser.submit(&path, &[]).await.status, StatusCode::FORBIDDEN, "{button}");
+    }
+    hilda.get(&address).await;
+    assert_eq!(hilda.submit(&format!("{address}/approve"), &[]).await.status, StatusCode::FORBIDDEN);
+    work_off(&world, 1).await;
+    assert!(!must_change(&world, "alice"));
+    let mut root = administrator(&world).await;
+    root.get(&address).await;
+    root.submit(&format!("{address}/approve"), &[]).await;
+    work_off(&world, 1).await;
+    assert!(must_change(&world, "alice"));
+}
+
+#[tokio::test]
+async fn a_responder_cannot_swap_a_task_take_all_places_or_have_its_approver_locked_out() {
+    let world = World::raised();
+    give(&world, "olga", AdminRole::Responder);
+    let mut olga = signed_in(&world, "olga").await;
+    let harmless = dry_run(&mut olga, &[("users", "alice"), FORCE]).await;
+    let first = location(&confirm(&mut olga, &harmless).await).to_owned();
+    let mut fields = fields_of(&dry_run(&mut olga, &[("users", "root"), FORCE]).await);
+    let (_, form) = fields_of(&harmless).into_iter().find(|(name, _)| name == "task").unwrap();
+    set(&mut fields, "task", &form);
+    set(&mut fields, "do", "start");
+    let second = location(&send(&mut olga, PATH, &fields).await).to_owned();
+    assert_ne!(first, second);
+    let mut root = administrator(&world).await;
+    root.get(&second).await;
+    assert!(root.submit(&format!("{second}/approve"), &[]).await.html.contains("You are among the users"));
+    for _ in 2..5 {
+        request(&mut olga, &[("users", "bob"), FORCE]).await;
+    }
+    let shown = dry_run(&mut olga, &[("users", "bob"), FORCE]).await;
+    assert!(confirm(&mut olga, &shown).await.html.contains("5 bulk tasks await approval"));
+    request(&mut root, &[("users", "bob"), FORCE]).await;
+}
+
+#[test]
+fn the_role_of_responders_needs_the_feature_level_that_has_it() {
+    let mut config = crate::fakes::config();
+    let before = config.needs();
+    let responders = AdministratorGroup { role: AdminRole::Responder, ..config.administrators[0].clone() };
+    config.administrators.push(responders);
+    let change = ConfigChange::SetAdministrators(config.administrators.clone());
+    assert!(before < FeatureLevel::SEVENTH);
+    assert_eq!([config.needs(), change.needs()], [FeatureLevel::SEVENTH; 2]);
 }
 
 #[tokio::test]

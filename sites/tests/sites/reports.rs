@@ -116,6 +116,18 @@ async fn each_report_names_the_users_that_it_is_about() {
 }
 
 #[tokio::test]
+async fn wrong_passwords_at_the_sign_in_of_staff_have_the_name_of_their_account() {
+    let world = World::raised();
+    for (site, name) in [("helpdesk", "hilda"), ("admin", "nobody")] {
+        crate::staff::sign_in(&mut Browser::new(world.node("n1")), site, name, "Wrong-Secret-1").await;
+    }
+    let mut names = column(&mut administrator(&world).await, "most-locked", 0).await;
+    names.sort();
+    assert_eq!((names.len(), names[0].as_str()), (2, "EXAMPLE\\hilda (sign-in of staff)"));
+    assert!(names[1].starts_with("Unknown user"));
+}
+
+#[tokio::test]
 async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_address() {
     let world = busy_day().await;
     let mut root = administrator(&world).await;
@@ -123,6 +135,8 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
     assert_eq!(column(&mut root, &in_sales, 1).await, ["EXAMPLE\\bob"]);
     assert_eq!(column(&mut root, &format!("served-users&policy={POLICY}"), 0).await.len(), 3);
     assert!(column(&mut root, &format!("registrations&domain={POLICY}"), 0).await.is_empty());
+    let by_short_name = root.submit(SHOW, &[("report", "registrations"), ("unit", "sales")]).await;
+    assert_eq!(rows(&root.get(location(&by_short_name)).await)[0][1], "EXAMPLE\\bob");
     let sent = root.submit(SHOW, &[("report", "user-actions"), ("name", "Alice@example.com")]).await;
     assert!(location(&sent).contains("person=") && !location(&sent).to_lowercase().contains("alice"));
     let hers = rows(&root.get(location(&sent)).await);
@@ -131,7 +145,7 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
         ("name", "nobody", "No user has this name"),
         ("from", "31.03.2026", "From: write a date as year, month and day"),
         ("to", "2001-01-01", "The period ends before it begins"),
-        ("unit", "Sales", "OU: write the whole distinguished name"),
+        ("unit", "Sale", "OU: no OU has the name Sale"),
         ("person", "é0", "the address names no user"),
     ] {
         let page = root.submit(SHOW, &[("report", "user-actions"), (field, value)]).await;

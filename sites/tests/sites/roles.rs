@@ -19,7 +19,8 @@ use std::sync::Arc;
 use uuid::Uuid;
 
 pub(crate) const OTHER: PolicyId = PolicyId(Uuid::from_u128(0xb1));
-const PASSWORDS: [(&str, &str); 4] = [
+const PASSWORDS: [(&str, &str); 5] = [
+    ("hilda", "Hilda-0ld-Secret"),
     ("alice", "Alice-0ld-Secret"),
     ("bob", "Bob-0ld-Secret"),
     ("olga", "Olga-0ld-Secret"),
@@ -43,7 +44,7 @@ pub(crate) fn give(world: &World, name: &str, role: AdminRole) {
     world.consensus.configure(ConfigChange::SetAdministrators(groups));
 }
 
-/// A realm with two policies where Alice may read, Bob is an auditor and Olga has the first policy.
+/// A realm with two policies where Alice may read, Bob is an auditor, Hilda is a responder and Olga has the first policy.
 pub(crate) fn realm() -> World {
     let world = World::raised();
     let mut other = config(&world).policy(POLICY).unwrap().clone();
@@ -51,6 +52,7 @@ pub(crate) fn realm() -> World {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(other)));
     give(&world, "alice", AdminRole::ReadOnly);
     give(&world, "bob", AdminRole::Auditor);
+    give(&world, "hilda", AdminRole::Responder);
     give(&world, "olga", AdminRole::PolicyAdministrator([POLICY].into()));
     world
 }
@@ -92,7 +94,8 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
     let world = realm();
     for (name, permitted) in [
         ("alice", &[P::Enter, P::SeeSettings, P::SeePolicies, P::SeePolicy][..]),
-        ("bob", &[P::Enter, P::SeeHistory, P::SeeAudit]),
+        ("bob", &[P::Enter, P::SeeHistory, P::SeeAudit, P::LookUp]),
+        ("hilda", &[P::Enter, P::LookUp, P::Respond]),
         ("olga", &[P::Enter, P::SeePolicies, P::SeePolicy, P::EditPolicy, P::SeeHistory, P::TakeBack]),
         ("root", &[]),
     ] {
@@ -149,6 +152,7 @@ async fn no_page_leads_to_what_its_reader_may_not() {
         match name {
             "alice" => assert_eq!(forms, 4, "two counts and two explanations: {seen:?}"),
             "bob" => assert_eq!(forms, 2, "the search in the audit and the form of reports: {seen:?}"),
+            "hilda" => assert_eq!(forms, 1, "the dry run: {seen:?}"),
             _ => assert!(forms > 8, "{seen:?}"),
         }
     }

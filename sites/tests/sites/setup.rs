@@ -46,6 +46,21 @@ async fn admitted(world: &World) -> (Browser, Page) {
 }
 
 #[tokio::test]
+async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_ous() {
+    let world = realm(RealmConfig { administrators: Vec::new(), ..config() });
+    let ((mut browser, _), mut stranger) = (admitted(&world).await, Browser::new(world.node("n2")));
+    stranger.get("/self-service/start/register").await;
+    browser.get(PATH).await;
+    let ask = async |browser: &mut Browser, kind| {
+        browser.submit("/admin/setup/lookup", &[("kind", kind), ("text", "staff")]).await
+    };
+    assert!(ask(&mut browser, "group").await.html.contains(STAFF));
+    assert_eq!(ask(&mut stranger, "group").await.status, StatusCode::NOT_FOUND);
+    browser.get(PATH).await;
+    assert!(ask(&mut browser, "user").await.status.is_client_error());
+}
+
+#[tokio::test]
 async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let world = realm(RealmConfig::empty());
     let (first, mut stranger) = (link(&world).await, Browser::new(world.node("n2")));

@@ -56,4 +56,6 @@ pub enum AdminRoleName {
     Auditor,
     /// Edit the policies that are named.
     PolicyAdministrator,
+    /// Request bulk tasks, which a full administrator approves.
+    Responder,
 }

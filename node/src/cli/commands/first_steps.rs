@@ -131,6 +131,7 @@ fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) ->
         AdminRoleName::Full => AdminRole::Full,
         AdminRoleName::ReadOnly => AdminRole::ReadOnly,
         AdminRoleName::Auditor => AdminRole::Auditor,
+        AdminRoleName::Responder => AdminRole::Responder,
         AdminRoleName::PolicyAdministrator => {
             AdminRole::PolicyAdministrator(policies.iter().map(id).collect::<Result<_, _>>()?)
         }

@@ -106,8 +106,8 @@ fn use_factors(
 
 /// These configurations, half of them with factors.
 pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
-    use StaffRole::{Auditor, Full, Helpdesk, PolicyAdministrator, ReadOnly};
-    let roles = prop::sample::select(vec![Full, ReadOnly, Auditor, PolicyAdministrator, Helpdesk]);
+    use StaffRole::{Auditor, Full, Helpdesk, PolicyAdministrator, ReadOnly, Responder};
+    let roles = prop::sample::select(vec![Full, ReadOnly, Auditor, PolicyAdministrator, Helpdesk, Responder]);
     let staff = (btree_set(roles, 0..3), any::<[bool; 2]>(), 60_000_u64..=3_600_000);
     let services = (
         proptest::option::of(radius()),

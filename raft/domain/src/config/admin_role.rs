@@ -3,6 +3,7 @@
 use crate::directory::DistinguishedName;
 use crate::policy::scope::RoleScope;
 use crate::types::document;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, PolicyId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -30,6 +31,8 @@ pub enum AdminRole {
     Auditor,
     /// Edit these policies, except their scopes and helpdesk groups.
     PolicyAdministrator(BTreeSet<PolicyId>),
+    /// Request bulk tasks. Each waits until an administrator with the full role approves it.
+    Responder,
 }
 
 impl AdminRole {
@@ -47,6 +50,12 @@ impl From<RoleScope> for AdministratorGroup {
 }
 
 impl AdministratorGroup {
+    /// The lowest feature level that allows these groups.
+    pub(super) fn all_need(groups: &[Self]) -> FeatureLevel {
+        let is_later = groups.iter().any(|group| group.role == AdminRole::Responder);
+        if is_later { FeatureLevel::SEVENTH } else { FeatureLevel::START }
+    }
+
     /// The group's members.
     #[must_use]
     pub fn members(&self) -> RoleScope {

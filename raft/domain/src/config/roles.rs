@@ -25,7 +25,7 @@ impl RealmConfig {
     pub fn is_delegated(&self, policy: PolicyId) -> bool {
         self.administrators.iter().any(|group| match &group.role {
             AdminRole::PolicyAdministrator(policies) => policies.contains(&policy),
-            AdminRole::Full | AdminRole::ReadOnly | AdminRole::Auditor => false,
+            AdminRole::Full | AdminRole::ReadOnly | AdminRole::Auditor | AdminRole::Responder => false,
         })
     }
 

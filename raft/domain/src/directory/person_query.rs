@@ -105,7 +105,8 @@ impl PersonQuery {
     }
 }
 
-fn digits_of(text: &str) -> String {
+#[must_use]
+pub fn digits_of(text: &str) -> String {
     text.chars().filter(char::is_ascii_digit).collect()
 }
 

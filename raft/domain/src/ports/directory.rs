@@ -222,6 +222,16 @@ pub struct Listing {
     pub foreign_in: Option<String>,
     /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
     pub expiry: bool,
+    /// Whether to read the values in which operators search.
+    pub searched: bool,
+}
+
+impl Listing {
+    /// The attributes for [`ListedUser::searched`].
+    #[must_use]
+    pub fn searched_attributes(&self) -> Vec<&'static str> {
+        PersonQuery::SCANNED.into_iter().chain(PersonQuery::TELEPHONES).filter(|_| self.searched).collect()
+    }
 }
 
 /// Whether a listed user has a profile.

@@ -128,6 +128,11 @@ pub enum BulkStep {
     Hold {
         code: String,
     },
+    /// Like `Request`, by an administrator whose role needs an approval whatever the realm's setting.
+    Propose {
+        plan: BulkPlan,
+        users: Sealed,
+    },
 }
 
 impl BulkTask {

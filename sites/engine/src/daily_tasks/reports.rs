@@ -1,6 +1,7 @@
 //! Mails the chosen reports. A mail has the first rows of its report, and a link to the rest.
 
 use crate::failure::Failure;
+use crate::people::sign_in;
 use crate::ports::Ports;
 use crate::profiles::census;
 use passquorum_domain::config::RealmConfig;
@@ -31,7 +32,8 @@ pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Fail
     for kind in &wanted.mailed {
         let day = if direction(*kind) == Some(Direction::Past) { today.plus(-1) } else { today };
         let query = Query::around(*kind, day, wanted.days);
-        let table = passquorum_reports::report(&*ports.history, &config, &query, ROWS).await?;
+        let keys = |user| sign_in::counters(ports, user);
+        let table = passquorum_reports::report((&*ports.history, &keys), &config, &query, ROWS).await?;
         for to in &wanted.recipients {
             let of =
                 ports.vault.keyed_hash(Purpose::History, format!("mail {} {to}", kind.name()).as_bytes())?;

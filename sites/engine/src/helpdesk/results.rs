@@ -1,6 +1,7 @@
 //! The list of users who match a part of a name, mail address, telephone number or department.
 //!
 //! Invariants: the list has only users whom the operator may help; the slow search runs only if the quick one lists nobody, or on request;
+//! a domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
 use super::desk::Desk;
@@ -10,12 +11,14 @@ use crate::locale::Key;
 use crate::people::sign_in::Member;
 use crate::people::{self, sign_in};
 use crate::ports::Ports;
+use crate::ports::address_book::{self, AddressBooks, Hit};
 use futures::future::try_join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{PersonQuery, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::{Candidate, DirectoryError, DirectoryReason};
 use passquorum_domain::state::audit::AuditEvent;
+use passquorum_text::unaccented;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most users in the list.
@@ -37,8 +40,8 @@ pub struct Results {
     pub users: Vec<Listed>,
     /// Why a matching user may be missing.
     pub gap: Option<Gap>,
-    /// Whether only the beginnings of names were searched.
-    pub was_quick: bool,
+    /// The words that offer the full search, if it could find more.
+    pub further: Option<Key>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -83,52 +86,78 @@ pub async fn list(desk: &Desk, typed: &str, depth: Depth) -> Result<Option<Resul
     let note = format!("{:?}, by {}", text.trim(), desk.staff.display_name);
     ports.record(desk.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
     let helps_all = operator.is_in(&config.helpdesk).await?;
-    let search = Search { ports, config: &config, connections, operator, helps_all };
-    let first = search.candidates(&quick).await?;
+    let books = &desk.app.address_books;
+    let search = Search { ports, books, config: &config, operator, helps_all };
+    let (mut from_books, mut asked) = (Vec::new(), Vec::new());
+    for connection in connections {
+        match (books.of(ports, connection.id), &slow, depth) {
+            (Some(book), PersonQuery::Parts { words, digits }, Depth::QuickFirst) => {
+                from_books.push(book.search(words, digits.as_deref(), MOST_CANDIDATES as usize));
+            }
+            _ => asked.push(connection),
+        }
+    }
+    let in_directory = (!from_books.is_empty()).then_some(Key("find-in-directory"));
+    let first = [from_books, search.hits(&asked, &quick).await?].concat();
     if depth == Depth::QuickFirst {
         let results = search.among(first.clone()).await?;
-        if !results.users.is_empty() {
-            return Ok(Some(Results { was_quick: true, ..results }));
+        if !results.users.is_empty() || asked.is_empty() {
+            let further = if asked.is_empty() { in_directory } else { Some(Key("find-further")) };
+            return Ok(Some(Results { further, ..results }));
         }
     }
     let began = ports.now();
-    let mut all = search.candidates(&slow).await?;
+    let mut all = search.hits(&asked, &slow).await?;
     let is_late = ports.now().since(began) >= PersonQuery::SCAN_LIMIT;
     if depth == Depth::Full {
         // A scan that stops early may miss what the index has found.
         all.extend(first);
     }
-    let results = search.among(all).await?;
+    let results = Results { further: in_directory, ..search.among(all).await? };
     Ok(Some(if is_late { Results { gap: Some(Gap::Unfinished), ..results } } else { results }))
 }
 
 struct Search<'s> {
     ports: &'s Ports,
+    books: &'s AddressBooks,
     config: &'s RealmConfig,
-    connections: Vec<&'s DomainConnection>,
     operator: Member,
     helps_all: bool,
 }
 
 impl<'s> Search<'s> {
-    /// The matching accounts of each connection.
-    async fn candidates(&self, query: &PersonQuery) -> Result<Vec<Vec<Candidate>>, DirectoryError> {
+    /// The matching accounts of each connection, as its directory finds them.
+    async fn hits(
+        &self,
+        connections: &[&DomainConnection],
+        query: &PersonQuery,
+    ) -> Result<Vec<Vec<Hit>>, DirectoryError> {
+        let hit = |Candidate { record, shown }| Hit {
+            order: (false, unaccented(&record.display_name)),
+            user: record.user,
+            department: shown.into_iter().next(),
+        };
         let mut asked = Vec::new();
-        for connection in &self.connections {
+        for connection in connections {
             asked.push(async move {
-                let directory = self.ports.directories.open(connection.id).await?;
-                directory.search(query, &["department"], MOST_CANDIDATES).await
+                let (directory, began) =
+                    (self.ports.directories.open(connection.id).await?, self.ports.now());
+                let found = directory.search(query, &["department"], MOST_CANDIDATES).await;
+                if self.ports.now().since(began) >= address_book::SLOW {
+                    self.books.begin_reading(self.ports, connection.id);
+                }
+                Ok(found?.into_iter().map(hit).collect())
             });
         }
         try_join_all(asked).await
     }
 
     /// The first users by name whom the operator may help.
-    async fn among(&self, found: Vec<Vec<Candidate>>) -> Result<Results, DirectoryError> {
+    async fn among(&self, found: Vec<Vec<Hit>>) -> Result<Results, DirectoryError> {
         let is_cut = found.iter().any(|candidates| candidates.len() >= MOST_CANDIDATES as usize);
         let (mut candidates, mut seen) = (found.concat(), BTreeSet::new());
-        candidates.retain(|candidate| seen.insert(candidate.record.user.guid));
-        candidates.sort_by_cached_key(|candidate| candidate.record.display_name.to_lowercase());
+        candidates.retain(|candidate| seen.insert(candidate.user.guid));
+        candidates.sort_by(|one, other| one.order.cmp(&other.order));
         let (mut users, mut allowed) = (Vec::new(), BTreeMap::new());
         for some in candidates.chunks(AT_ONCE) {
             let asked: Vec<_> = some.iter().map(|candidate| self.served(candidate)).collect();
@@ -142,19 +171,19 @@ impl<'s> Search<'s> {
             }
             if users.len() > MOST {
                 users.truncate(MOST);
-                return Ok(Results { users, gap: Some(Gap::More), was_quick: false });
+                return Ok(Results { users, gap: Some(Gap::More), further: None });
             }
         }
         let gap = if self.helps_all { is_cut.then_some(Gap::More) } else { Some(Gap::Untold) };
-        Ok(Results { users, gap, was_quick: false })
+        Ok(Results { users, gap, further: None })
     }
 
     /// The policy that serves an account, and the account as that policy sees it.
     async fn served(
         &self,
-        candidate: &Candidate,
+        candidate: &Hit,
     ) -> Result<Option<(&'s ManagementPolicy, Listed)>, DirectoryError> {
-        let Some(matches) = people::matches_of(self.ports, self.config, &candidate.record.user).await? else {
+        let Some(matches) = people::matches_of(self.ports, self.config, &candidate.user).await? else {
             return Ok(None);
         };
         let serving = match people::serving(self.config, &matches).await {
@@ -163,8 +192,7 @@ impl<'s> Search<'s> {
             serving => serving?,
         };
         Ok(serving.map(|(policy, matched)| {
-            let (name, department) =
-                (logon_name(self.config, &matched.record), candidate.shown.first().cloned());
+            let (name, department) = (logon_name(self.config, &matched.record), candidate.department.clone());
             (policy, Listed { name, department, record: (*matched.record).clone() })
         }))
     }

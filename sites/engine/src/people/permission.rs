@@ -26,6 +26,10 @@ pub enum Permission {
     /// Undo a change or restore a revision, if the administrator may edit everything that this changes.
     TakeBack,
     SeeAudit,
+    /// Get suggestions of groups and OUs.
+    LookUp,
+    /// Request bulk tasks, and see them.
+    Respond,
     /// Everything.
     Administer,
 }
@@ -38,11 +42,14 @@ impl Permission {
             AdminRole::ReadOnly => {
                 matches!(self, Self::Enter | Self::SeeSettings | Self::SeePolicies | Self::SeePolicy)
             }
-            AdminRole::Auditor => matches!(self, Self::Enter | Self::SeeHistory | Self::SeeAudit),
+            AdminRole::Auditor => {
+                matches!(self, Self::Enter | Self::SeeHistory | Self::SeeAudit | Self::LookUp)
+            }
+            AdminRole::Responder => matches!(self, Self::Enter | Self::LookUp | Self::Respond),
             AdminRole::PolicyAdministrator(own) => match self {
                 Self::Enter | Self::SeePolicies | Self::SeeHistory | Self::TakeBack => true,
                 Self::SeePolicy | Self::EditPolicy => policy.is_some_and(|policy| own.contains(&policy)),
-                Self::SeeSettings | Self::SeeAudit | Self::Administer => false,
+                Self::SeeSettings | Self::SeeAudit | Self::LookUp | Self::Respond | Self::Administer => false,
             },
         }
     }
@@ -100,7 +107,9 @@ impl Rights {
     fn policies(&self) -> BTreeSet<PolicyId> {
         let of = |role: &AdminRole| match role {
             AdminRole::PolicyAdministrator(policies) => policies.clone(),
-            AdminRole::Full | AdminRole::ReadOnly | AdminRole::Auditor => BTreeSet::new(),
+            AdminRole::Full | AdminRole::ReadOnly | AdminRole::Auditor | AdminRole::Responder => {
+                BTreeSet::new()
+            }
         };
         self.0.iter().flat_map(of).collect()
     }
@@ -111,6 +120,7 @@ impl Rights {
             AdminRole::Full => "administrator",
             AdminRole::ReadOnly => "read-only",
             AdminRole::Auditor => "auditor",
+            AdminRole::Responder => "responder",
             AdminRole::PolicyAdministrator(_) => "policy administrator",
         };
         let names: BTreeSet<_> = self.0.iter().map(name).collect();

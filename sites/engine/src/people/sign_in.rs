@@ -148,6 +148,11 @@ fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, V
     ports.vault.keyed_hash(Purpose::Subject, &data)
 }
 
+/// The keys of a user's counters at both sites.
+pub fn counters(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
+    [Site::Admin, Site::Helpdesk].into_iter().filter_map(|site| counter(ports, site, subject).ok()).collect()
+}
+
 /// The policy whose lockout settings apply to a sign-in. None if the policy has administrators of its own: they could lock others out, or
 /// allow endless guesses.
 async fn lockout_policy(

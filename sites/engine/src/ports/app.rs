@@ -1,6 +1,7 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 use crate::locale::Texts;
+use crate::ports::address_book::AddressBooks;
 use crate::ports::hashing::Hasher;
 use crate::ports::issuers::Discoveries;
 use crate::ports::script_runs::ScriptRuns;
@@ -26,6 +27,7 @@ pub struct Shared {
     pub discoveries: Discoveries,
     pub script_runs: ScriptRuns,
     pub radius_health: ServerHealth,
+    pub address_books: AddressBooks,
     /// Held while this node takes a census for a page.
     pub census: Arc<tokio::sync::Mutex<()>>,
 }
@@ -42,7 +44,7 @@ impl App {
     pub fn new(ports: Ports, sources: SourceLimits) -> Self {
         let settings = Arc::clone(sources.settings());
         let hasher = Hasher::new(settings.hashing);
-        let (discoveries, script_runs, radius_health, census) = Default::default();
+        let (discoveries, script_runs, radius_health, address_books, census) = Default::default();
         Self(Arc::new(Shared {
             ports,
             settings,
@@ -51,6 +53,7 @@ impl App {
             discoveries,
             script_runs,
             radius_health,
+            address_books,
             census,
         }))
     }

@@ -9,20 +9,26 @@ pub use dry_run::{DryRun, FoundUser, Selection, dry_run};
 pub(crate) use work::advance;
 
 use crate::failure::Failure;
+use crate::people::permission::Rights;
 use crate::ports::Ports;
 use crate::visitor::session::Staff;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::state::State;
-use passquorum_domain::state::bulk_task::{BulkPlan, BulkStep, BulkTask, Decision, LockChange, Measures};
+use passquorum_domain::state::bulk_task::{
+    BulkPlan, BulkStatus, BulkStep, BulkTask, Decision, LockChange, Measures,
+};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{BulkTaskId, ConnectionId};
+use passquorum_domain::types::ids::{BulkTaskId, ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
+use uuid::{Builder, Uuid};
 
 /// Users that are handled at the same time: a domain controller limits the requests of one client.
 const CONCURRENT_USERS: usize = 8;
+/// Responders leave the other places to administrators with the full role.
+const MOST_WAITING: usize = BulkTask::MOST_KEPT / 2;
 
 /// The measures in words, in the order in which a user gets them.
 pub fn in_words(measures: Measures) -> Vec<String> {
@@ -39,25 +45,42 @@ pub fn in_words(measures: Measures) -> Vec<String> {
     lock.into_iter().chain(others).collect()
 }
 
-/// Creates a task for the users of a dry run. A repetition with the same id changes nothing.
+/// Creates a task for the users of a dry run, and returns its id. A repetition of the same form changes nothing.
+///
+/// The id depends on the users and the measures. Otherwise a requester could put another task in the place of one that an approver has
+/// looked at.
 pub async fn request(
     ports: &Ports,
-    staff: &Staff,
-    id: BulkTaskId,
+    (staff, rights): (&Staff, &Rights),
+    form: Uuid,
     found: &DryRun,
     reason: &str,
-) -> Result<(), Failure> {
+) -> Result<BulkTaskId, Failure> {
+    let KeyedHash(hash) = ports
+        .vault
+        .keyed_hash(Purpose::BulkUsers, &[&found.digest(ports)?.0[..], form.as_bytes()].concat())?;
+    let id =
+        BulkTaskId(Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid());
+    let state = ports.current().await?;
+    let waiting = state
+        .bulk_tasks()
+        .filter(|(other, task)| *other != id && task.status(ports.now()) == BulkStatus::AwaitsApproval);
+    if !rights.are_full() && waiting.count() >= MOST_WAITING {
+        let why = format!(
+            "{MOST_WAITING} bulk tasks await approval. Stop one of yours, or wait for an administrator."
+        );
+        return Err(Failure::new(ErrorCode::TooLarge).saying(why));
+    }
     let DryRun { connection, measures, users, .. } = found;
     let count = u32::try_from(users.len()).map_err(Failure::internal)?;
     let list: Vec<u8> = users.iter().flat_map(|user| user.guid.0).collect();
     let users = ports.vault.seal(Purpose::BulkUsers, id.0.as_bytes(), &list)?;
-    let step = BulkStep::Request {
-        plan: BulkPlan { connection: *connection, measures: *measures, users: count },
-        users,
-    };
+    let plan = BulkPlan { connection: *connection, measures: *measures, users: count };
+    let step =
+        if rights.are_full() { BulkStep::Request { plan, users } } else { BulkStep::Propose { plan, users } };
     let note =
         format!("{}: {reason}. {}: {}", staff.display_name, in_words(*measures).join(", "), found.selected);
-    decide(ports, staff, id, step, &note).await.map_err(|failure| match failure.code {
+    decide(ports, staff, id, step, &note).await.map(|()| id).map_err(|failure| match failure.code {
         ErrorCode::TooLarge => {
             let most = BulkTask::MOST_KEPT;
             failure.saying(format!("{most} bulk tasks are running or waiting. Stop one of them first."))
@@ -67,6 +90,10 @@ pub async fn request(
 }
 
 pub async fn approve(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(), Failure> {
+    if users(ports, &*ports.current().await?, id)?.contains(&staff.user.guid) {
+        let why = "You are among the users of this task, which could keep you out of this site. Another administrator has to approve it.";
+        return Err(Failure::new(ErrorCode::ConditionFailed).saying(why));
+    }
     let why = "Only a task that waits can be approved, and only by an administrator who did not request it.";
     decide(ports, staff, id, BulkStep::Approve, &staff.display_name).await.map_err(refused_with(why))
 }

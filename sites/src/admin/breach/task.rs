@@ -4,6 +4,7 @@ use super::PART;
 use crate::admin::edit::Desk;
 use crate::extract::Checked;
 use crate::page_error::PageError;
+use crate::staff::not_permitted;
 use crate::view::{Page, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
@@ -79,6 +80,7 @@ struct TaskPage {
     part: &'static str,
     summary: Summary,
     may_approve: bool,
+    may_stop: bool,
     /// Whether the rows are the users with a problem.
     only_problems: bool,
     /// The name of each user, with their problem.
@@ -104,6 +106,10 @@ fn find<'s>(state: &'s State, id: &str) -> Result<(BulkTaskId, &'s BulkTask), Fa
     found.ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(why))
 }
 
+fn may_stop(desk: &Desk, task: &BulkTask) -> bool {
+    desk.rights.are_full() || task.requested.by == desk.staff.actor()
+}
+
 pub(in crate::admin) async fn show(
     desk: Desk,
     Path(id): Path<String>,
@@ -126,7 +132,10 @@ pub(in crate::admin) async fn show(
     render(&TaskPage {
         page: desk.page("Bulk task")?,
         part: PART,
-        may_approve: summary.status == BulkStatus::AwaitsApproval && task.requested.by != desk.staff.actor(),
+        may_approve: summary.status == BulkStatus::AwaitsApproval
+            && desk.rights.are_full()
+            && task.requested.by != desk.staff.actor(),
+        may_stop: may_stop(&desk, task),
         summary,
         only_problems,
         rows: names.into_iter().zip(problems).collect(),
@@ -157,7 +166,13 @@ pub(in crate::admin) async fn stop(
     Path(id): Path<String>,
     _: Checked,
 ) -> Result<Response, PageError> {
-    let id = find(&*desk.app.ports.current().await?, &id)?.0;
+    let state = desk.app.ports.current().await?;
+    let (id, task) = find(&state, &id)?;
+    if !may_stop(&desk, task) {
+        return Err(not_permitted(&desk.app, &desk.staff, "Stop of another administrator's bulk task")
+            .await
+            .into());
+    }
     bulk_task::stop(&desk.app.ports, &desk.staff, id).await?;
     Ok(Redirect::to(&address(id)).into_response())
 }

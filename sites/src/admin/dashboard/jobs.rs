@@ -1,5 +1,6 @@
 //! Links to the commonest jobs of an administrator.
 
+use crate::admin::edit::{HELPDESK_RESETS, TEST_MAIL};
 use crate::view::Page;
 use passquorum_domain::config::RealmConfig;
 
@@ -15,10 +16,13 @@ pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str
     let changes = [
         (in_policy("#f-length-min"), "Set the minimum password length"),
         (in_policy("/questions#f-text"), "Add a security question"),
-        (in_policy("#f-helpdesk-tasks-reset-password"), "Let the helpdesk reset passwords"),
+        (
+            in_policy(&format!("?tick={HELPDESK_RESETS}#{HELPDESK_RESETS}")),
+            "Let the helpdesk reset passwords",
+        ),
         ("/admin/policies/new#f-name".to_owned(), "Add a policy for one group"),
         (format!("/admin/roles#f-administrators-{first_domain}"), "Give a group a role"),
-        ("/admin/mail#f-general-mail-sender".to_owned(), "Set up and test mail"),
+        (format!("/admin/mail?tick={TEST_MAIL}#f-general-mail-sender"), "Set up and test mail"),
         ("/admin/looks#f-general-looks-logo".to_owned(), "Change the logo"),
         ("/admin/history".to_owned(), "Take back a change"),
     ];

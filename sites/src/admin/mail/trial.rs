@@ -32,7 +32,7 @@ fn outcome(mail: &QueuedMail) -> Option<Result<String, String>> {
     }
 }
 
-pub(super) async fn send(desk: &Desk, settings: &MailSettings) -> Result<Notice, Failure> {
+pub(super) async fn send(desk: &Desk, settings: &MailSettings, first: &str) -> Result<Notice, Failure> {
     let ports = &desk.app.ports;
     let mut mails = Vec::new();
     for to in &settings.administrators {
@@ -54,6 +54,6 @@ pub(super) async fn send(desk: &Desk, settings: &MailSettings) -> Result<Notice,
         let (Ok(sentence) | Err(sentence)) = result;
         sentences.push(format!("To {to}: {sentence}"));
     }
-    let text = sentences.join(" ");
+    let text = format!("{first}{}", sentences.join(" "));
     Ok(if is_good { Notice::Good(text) } else { Notice::Bad(text) })
 }

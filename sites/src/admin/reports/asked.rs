@@ -2,8 +2,10 @@
 
 use super::SHOW;
 use crate::admin::edit::Desk;
+use crate::admin::lookup::{self, Lookup};
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_reports::{Calendar, Query};
 use passquorum_sites_engine::failure::Failure;
@@ -52,6 +54,16 @@ impl Asked {
             person: text("person"),
             page: text("page").parse::<u16>().map_or(0, usize::from),
         })
+    }
+
+    /// Replaces the short name of an OU with its distinguished name.
+    pub(super) async fn look_up_unit(&mut self, desk: &Desk, config: &RealmConfig) -> Result<(), Mistake> {
+        if !self.unit.is_empty() && !self.unit.contains('=') {
+            let ous = (Lookup::Objects(ObjectKind::Ou, self.domain.parse().ok()), ObjectKind::Ou);
+            let found = lookup::only(&desk.app.ports, config, ous, &self.unit).await;
+            self.unit = found.map_err(|why| mistake("unit", "OU", why))?.to_string();
+        }
+        Ok(())
     }
 
     /// Replaces a typed name with its user's keyed hash.

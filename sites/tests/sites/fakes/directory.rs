@@ -322,6 +322,10 @@ impl Directory for FakeDirectory {
                     }
                 }
         };
+        let details = lock(&self.details).clone();
+        let value = |UserRecord { account, .. }: &UserRecord, name: &str| {
+            details.get(&(account.clone(), name.to_owned())).cloned()
+        };
         let listed = |user: &FakeUser| ListedUser {
             user: user.record.user.clone(),
             dn: user.record.dn.clone(),
@@ -329,6 +333,12 @@ impl Directory for FakeDirectory {
             created: user.created,
             password_expires: user.password_expires.filter(|_| listing.expiry),
             password_set: user.record.password_set.filter(|_| listing.expiry),
+            searched: (listing.searched_attributes().into_iter())
+                .filter_map(|name| {
+                    let own = user.record.attribute(name).map(str::to_owned);
+                    Some((name, own.or_else(|| value(&user.record, name))?))
+                })
+                .collect(),
         };
         let users: Vec<_> = lock(&self.users).values().filter(is_meant).map(listed).collect();
         Ok(Box::new(vec![users].into_iter()))

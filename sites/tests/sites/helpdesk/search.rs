@@ -12,6 +12,7 @@ use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_domain::types::time::Span;
 use uuid::Uuid;
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
@@ -85,6 +86,60 @@ async fn the_slow_search_runs_on_request_and_says_when_it_did_not_finish() {
     assert!(!page.html.contains("took too long") && !page.html.contains(MORE), "{}", page.html);
     *world.directory.slow_by.lock().unwrap() = Some(world.clock.clone());
     assert!(browser.submit("/helpdesk/find", &further).await.html.contains("took too long"));
+}
+
+/// Makes one search slow, and lets the node read its address book.
+async fn with_address_book(world: &World) -> Browser {
+    let mut browser = operator(world).await;
+    *world.directory.slow_by.lock().unwrap() = Some(world.clock.clone());
+    find(&mut browser, "nobody").await;
+    tokio::task::yield_now().await;
+    *world.directory.scans.lock().unwrap() = 0;
+    browser
+}
+
+#[tokio::test]
+async fn after_a_slow_search_the_node_finds_users_without_a_scan_of_the_directory() {
+    let world = World::raised();
+    add(&world, 10, "Abe James", STAFF);
+    add(&world, 11, "Zoë Müller", STAFF);
+    add(&world, 12, "Zed Labsen", STAFF);
+    for (attribute, value) in [("department", "R&D Labs"), ("mobile", "+49 (171) 555-0199")] {
+        world.directory.details.lock().unwrap().insert(("alice".into(), attribute.into()), value.into());
+    }
+    let mut browser = with_address_book(&world).await;
+    assert_eq!(listed(&find(&mut browser, "ames").await), ["Alice Ames", "Abe James"], "beginnings first");
+    for typed in ["ames, ali", "LIC", "r&d labs", "0171 5550199", "EXAMPLE\\ali"] {
+        assert_eq!(listed(&find(&mut browser, typed).await), ["Alice Ames"], "{typed}");
+    }
+    assert_eq!(listed(&find(&mut browser, "labs").await), ["Zed Labsen", "Alice Ames"], "names first");
+    for typed in ["müll", "MULLER zoe", "u\u{308}ller"] {
+        assert_eq!(listed(&find(&mut browser, typed).await), ["Zoë Müller"], "{typed}");
+    }
+    for typed in ["alice burns", "0171 5550198", "al*"] {
+        assert!(listed(&find(&mut browser, typed).await).is_empty(), "{typed}");
+    }
+    assert!(find(&mut browser, "labs").await.html.contains("R&#38;D Labs"));
+    assert_eq!(*world.directory.scans.lock().unwrap(), 0);
+}
+
+#[tokio::test]
+async fn an_old_address_book_shows_nobody_wrongly_and_is_read_again() {
+    let world = World::raised();
+    add(&world, 10, "Sam Smith", STAFF);
+    let mut browser = with_address_book(&world).await;
+    world.directory.edit("u10", |user| user.groups.clear());
+    add(&world, 11, "Sue Smith", STAFF);
+    let page = find(&mut browser, "smith").await;
+    assert!(listed(&page).is_empty() && page.html.contains("new and renamed users"), "{}", page.html);
+    let page = browser.submit("/helpdesk/find", &[("name", "smith"), ("depth", "full")]).await;
+    assert_eq!(listed(&page), ["Sue Smith"]);
+    world.clock.forward(Span::minutes(61));
+    sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
+    browser.get("/helpdesk/").await;
+    find(&mut browser, "smith").await;
+    tokio::task::yield_now().await;
+    assert_eq!(listed(&find(&mut browser, "smith").await), ["Sue Smith"]);
 }
 
 #[tokio::test]

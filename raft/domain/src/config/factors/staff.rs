@@ -52,6 +52,7 @@ pub enum StaffRole {
     Auditor,
     PolicyAdministrator,
     Helpdesk,
+    Responder,
 }
 
 /// Why staff could not sign in with these settings.

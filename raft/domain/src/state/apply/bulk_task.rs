@@ -2,6 +2,7 @@
 
 use super::Change;
 use crate::authentication::lockout::AttemptTarget;
+use crate::planted::{self, Plant};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::bulk_task::{
@@ -22,11 +23,15 @@ impl Change<'_> {
         let is_running = status == Some(BulkStatus::Running);
         let task = match (step, present) {
             // The form was sent again.
-            (BulkStep::Request { .. }, Some(_)) => return Ok(Effect::Done),
+            (BulkStep::Request { .. } | BulkStep::Propose { .. }, Some(_)) => return Ok(Effect::Done),
             (BulkStep::Request { plan, users }, None) => self.request_bulk_task(id, plan, users)?,
+            (BulkStep::Propose { plan, users }, None) => {
+                BulkTask { needs_approval: true, ..self.request_bulk_task(id, plan, users)? }
+            }
             (_, None) => return Err(Rejection::NotFound),
             (BulkStep::Approve, Some(task))
-                if status == Some(BulkStatus::AwaitsApproval) && task.requested.by != self.actor =>
+                if status == Some(BulkStatus::AwaitsApproval)
+                    && (task.requested.by != self.actor || planted::on(Plant::ApproveOwnTask)) =>
             {
                 self.audit(AuditEvent::BulkTaskApproved(id), None);
                 BulkTask { approved: Some(self.decision()), ..task }
@@ -46,6 +51,7 @@ impl Change<'_> {
                 if !task.lacks_approval() && task.done == from =>
             {
                 let done = after(from, &results).filter(|done| *done <= task.taken).ok_or(NOT_NOW)?;
+                let done = task.taken.min(done.saturating_add(planted::on(Plant::BulkSkipsUser).into()));
                 let task = self.record_results(task, results);
                 self.move_on(id, task, done)
             }

@@ -267,6 +267,7 @@ pub const ROLES: Setting = setting(
         named("full", "Administrators with the full role"),
         named("read-only", "Read-only administrators"),
         named("auditor", "Auditors"),
+        named("responder", "Responders"),
         named("policy-administrator", "Policy administrators"),
         named("helpdesk", "Helpdesk operators"),
     ]),
@@ -285,7 +286,7 @@ pub const FRESH_FOR: Setting = setting(
 pub const BULK_APPROVAL: Setting = setting(
     "bulk_approval",
     "A second administrator approves each bulk task",
-    "Four eyes for the page After a breach. Both administrators need the full role.",
+    "Four eyes for tasks of the full role on the page After a breach. Tasks of responders always need an approval.",
     Entry::Check,
 );
 

@@ -74,6 +74,7 @@ pub(super) fn need_factor(config: &RealmConfig, groups: &[&AdministratorGroup]) 
         AdminRole::Full => StaffRole::Full,
         AdminRole::ReadOnly => StaffRole::ReadOnly,
         AdminRole::Auditor => StaffRole::Auditor,
+        AdminRole::Responder => StaffRole::Responder,
         AdminRole::PolicyAdministrator(_) => StaffRole::PolicyAdministrator,
     };
     groups.iter().map(role).any(|role| config.general.factors.staff.second_factor_roles.contains(&role))
