@@ -179,7 +179,6 @@ fn tell_language(headers: &mut HeaderMap, visit: &Visit) {
 }
 
 fn secure(headers: &mut HeaderMap, policy: &HeaderValue, visit: &Visit) {
-    headers.reserve(FIXED.len() + 4);
     fill(headers, policy);
     if let Ok(id) = HeaderValue::try_from(visit.request.to_string()) {
         headers.insert(HeaderName::from_static("x-request-id"), id);

@@ -5,7 +5,7 @@ use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
 use fluent_syntax::ast::{CallArguments, Entry, Expression, InlineExpression, Pattern, PatternElement};
 use passquorum_domain::types::language::Language;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use unic_langid::{CharacterDirection, LanguageIdentifier};
 
 /// The texts of one language from one author: the program or an operator.
@@ -14,8 +14,6 @@ pub(super) struct Catalogue {
     is_rtl: bool,
     /// Each key with the names of its text's parameters.
     keys: BTreeMap<String, BTreeSet<String>>,
-    /// The texts that need no parameter, formatted once. A page has dozens of them.
-    plain: HashMap<String, String>,
 }
 
 /// An error in a file.
@@ -49,9 +47,7 @@ impl Catalogue {
         // In a right-to-left text each parameter keeps its own direction.
         bundle.set_use_isolating(is_rtl);
         bundle.add_resource(resource).map_err(|errors| Mistake { line: 1, why: format!("{errors:?}") })?;
-        let catalogue = Self { bundle, is_rtl, keys, plain: HashMap::new() };
-        let formatted = |key: &String| Some((key.clone(), catalogue.format(key, &FluentArgs::new())?));
-        Ok(Self { plain: catalogue.keys.keys().filter_map(formatted).collect(), ..catalogue })
+        Ok(Self { bundle, is_rtl, keys })
     }
 
     fn check(&self, keys: &BTreeMap<String, BTreeSet<String>>, source: &str) -> Result<(), Mistake> {
@@ -93,7 +89,7 @@ impl Catalogue {
 
     /// A text without parameters.
     pub(super) fn text(&self, key: &str) -> Option<String> {
-        self.plain.get(key).cloned()
+        self.format(key, &FluentArgs::new())
     }
 
     fn format(&self, key: &str, args: &FluentArgs<'_>) -> Option<String> {
