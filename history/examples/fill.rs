@@ -83,29 +83,39 @@ impl History for Reader<'_> {
     }
 }
 
+async fn make(store: &dyn Store, kind: ReportKind, days: u16, rows: Rows) -> Result<Table> {
+    let config = RealmConfig::empty();
+    let query = Query::around(kind, Calendar::of(&config).day(END), days);
+    Ok(passquorum_reports::report((&Reader(store), &|_| Vec::new()), &config, &query, rows).await?)
+}
+
 async fn reports(store: &dyn Store) -> Result<()> {
     const PAGE: Rows = Rows { skip: 0, most: 200 };
-    let config = RealmConfig::empty();
-    let make = async |kind, days, rows| -> Result<Table> {
-        let query = Query::around(kind, Calendar::of(&config).day(END), days);
-        Ok(passquorum_reports::report((&Reader(store), &|_| Vec::new()), &config, &query, rows).await?)
-    };
-    let rows = |table: &Table| table.rows.len() as u64;
     for (kind, days) in [
         (ReportKind::UserActions, 391),
         (ReportKind::MostHelped, 30),
         (ReportKind::MostHelped, 391),
         (ReportKind::Operators, 391),
     ] {
-        timed(&format!("{}, {days} days", kind.name()), async { Ok(rows(&make(kind, days, PAGE).await?)) })
-            .await?;
+        let rows = async { Ok(make(store, kind, days, PAGE).await?.rows.len() as u64) };
+        timed(&format!("{}, {days} days", kind.name()), rows).await?;
     }
-    let file = async |write: fn(&Table) -> Result<Vec<u8>>| {
-        let table = make(ReportKind::UserActions, 391, Rows::FILE).await?;
-        write(&table).map(|_| rows(&table))
-    };
-    timed("user-actions as CSV", file(|table| Ok(table.to_csv()))).await?;
-    timed("user-actions as XLSX", file(|table| Ok(table.to_xlsx()?))).await
+    Ok(())
+}
+
+/// Files come last, since the process keeps their memory.
+async fn files(stores: &[&dyn Store]) -> Result<()> {
+    for form in ["CSV", "XLSX"] {
+        for store in stores {
+            let file = async {
+                let table = make(*store, ReportKind::UserActions, 391, Rows::FILE).await?;
+                drop(if form == "CSV" { table.to_csv() } else { table.to_xlsx()? });
+                Ok(table.rows.len() as u64)
+            };
+            timed(&format!("{form} from {}", store.location()), file).await?;
+        }
+    }
+    Ok(())
 }
 
 async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
@@ -165,7 +175,7 @@ async fn main() -> Result<()> {
     timed("fill", fill(&embedded, &keys, count.parse()?)).await?;
     measure(&embedded, &keys).await?;
 
-    let [address, name, user, authorities @ ..] = rest else { return Ok(()) };
+    let [address, name, user, authorities @ ..] = rest else { return files(&[&embedded]).await };
     let mut trusted = RootCertStore::empty();
     for authority in authorities {
         trusted.add(CertificateDer::from_pem_file(authority)?)?;
@@ -181,5 +191,6 @@ async fn main() -> Result<()> {
     let postgres = Postgres::new(Server { database, trusted, vault }, PersonalData::Shown);
     println!("{}", postgres.location());
     timed("copy", copy(&embedded, &postgres)).await?;
-    measure(&postgres, &keys).await
+    measure(&postgres, &keys).await?;
+    files(&[&embedded, &postgres]).await
 }
