@@ -6,7 +6,7 @@ took() { # what, command...: milliseconds until it succeeds
   wait_for "$@"
   echo $(($(now_ms) - begin))
 }
-rss_mb() { awk '/^VmRSS/ {printf "%d", $2 / 1024}' "/proc/$1/status"; }
+rss_mb() { awk '/^VmRSS/ {printf "%d\n", $2 / 1024}' "/proc/$1/status"; }
 disk_mb() { du -sm "$1" | cut -f1; }
 store() { echo "$work/realm/node-$1/store"; }
 

@@ -30,7 +30,6 @@ pub fn check(evidence: &Evidence) -> Result<(), Broken> {
 }
 
 fn is_told_apart(evidence: &Evidence, answered: &Fact) -> bool {
-    let Fact::Answered(run, wish @ crate::ledger::Wish::Password(_), _) = answered else { return false };
-    let asked = Fact::Asked(*run, wish.clone());
-    evidence.facts.iter().filter(|fact| **fact == asked).count() == 1
+    let Fact::Answered(_, wish @ crate::ledger::Wish::Password(_), _) = answered else { return false };
+    evidence.facts.iter().filter(|fact| matches!(fact, Fact::Asked(_, asked) if asked == wish)).count() == 1
 }

@@ -72,7 +72,7 @@ impl Walk {
         for _ in 0..most {
             let Some(mut form) = page.form() else { break };
             if self.leaves(&page, &form) {
-                self.leave(&page, form).await;
+                self.leave(form).await;
                 return;
             }
             let next = match codes::asked(&page) {
@@ -143,7 +143,12 @@ impl Walk {
         let earlier =
             people.sites.keys.subject(user).ok().and_then(|subject| people.ledger.remembered(user, subject));
         let earlier = earlier.filter(|_| self.browser.rng.r#gen());
-        let new = earlier.unwrap_or_else(|| realm::password(&mut self.browser.rng));
+        self.type_password(form, earlier)
+    }
+
+    /// Types this password, or one that nobody has had.
+    fn type_password(&mut self, form: &mut Form, password: Option<String>) -> Wish {
+        let new = password.unwrap_or_else(|| realm::password(&mut self.browser.rng));
         form.fill("new", &new);
         form.fill("confirm", &new);
         Wish::Password(new)

@@ -14,7 +14,7 @@ impl Walk {
     }
 
     /// Opens the start page, which ends the run. When the cluster has confirmed the end, the attacker requests a new password.
-    pub(super) async fn leave(&mut self, page: &Page, mut form: Form) {
+    pub(super) async fn leave(&mut self, mut form: Form) {
         let people = self.people.clone();
         let Ok(subject) = people.sites.keys.subject(self.person.guid) else { return };
         // Only one user leaves at a time, so that the recorded end belongs to this run.
@@ -30,7 +30,7 @@ impl Walk {
             *in_doubt = true;
             return;
         }
-        let Some(wish) = self.fill(page, &mut form) else { return };
+        let wish = self.type_password(&mut form, None);
         self.note(Fact::AskedAfterEnd(self.run, wish));
         let told = attacker.post(&form).await.map(|reply| reply.page);
         self.tell(|_| format!("left the task; an attacker is told {:?}", told.as_ref().map(Page::heading)));
