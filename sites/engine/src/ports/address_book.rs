@@ -19,7 +19,7 @@ const LIFE: Span = Span::hours(1);
 /// The age at which a book no longer serves meanwhile. It outlasts a long weekend.
 const TOO_OLD: Span = Span::days(5);
 const REST_AFTER_FAILURE: Span = Span::minutes(5);
-/// A larger domain gets no book. This many users take about 100 MB.
+/// A larger domain gets no book. This many users take about 120 MB.
 const MOST_USERS: usize = 500_000;
 
 /// A user who matches a search.
