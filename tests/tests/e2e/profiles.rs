@@ -179,6 +179,8 @@ async fn a_bulk_task_outlives_its_leader(world: &mut World) {
         &[&form[..], &[("task", &task), ("seen", &seen), ("do", "start")]].concat(),
     )
     .await;
+    let (_, address) = ada.page().split_once("\"/admin/breach/").expect("the task's page is shown");
+    let task: String = address.chars().take_while(|one| one.is_ascii_hexdigit() || *one == '-').collect();
 
     wait::until("the task has begun", limit(), || async {
         (world.holding("(carLicense=*)").await < wanted() - 2).then_some(())
