@@ -189,6 +189,20 @@ fn a_batch_behind_a_torn_one_does_not_come_back_behind_a_new_one() {
 }
 
 #[test]
+fn an_older_record_in_a_reused_block_ends_the_journal() {
+    let directory = TempDir::new().unwrap();
+    let journal = create(directory.path());
+    (1..3).for_each(|vote| journal.write(put(b"V", &[vote]), Durability::Synced).unwrap());
+    drop(journal);
+    let file = segments(directory.path()).remove(0);
+    let mut bytes = fs::read(&file).unwrap();
+    let both = bytes.iter().rposition(|byte| *byte != 0).unwrap() + 1;
+    bytes.copy_within(..both / 2, both);
+    fs::write(&file, bytes).unwrap();
+    assert_eq!(pairs(&open(directory.path()).unwrap()), [(b"V".to_vec(), vec![2])]);
+}
+
+#[test]
 fn after_a_failed_write_the_journal_confirms_nothing() {
     let directory = TempDir::new().unwrap();
     let journal = create(directory.path());
