@@ -78,12 +78,13 @@ impl Script {
 
 /// In a pattern, `*` matches any text.
 fn matches(pattern: &str, host: &str) -> bool {
-    match pattern.split_once('*') {
-        None => pattern == host,
-        Some((before, after)) => host.strip_prefix(before).is_some_and(|rest| {
-            (0..=rest.len()).filter_map(|at| rest.get(at..)).any(|rest| matches(after, rest))
-        }),
-    }
+    let Some((start, rest)) = pattern.split_once('*') else { return pattern == host };
+    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let between = host.strip_prefix(start).and_then(|host| host.strip_suffix(end));
+    // The earliest place of each part leaves the most for the others, so no other needs to be tried.
+    between
+        .and_then(|host| middle.split('*').try_fold(host, |host, part| Some(host.split_once(part)?.1)))
+        .is_some()
 }
 
 /// Reads `http://HOST:PORT` or `HOST:PORT`.
@@ -140,6 +141,10 @@ mod tests {
             ("a", "a", true),
             ("a*c*", "abc", true),
             ("a", "ab", false),
+            ("a*a", "a", false),
+            ("*b*a*", "aba", true),
+            ("*b*a*", "aab", false),
+            (&format!("{}#", "*".repeat(60)), "pw.example.com", false),
         ] {
             assert_eq!(matches(pattern, host), expected, "{pattern} {host}");
         }
