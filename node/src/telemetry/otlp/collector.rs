@@ -147,12 +147,9 @@ fn read_headers(path: &Path) -> Result<HeaderMap, CollectorError> {
         if line.is_empty() || line.starts_with(b"#") {
             continue;
         }
-        let (name, value) = header_of(line).map_err(|why| CollectorError::Header {
-            path: path.to_owned(),
-            line: index + 1,
-            why,
-        })?;
-        headers.append(name, value);
+        let wrong = |why| CollectorError::Header { path: path.to_owned(), line: index + 1, why };
+        let (name, value) = header_of(line).map_err(wrong)?;
+        headers.try_append(name, value).map_err(|_| wrong("no request can have so many headers"))?;
     }
     Ok(headers)
 }
