@@ -23,4 +23,5 @@ bench passquorum writes --clients 256 --requests "$writes" > /dev/null
 look "after $writes more"
 sleep 60; look 'a minute later'
 sleep 180; look 'four minutes later'
+stop_realm; continue_realm; sleep 10; look 'after a restart'
 print_markdown
