@@ -5,7 +5,7 @@
 
 mod entry;
 pub(crate) mod filter;
-mod guard;
+pub(crate) mod guard;
 pub(crate) mod names;
 mod paging;
 mod scan;
@@ -28,6 +28,7 @@ use std::collections::HashSet;
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::Instant;
 use tokio_rustls::TlsConnector;
 
@@ -377,11 +378,12 @@ async fn connect(address: &Address, names: &Names, tls: &Arc<ClientConfig>) -> R
             HandshakeFault::NoAgreement => ConnectFault::NoTls(why),
         }
     })?;
-    let guarded = StdStream::Unix(guard::start(stream).map_err(unreachable)?);
-    let settings = LdapConnSettings::new().set_std_stream(guarded);
-    let (driver, ldap) = LdapConnAsync::with_settings(settings, "ldapi:///")
-        .await
-        .map_err(|error| ConnectFault::Unreachable(error.to_string()))?;
+    client_of(stream).await.map_err(|error| ConnectFault::Unreachable(error.to_string()))
+}
+
+async fn client_of(controller: impl AsyncRead + AsyncWrite + Send + 'static) -> Result<Ldap, LdapError> {
+    let settings = LdapConnSettings::new().set_std_stream(StdStream::Unix(guard::start(controller)?));
+    let (driver, ldap) = LdapConnAsync::with_settings(settings, "ldapi:///").await?;
     // The task ends when the last handle is dropped or the controller closes the connection. The handles notice the
     // latter themselves.
     tokio::spawn(contained(async move { driver.drive().await.ok() }));

@@ -26,6 +26,9 @@ mod connection;
 pub mod container;
 pub mod demo;
 mod error;
+#[cfg(any(test, fuzzing))]
+#[doc(hidden)]
+pub mod fuzzing;
 pub mod ldaps;
 pub mod mirror;
 pub mod points;

@@ -5,7 +5,7 @@
 //! rights. For these, this module reads the object's access control list and compares it with the account's token
 //! (`tokenGroups` of the root entry). It writes nothing.
 
-mod security;
+pub(crate) mod security;
 
 use crate::connection::{Connection, Entry, filter};
 use crate::container::{DOCUMENT, FENCE};

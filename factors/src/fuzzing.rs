@@ -4,13 +4,14 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use crate::kerberos::{self, Service};
-use crate::openid::keys::KeySet;
+use crate::openid::{self, keys::KeySet};
 use crate::passkey::RelyingParty;
 use crate::phone::PhoneNumber;
 use crate::radius::packet::Request;
 use crate::radius::{Question, Server};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use md5::{Digest as _, Md5};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::json;
 
@@ -32,7 +33,7 @@ pub fn passkeys(data: &[u8]) {
 }
 
 /// A RADIUS answer, a Kerberos request, a key set with a token on the next line, and a telephone number. Without the secret none is
-/// accepted.
+/// accepted. The bytes are also read as what stands behind each right signature.
 pub fn service_answers(data: &[u8]) {
     let (secret, password) = (b"unknown to the fuzzer".to_vec().into(), "pin".to_owned().into());
     let address = "radius.example:1812".parse().expect("an address");
@@ -40,6 +41,13 @@ pub fn service_answers(data: &[u8]) {
     let question = Question { user: "alice".into(), password, nas_identifier: "nas".into(), state: None };
     let request = Request::new(&question, &server.secret, [0; 17]).expect("the question fits");
     assert!(request.read(data, &server).is_err());
+    if let Some((head, body)) = data.get(..4).zip(data.get(20..)) {
+        let digest = Md5::digest([head, &[0; 16], body, &server.secret].concat());
+        if let Ok(answer) = request.read(&[head, &digest, body].concat(), &server) {
+            assert!(!answer.message.contains(char::is_control));
+        }
+    }
+    kerberos::fuzzing::ticket(data);
     if let Ok(request) = kerberos::Request::parse(data) {
         // Without a name no key is derived, which would take most of the time.
         assert!(
@@ -49,6 +57,7 @@ pub fn service_answers(data: &[u8]) {
         );
     }
     let text = String::from_utf8_lossy(data);
+    openid::fuzzing::claims_and_return(&text);
     if let Some((keys, token)) = text.split_once('\n')
         && let Ok(keys) = serde_json::from_str::<KeySet>(keys)
     {
@@ -68,6 +77,7 @@ mod replay;
 mod tests {
     use super::replay::replay;
     use super::*;
+    use crate::kerberos::Forged;
 
     #[test]
     fn every_input_of_passkeys_passes() {
@@ -76,6 +86,31 @@ mod tests {
 
     #[test]
     fn every_input_of_service_answers_passes() {
-        replay("service_answers", service_answers, Vec::new());
+        let sent = "20260921141320Z";
+        let (service_realm, realm, user) = ("CORP.EXAMPLE", "CORP.EXAMPLE", "alice");
+        let request = Forged {
+            service_realm,
+            salt: "",
+            password: "",
+            cipher: 18,
+            flags: 0,
+            realm,
+            user,
+            start: sent,
+            end: sent,
+            sender: user,
+            sent,
+        };
+        let challenge = [&[11, 0, 0, 30][..], &[0; 16], &[18, 7], b"a\ncod", &[24, 3, 1]].concat();
+        let seeds = vec![
+            ("ticket", request.ticket_content(&[7; 32])),
+            ("claims", openid::fuzzing::right_claims()),
+            (
+                "return",
+                format!("https://a.example/r?code=c&iss=i&state={}L3ggbQ#x", "s".repeat(43)).into_bytes(),
+            ),
+            ("radius-reply", challenge),
+        ];
+        replay("service_answers", service_answers, seeds);
     }
 }

@@ -6,6 +6,8 @@
 mod der;
 #[cfg(any(test, feature = "authenticator"))]
 mod forged;
+#[cfg(any(test, fuzzing))]
+pub(crate) mod fuzzing;
 #[cfg(test)]
 mod tests;
 

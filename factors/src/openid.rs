@@ -4,6 +4,8 @@
 //! withdrawn one stops working at once.
 
 mod error;
+#[cfg(any(test, fuzzing))]
+pub(crate) mod fuzzing;
 pub(crate) mod keys;
 mod request;
 #[cfg(test)]

@@ -1,4 +1,15 @@
 //! What a computer's client reads.
 #![no_main]
 
-libfuzzer_sys::fuzz_target!(|data: &[u8]| passquorum_node::fuzzing::documents::client_settings(data));
+// These two belong to programs, which no other crate can link.
+#[path = "../../client/linux/src/ldif.rs"]
+mod ldif;
+#[path = "../../client/window/src/site.rs"]
+#[expect(dead_code)]
+mod site;
+
+libfuzzer_sys::fuzz_target!(|data: &[u8]| {
+    passquorum_node::fuzzing::documents::client_settings(data);
+    ldif::fuzz(data);
+    site::fuzz(data);
+});

@@ -5,6 +5,8 @@
 
 mod build;
 mod exported;
+#[cfg(any(test, fuzzing))]
+pub(crate) mod fuzzing;
 
 pub use build::{BuildError, Built, ListForm, build};
 pub use exported::{ExportError, Findings, check_export};

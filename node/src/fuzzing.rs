@@ -14,8 +14,9 @@ use crate::host::data_dir::DataDir;
 use crate::http::connection;
 use crate::keys::authority::{Authority, NewAuthority, Validity, host_of, pin_of, pin_of_pem, validity_of};
 use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
-use crate::keys::sealed_file::{Contents, Header, Recipient, SealedFile, Sealer};
+use crate::keys::sealed_file::{Contents, Header, Recipient, SealedFile, Sealer, Secret};
 use crate::keys::token::JoinTokenText;
+use crate::telemetry::log::filter::LogFilter;
 use crate::telemetry::otlp::{self, Signal};
 use bytes::Bytes;
 use http::Request;
@@ -48,7 +49,7 @@ impl Entropy for Fixed {
     }
 }
 
-/// Parses the text of a token, and the addresses that a joining node sends.
+/// Parses the text of a token or of a backup's key, and the addresses that a joining node sends.
 pub fn tokens(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     if let Ok(token) = JoinTokenText::parse(text) {
@@ -61,6 +62,10 @@ pub fn tokens(data: &[u8]) {
         assert!(!host_of(url.as_str()).is_empty());
         url.authority().parse::<HostPort>().expect("a URL's authority is a host and a port");
     }
+    if let Ok(recipient) = text.parse::<Recipient>() {
+        assert_eq!(recipient.to_string().parse().ok(), Some(recipient));
+    }
+    drop(Secret::of_key_text(text));
     let _ = host_of(text);
 }
 
@@ -137,9 +142,10 @@ pub fn certificates(data: &[u8]) {
     }
 }
 
-/// Parses the settings file. Valid settings must survive writing and reading.
+/// Parses the settings file and a filter for the log. Valid settings must survive writing and reading.
 pub fn node_settings(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
+    drop(LogFilter::read(text).with_rules(&[], NodeId(1), false));
     let directory = DataDir::at(Path::new("data"));
     let Ok(settings) = file::from_toml(&directory, text) else { return };
     let again = file::from_toml(&directory, &file::render(&settings)).expect("written settings can be read");
@@ -214,6 +220,7 @@ mod replay;
 mod tests {
     use super::replay::replay;
     use super::*;
+    use crate::keys::sealed_file::key_text;
     use crate::keys::token::TokenSecret;
     use passquorum_domain::state::State;
     use passquorum_domain::types::ids::JoinTokenId;
@@ -228,6 +235,8 @@ mod tests {
         let seeds = vec![
             ("join", token.reveal().into_bytes()),
             ("address", b"[::1]:7400".to_vec()),
+            ("recipient", Recipient::of_key(&WrapKey::generate(&Fixed)).to_string().into_bytes()),
+            ("key", key_text(&WrapKey::generate(&Fixed)).as_bytes().to_vec()),
             ("url", b"https://pw.example.com:8443/".to_vec()),
         ];
         replay("tokens", tokens, seeds);

@@ -3,10 +3,15 @@
 
 use crate::admin;
 use crate::api;
-use crate::extract::cookies;
-use crate::extract::source;
-use http::{HeaderMap, HeaderValue, Request, header};
+use crate::extract::computer::Computer;
+use crate::extract::tab::Tab;
+use crate::extract::{cookies, source};
+use http::{HeaderMap, HeaderValue, Request, Uri, header};
+use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::locale::Texts;
+use passquorum_sites_engine::people::sign_in::openid::Trip;
 use passquorum_sites_engine::ports::SiteSettings;
 use passquorum_sites_engine::run::Progress;
 use passquorum_sites_engine::visitor::Form;
@@ -32,8 +37,16 @@ pub fn cookies(data: &[u8]) {
     if let Some(run) = cookies::run(&headers) {
         assert!(cookies::set_run(run).is_ok(), "what a browser carries can be kept");
     }
+    drop((
+        cookies::return_path(&headers).map(cookies::set_return),
+        cookies::language(&headers).as_ref().map(cookies::set_language),
+    ));
     if let Ok(held) = str::from_utf8(data) {
-        sealed(held);
+        drop((sealed(held), Trip::parse(held, Site::Admin)));
+    }
+    // A browser carries the failure of its last form without a seal.
+    if let Ok(failure) = serde_json::from_slice::<Failure>(data) {
+        drop((failure.http_status(), failure.remedy(Site::SelfService), failure.said_in(&Texts::english())));
     }
     if let Some(progress) = opened::<Progress>(data, Timestamp(0)) {
         progress.marker();
@@ -44,8 +57,14 @@ pub fn cookies(data: &[u8]) {
     }
 }
 
-/// Parses the bytes as the headers that carry the caller's token, source address and preconditions.
+/// Parses the bytes as the headers that carry the caller's token, source address and preconditions, and as the request's URL.
 pub fn api_headers(data: &[u8]) {
+    if let Ok(uri) = Uri::try_from(data) {
+        let query = Computer::of(&uri).query();
+        let again = Uri::try_from(format!("/{query}")).map(|uri| Computer::of(&uri).query());
+        assert_eq!(again.ok(), Some(query));
+        drop(Tab::of(&uri).cookie());
+    }
     api::fuzzing::headers(&|name| with(name, data));
     let mut request = Request::new(());
     *request.headers_mut() = with(header::HeaderName::from_static("x-forwarded-for"), data);
@@ -68,7 +87,6 @@ mod tests {
     use super::*;
     use passquorum_domain::directory::{ObjectGuid, UserRef};
     use passquorum_domain::policy::workflow::WorkflowKind;
-    use passquorum_domain::state::audit::Site;
     use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId, Revision, WorkflowId};
     use passquorum_sites_engine::run::{Plan, Subject, Values, Within};
     use uuid::Uuid;
@@ -124,6 +142,10 @@ mod tests {
         let seeds = vec![
             ("staff", serde_json::to_vec(&(expires, staff)).unwrap()),
             ("progress", serde_json::to_vec(&(expires, progress)).unwrap()),
+            (
+                "failure",
+                serde_json::to_vec(&Failure { until: Some(expires), ..Failure::bad_input("No.") }).unwrap(),
+            ),
             ("header", b"__Host-pq-browser=AAAAAAAAAAAAAAAAAAAAAA; __Host-pq-progress=AQAAAAE; x".to_vec()),
         ];
         replay("cookies", cookies, seeds);
@@ -133,6 +155,7 @@ mod tests {
     fn every_input_of_api_headers_passes() {
         let seeds = seeds([
             ("bearer", "Bearer pqa1.0190a3c4-0000-4000-8000-000000000001.s3cret"),
+            ("url", "/start?task=abcd1234&computer=LAP1&challenge=3NQK8&dc=%5C%5Cdc1.corp.example"),
             ("revision", "\"12\""),
             ("hops", "198.51.100.7, 192.0.2.1, ::ffff:192.0.2.2"),
         ]);

@@ -7,6 +7,8 @@
 //! callers see it closed. The guard also ends when either side closes or stops reading. It follows no referral and
 //! retries nothing.
 
+#[cfg(any(test, fuzzing))]
+pub(crate) mod fuzzing;
 mod message;
 
 use message::{Flaw, Kind};

@@ -31,9 +31,30 @@ fn attribute(line: &str) -> Option<(&str, Vec<u8>)> {
     }
 }
 
+/// A part of a fuzz target: reads the bytes as LDIF, and as a value that must survive writing and reading.
+#[cfg(any(test, fuzzing))]
+pub(crate) fn fuzz(data: &[u8]) {
+    entries(&String::from_utf8_lossy(data));
+    let read = entries(&format!("dn: CN=a\n{}", line("k", data)));
+    assert!(read.iter().flat_map(|entry| entry.values("k")).eq([data]));
+}
+
+#[cfg(test)]
+#[path = "../../../fuzz/replay.rs"]
+mod replay;
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn every_input_of_client_settings_passes() {
+        replay::replay(
+            "client_settings",
+            fuzz,
+            vec![("ldif", b"# a\ndn: CN=a,\n DC=b\ncn:: YQ==\n\ndn:\n".into())],
+        );
+    }
 
     #[test]
     fn folded_and_encoded_values_are_read_and_comments_and_referrals_are_not() {

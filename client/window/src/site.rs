@@ -91,10 +91,29 @@ impl Site {
     }
 }
 
+/// A part of a fuzz target: reads the bytes as a link and as a URL. An address must survive writing and reading.
+#[cfg(any(test, fuzzing))]
+pub(crate) fn fuzz(data: &[u8]) {
+    drop(Site::parse(data));
+    if let Some(address) = Address::of_https(&String::from_utf8_lossy(data)) {
+        assert_eq!(Address::parse(&address.to_string(), 0), Some(address));
+    }
+}
+
+#[cfg(test)]
+#[path = "../../../fuzz/replay.rs"]
+mod replay;
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use serde_json::json;
+
+    #[test]
+    fn every_input_of_client_settings_passes() {
+        let link = br#"{"url":"https://[::1]:8443/logon/","text":"x","proxy":"http://p.example/"}"#;
+        replay::replay("client_settings", fuzz, vec![("link", link.into())]);
+    }
 
     fn site(url: &str, proxy: Option<&str>) -> Result<Site, String> {
         Site::parse(json!({"url": url, "text": "x", "proxy": proxy}).to_string().as_bytes())

@@ -10,6 +10,10 @@
 //! On Samba a new process reads it for each password. So a reader parses the head, finds one account by bisection, and
 //! parses the word lists only if a rule needs them.
 
+#[cfg(any(test, fuzzing))]
+#[doc(hidden)]
+pub mod fuzzing;
+
 use crate::folder::{Folder, Item};
 use passquorum_rules::controller::published::{Policy, Published, Version};
 use passquorum_rules::facts::Attribute;

@@ -45,30 +45,42 @@ impl Forged<'_> {
         let cipher = suite(&[self.cipher]).or(suite(&[18])).ok()?.cipher();
         let key = cipher.generate_key_from_password(self.password.as_bytes(), self.salt.as_bytes()).ok()?;
         let session = vec![7; cipher.key_size()];
-        let keyed = |number, bytes: &[u8]| {
-            fields([(0, value(INTEGER, &[self.cipher])), (number, value(OCTETS, bytes))])
+        let seal = |key: &[u8], usage, clear: Vec<u8>| {
+            Some(self.keyed(2, &cipher.encrypt(key, usage, &clear).ok()?))
         };
-        let seal = |key: &[u8], usage, number, content: Vec<u8>| {
-            Some(keyed(2, &cipher.encrypt(key, usage, &value(APPLICATION | number, &content)).ok()?))
-        };
-        let time = |time: &str| value(TIME, time.as_bytes());
-        let content = fields([
-            (0, value(BITS, &[0, self.flags, 0, 0, 0])),
-            (1, keyed(1, &session)),
-            (2, text(self.realm)),
-            (3, name(self.user)),
-            (5, time(self.start)),
-            (7, time(self.end)),
+        let ticket = fields([
+            (1, text(self.service_realm)),
+            (3, seal(&key, FOR_TICKET, self.ticket_content(&session))?),
         ]);
-        let ticket =
-            fields([(1, text(self.service_realm)), (3, seal(&key, FOR_TICKET, TICKET_CONTENT, content)?)]);
         let authenticator = fields([(1, text(self.realm)), (2, name(self.sender)), (5, time(self.sent))]);
-        let authenticator = seal(&session, FOR_AUTHENTICATOR, AUTHENTICATOR, authenticator)?;
+        let authenticator =
+            seal(&session, FOR_AUTHENTICATOR, value(APPLICATION | AUTHENTICATOR, &authenticator))?;
         Some(value(
             APPLICATION | AP_REQUEST,
             &fields([(3, value(APPLICATION | TICKET, &ticket)), (4, authenticator)]),
         ))
     }
+
+    /// The part of the ticket that the domain encrypts.
+    pub(crate) fn ticket_content(&self, session_key: &[u8]) -> Vec<u8> {
+        let content = fields([
+            (0, value(BITS, &[0, self.flags, 0, 0, 0])),
+            (1, self.keyed(1, session_key)),
+            (2, text(self.realm)),
+            (3, name(self.user)),
+            (5, time(self.start)),
+            (7, time(self.end)),
+        ]);
+        value(APPLICATION | TICKET_CONTENT, &content)
+    }
+
+    fn keyed(&self, number: u8, bytes: &[u8]) -> Vec<u8> {
+        fields([(0, value(INTEGER, &[self.cipher])), (number, value(OCTETS, bytes))])
+    }
+}
+
+fn time(time: &str) -> Vec<u8> {
+    value(TIME, time.as_bytes())
 }
 
 fn value(tag: u8, content: &[u8]) -> Vec<u8> {

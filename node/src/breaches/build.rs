@@ -202,7 +202,7 @@ fn shortest_line(hash: PasswordHash) -> u64 {
 }
 
 /// The first eight bytes of the hash on a line.
-fn hash_of(line: &[u8]) -> Option<(PasswordHash, u64)> {
+pub(super) fn hash_of(line: &[u8]) -> Option<(PasswordHash, u64)> {
     let line = line.trim_ascii();
     let mut parts = line.splitn(2, |byte| matches!(byte, b':' | b',' | b';' | b'\t'));
     let (hash, count) = (parts.next()?, parts.next());

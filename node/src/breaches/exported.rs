@@ -60,7 +60,7 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<Findings,
 }
 
 /// The account on a line, and the first eight bytes of its hash if it has a password.
-fn entry(line: &str) -> Option<(&str, Option<u64>)> {
+pub(super) fn entry(line: &str) -> Option<(&str, Option<u64>)> {
     let (account, hash) = match line.trim().split(':').collect::<Vec<_>>().as_slice() {
         [account, hash] | [account, _, _, hash, ..] => (*account, *hash),
         _ => return None,

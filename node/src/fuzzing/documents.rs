@@ -1,20 +1,25 @@
 //! Fuzz targets for what a node exchanges with operators, voters, domain controllers and computers.
 
 use super::{Fixed, REALM, RUNTIME};
+use crate::breaches;
 use crate::config_tree::Tree;
 use crate::keys::keyring::Keyring;
+use passquorum_client::choice::{self, Rule};
 use passquorum_client::point::Point;
 use passquorum_client::proxy::Script;
 use passquorum_client::settings::Settings;
 use passquorum_client::target::Target;
 use passquorum_domain::config::RealmConfig;
-use passquorum_history::{Embedded, Keys, Store as _, peer};
+use passquorum_domain::ports::history::Selection;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_history::{Embedded, Keys, Store as _, peer, verify};
 use passquorum_rules::breaches::BreachedPasswords;
 use passquorum_rules::controller::published::Published;
 use passquorum_text::chunks;
 use std::convert::Infallible;
 use std::io::Cursor;
 use std::sync::Arc;
+use std::time::Duration;
 
 /// Reads files, each after a line `=== PATH`. A configuration that was taken must survive writing and reading.
 pub fn config_trees(data: &[u8]) {
@@ -29,7 +34,8 @@ pub fn config_trees(data: &[u8]) {
 
 /// Takes the bytes as a voter's rows and users, stores them, and then as a question to that store.
 pub fn history_messages(data: &[u8]) {
-    let store = Embedded::in_memory(Keys::new(Arc::new(Keyring::create(Arc::new(Fixed), REALM))));
+    let keys = Keys::new(Arc::new(Keyring::create(Arc::new(Fixed), REALM)));
+    let store = Embedded::in_memory(keys.clone());
     RUNTIME.block_on(async {
         let answer = |_| async { Some(data.to_vec()) };
         let rows = peer::entries(None, answer).await.unwrap_or_default();
@@ -37,6 +43,13 @@ pub fn history_messages(data: &[u8]) {
         if let Ok(taken) = store.append(None, rows).await {
             assert!(taken <= offered);
             assert_eq!(store.extent().await.expect("a store can be read").entries, taken);
+            let all = Selection {
+                from: Timestamp(0),
+                until: Timestamp(u64::MAX),
+                events: Vec::new(),
+                person: None,
+            };
+            drop((store.read(&all, None, 100).await, verify(&store, &keys).await));
         }
         drop(store.keep_users(peer::users(None, answer).await.unwrap_or_default()).await);
         drop(peer::answer(&store, data).await);
@@ -54,17 +67,22 @@ pub fn controller_rules(data: &[u8]) {
     assert_eq!(again.rules, read.rules);
 }
 
-/// Opens a list of breached passwords and looks into its first and last bucket.
+/// Opens a list of breached passwords and looks into its first and last bucket. Reads the lines that such a list is made of.
 pub fn breach_lists(data: &[u8]) {
+    breaches::fuzzing::lines(data);
     let Ok(mut list) = BreachedPasswords::open(Cursor::new(data)) else { return };
     drop((list.holds("password"), list.holds_key(0), list.holds_key(u64::MAX)));
 }
 
 /// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL and a redirect.
 pub fn client_settings(data: &[u8]) {
-    drop(Settings::read_bytes(data));
+    if let Some(proxy) = Settings::read_bytes(data).ok().and_then(|settings| settings.proxy) {
+        drop(proxy.route(&Target::parse("https://pw.example.com/").expect("it is a URL")));
+    }
     let Ok(text) = std::str::from_utf8(data) else { return };
-    drop((Script::read(text).map(|script| script.ways()), Point::read(text.lines())));
+    drop(Script::read(text).map(|script| script.ways()));
+    let rule = Rule { affinity: None, now: Duration::ZERO, max_age: choice::MAX_AGE };
+    drop(choice::urls_of(&rule.choose(&[Point::read(text.lines())])));
     let (url, location) = text.split_once('\n').unwrap_or((text, ""));
     let Some(target) = Target::parse(url) else { return };
     for target in target.follow(location).into_iter().chain([target]) {
@@ -94,8 +112,10 @@ mod tests {
 
     #[test]
     fn every_input_of_breach_lists_passes() {
+        let lines =
+            "5BAA61E4C9B93F3F0682250B6CF8331B7EE68FD8:3\nalice:500:lm:8846F7EAEE8FB117AD06BDD830B7586C:::";
         let short = passquorum_rules::breaches::short_list(["password", "letmein"]);
-        replay("breach_lists", breach_lists, vec![("short", short)]);
+        replay("breach_lists", breach_lists, vec![("short", short), ("lines", lines.into())]);
     }
 
     #[test]

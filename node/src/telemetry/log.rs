@@ -4,7 +4,7 @@
 //!
 //! The replicated configuration can change the node's own filter while the node runs.
 
-mod filter;
+pub(crate) mod filter;
 
 use crate::config::{LogFormat, LogSettings, NodeConfig};
 use crate::host::stop::Stop;

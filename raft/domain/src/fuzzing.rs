@@ -3,6 +3,10 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
+mod typed;
+
+pub use typed::typed_values;
+
 use crate::authentication::secret::{Answer, Password};
 use crate::config::{ConfigChange, RealmConfig};
 use crate::directory::{ComputerName, DistinguishedName, LoginName};
@@ -13,9 +17,15 @@ use passquorum_offline::code::{Challenge, Response};
 use passquorum_offline::record::{Enrolment, Offer};
 use passquorum_rules::corpus::Corpus;
 use passquorum_rules::facts::{Facts, Owner};
+use passquorum_rules::rule::Rule;
 use passquorum_rules::words::WordLists;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::sync::LazyLock;
+
+static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+    Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules).collect()
+});
 
 /// JSON of a whole configuration, of one change, and of a node that introduces itself.
 pub fn config_json(data: &[u8]) {
@@ -105,8 +115,7 @@ pub fn names(data: &[u8]) {
         let (account, display_name) = (second.to_owned(), text.to_owned());
         let (owner, lists) = (Owner { account, display_name, ..Owner::default() }, WordLists::new());
         let facts = Facts { present: Some(second), ..Facts::of(&owner, &lists) };
-        for rule in Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules)
-        {
+        for rule in &*RULES {
             let _ = rule.accepts(password.expose(), &facts);
         }
     }

@@ -19,7 +19,7 @@ const TRIES: [&str; 2] = ["openraft::replication", "openraft::core::raft_core"];
 
 /// A parsed filter.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct LogFilter {
+pub(crate) struct LogFilter {
     /// The filter in the library's syntax.
     text: String,
     /// The level for openraft.
@@ -30,7 +30,7 @@ pub(super) struct LogFilter {
 
 impl LogFilter {
     /// Parses a filter as far as possible.
-    pub(super) fn read(written: &str) -> Self {
+    pub(crate) fn read(written: &str) -> Self {
         let mut problems = Vec::new();
         let mut directives: Vec<String> = Vec::new();
         let (mut general, mut openraft) = (None, None);
@@ -63,7 +63,7 @@ impl LogFilter {
     }
 
     /// Adds the rules for each component. Traces are switched on or off independently of the log levels.
-    pub(super) fn with_rules(&self, rules: &[LogRule], node: NodeId, traces: bool) -> EnvFilter {
+    pub(crate) fn with_rules(&self, rules: &[LogRule], node: NodeId, traces: bool) -> EnvFilter {
         let mut openraft = self.openraft;
         let mut text = self.text.clone();
         for component in Component::ALL {
@@ -85,8 +85,8 @@ impl LogFilter {
 
 /// Splits a filter into directives, whatever separates them. A directive about spans may contain any character.
 fn words(written: &str) -> Vec<String> {
-    let is_between =
-        |c: char| c == ',' || !written.contains('[') && (c.is_whitespace() || matches!(c, ';' | '|'));
+    let has_span = written.contains('[');
+    let is_between = |c: char| c == ',' || !has_span && (c.is_whitespace() || matches!(c, ';' | '|'));
     let joined = written.split('=').map(str::trim).collect::<Vec<_>>().join("=");
     joined.split(is_between).map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }

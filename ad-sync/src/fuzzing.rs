@@ -1,0 +1,196 @@
+//! The fuzz target for what domain controllers send over LDAP. Built for tests and under `cfg(fuzzing)` only; it takes
+//! any bytes, and a finding is a panic. The library is contained as in the node, but a fuzzer still sees its panics.
+
+#![expect(clippy::expect_used, reason = "a finding is a panic")]
+
+use crate::connection::Connection;
+use crate::connection::guard::fuzzing::answered_with;
+use crate::container;
+use crate::error::{self, Fault};
+use crate::rights::security::{CONTROL_ACCESS, Descriptor};
+use crate::users::find::{self, Origin};
+use crate::users::profile::{self, ProfileAttributes};
+use crate::users::{password, password_rules, scope};
+use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid};
+use passquorum_domain::ports::ResetOptions;
+use passquorum_domain::types::ids::{ConnectionId, RealmId};
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+use tokio::runtime::{self, Runtime};
+use uuid::Uuid;
+
+const DOMAIN: &str = "DC=corp,DC=example";
+const GUID: ObjectGuid = ObjectGuid([1; 16]);
+const ORIGIN: Origin<'static> = Origin { connection: ConnectionId(Uuid::nil()), dc: "dc1" };
+
+static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
+    let built = runtime::Builder::new_current_thread().enable_all().build();
+    built.expect("a runtime begins")
+});
+
+/// The first byte chooses a task, and a controller answers its requests with the rest. The rest is also read as the
+/// value of each attribute that has a form of its own.
+pub fn ldap_answers(data: &[u8]) {
+    let Some((task, answers)) = data.split_first() else { return };
+    if let Err(Fault::Refused(result)) = outcome(*task, answers) {
+        drop((error::refused("dc1", "any", &result), error::bind_refused("dc1", "bind", &result)));
+        error::password_verdict(&result);
+    }
+    if let Some(descriptor) = Descriptor::parse(answers) {
+        let everyone = BTreeSet::from([vec![1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]]);
+        descriptor.grants(&everyone, CONTROL_ACCESS, &[Uuid::nil()], Uuid::nil());
+    }
+    if let Ok(value) = profile::decode(answers) {
+        assert_eq!(profile::decode(&profile::encode(&value)), Ok(value));
+    }
+    let realm = RealmId(Uuid::nil());
+    if let Ok(fence) = container::decode(realm, answers) {
+        assert_eq!(container::decode(realm, container::encode(realm, fence).as_bytes()), Ok(fence));
+    }
+    str::from_utf8(answers).ok().and_then(find::instant);
+}
+
+fn outcome(task: u8, answers: &[u8]) -> Result<(), Fault> {
+    RUNTIME.block_on(async {
+        let connection = answered_with(DOMAIN, answers.to_vec()).await.expect("local sockets connect");
+        ask(task, &connection).await
+    })
+}
+
+async fn ask(task: u8, connection: &Connection) -> Result<(), Fault> {
+    let dn = |first: &str| DistinguishedName::parse(&format!("{first},{DOMAIN}")).expect("it is a name");
+    match task % 7 {
+        0 => {
+            let name = LoginName::parse("alice@corp.example").expect("it is a name");
+            find::find(connection, ORIGIN, &dn("OU=Staff"), &name).await.map(drop)
+        }
+        1 => {
+            let user = find::read(connection, ORIGIN, GUID).await?;
+            scope::belonging(connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")]).await.map(drop)
+        }
+        2 => password_rules::read(connection, GUID).await.map(drop),
+        3 => password_rules::ages(connection, GUID).await.map(drop),
+        4 => profile::read(connection, GUID, &ProfileAttributes::new("comment", None)).await.map(drop),
+        5 => connection.search_all(DOMAIN, "(objectClass=*)", &["cn"]).await.map(drop),
+        _ => {
+            let new = Password::parse("Any-Passw0rd".to_owned()).expect("it is a password");
+            password::reset(connection, GUID, &new, ResetOptions { unlock: true, must_change: false }).await
+        }
+    }
+}
+
+#[cfg(test)]
+#[path = "../../fuzz/replay.rs"]
+mod replay;
+
+#[cfg(test)]
+mod tests {
+    use super::replay::replay;
+    use super::*;
+
+    type Attributes<'a> = &'a [(&'a str, &'a [u8])];
+
+    fn element(tag: u8, parts: &[&[u8]]) -> Vec<u8> {
+        let content = parts.concat();
+        let length = u16::try_from(content.len()).unwrap().to_be_bytes();
+        let head =
+            if content.len() < 0x80 { vec![tag, length[1]] } else { vec![tag, 0x82, length[0], length[1]] };
+        [head, content].concat()
+    }
+
+    fn text(bytes: &[u8]) -> Vec<u8> {
+        element(4, &[bytes])
+    }
+
+    fn result(id: u8, (operation, code): (u8, u8), said: &str, controls: &[u8]) -> Vec<u8> {
+        let result = element(operation, &[&[10, 1, code], &text(b""), &text(said.as_bytes())]);
+        element(0x30, &[&[2, 1, id], &result, controls])
+    }
+
+    fn entry(id: u8, attributes: Attributes<'_>) -> Vec<u8> {
+        let attribute = |(name, value): &(&str, &[u8])| {
+            element(0x30, &[&text(name.as_bytes()), &element(0x31, &[&text(value)])])
+        };
+        let attributes: Vec<u8> = attributes.iter().flat_map(attribute).collect();
+        let dn = text(format!("CN=Alice,OU=Staff,{DOMAIN}").as_bytes());
+        element(0x30, &[&[2, 1, id], &element(0x64, &[&dn, &element(0x30, &[&attributes])])])
+    }
+
+    /// One entry for each search.
+    fn found(entries: &[Attributes<'_>]) -> Vec<u8> {
+        let search =
+            |(id, attributes): (u8, &Attributes<'_>)| [entry(id, attributes), result(id, (0x65, 0), "", &[])];
+        (1..).zip(entries).flat_map(search).flatten().collect()
+    }
+
+    fn page(id: u8, cookie: &[u8]) -> Vec<u8> {
+        let place = text(&element(0x30, &[&[2, 1, 0], &text(cookie)]));
+        let controls = element(0xa0, &[&element(0x30, &[&text(b"1.2.840.113556.1.4.319"), &place])]);
+        [entry(id, &[("cn", b"Alice")]), result(id, (0x65, 0), "", &controls)].concat()
+    }
+
+    /// The answers of a controller to each task, in the order of the tasks.
+    fn dialogues() -> [(&'static str, Vec<u8>); 7] {
+        let user: Attributes<'_> = &[
+            ("objectGUID", &[0xfe; 16]),
+            ("sAMAccountName", b"alice"),
+            ("userAccountControl", b"512"),
+            ("accountExpires", b"133536836960000000"),
+            ("pwdLastSet", b"133536836960000000"),
+        ];
+        let clock: Attributes<'_> = &[("currentTime", b"20260102030405.0Z")];
+        let sid = [1, 2, 0, 0, 0, 0, 0, 5, 0xfe, 0, 0, 0, 0x51, 4, 0, 0];
+        let member: Attributes<'_> = &[("objectSid", &sid), ("primaryGroupID", b"513")];
+        let with_pso: Attributes<'_> = &[("msDS-ResultantPSO", b"CN=Strict,DC=corp"), ("pwdLastSet", b"1")];
+        let pso: Attributes<'_> = &[
+            ("msDS-MinimumPasswordLength", b"12"),
+            ("msDS-PasswordComplexityEnabled", b"TRUE"),
+            ("msDS-PasswordHistoryLength", b"24"),
+        ];
+        let least: Attributes<'_> = &[("msDS-MinimumPasswordAge", b"-864000000000")];
+        let most: Attributes<'_> = &[("msDS-MaximumPasswordAge", b"-36288000000000")];
+        let stamps = [&[1, 0, 0, 0, 0, 0, 0, 0, 1][..], &[0; 7], &[156, 0, 9, 0, 3], &[0; 43]].concat();
+        let profile: [Attributes<'_>; 3] = [
+            &[("schemaNamingContext", b"CN=Schema")],
+            &[("attributeID", b"1.2.840.113556.1.4.156")],
+            &[("comment", b"pq1:AQID"), ("replPropertyMetaData", &stamps)],
+        ];
+        [
+            ("find", found(&[user, clock])),
+            ("belonging", found(&[user, clock, member, member, member])),
+            ("rules", found(&[with_pso, pso])),
+            ("ages", found(&[with_pso, least, most])),
+            ("profile", found(&profile)),
+            ("pages", [page(1, b"more"), page(2, b"")].concat()),
+            ("reset", [found(&[with_pso, least, clock]), result(4, (0x67, 0), "", &[])].concat()),
+        ]
+    }
+
+    #[test]
+    fn each_task_reaches_the_end_of_its_dialogue() {
+        for (task, (name, answers)) in (0..).zip(dialogues()) {
+            assert!(outcome(task, &answers).is_ok(), "{name}");
+            assert!(outcome(task, &answers[..answers.len() - 1]).is_err(), "{name} without its last byte");
+        }
+    }
+
+    #[test]
+    fn every_input_of_ldap_answers_passes() {
+        let refusal = result(1, (0x65, 49), "80090308: LdapErr: DSID-0C09044E, data 52e, v4563", &[]);
+        let ace =
+            [&[5, 0, 40, 0, 0, 1, 0, 0, 1, 0, 0, 0][..], &[0; 16], &[1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]];
+        let descriptor =
+            [&[1, 0, 4, 0x80][..], &[0; 12], &[20, 0, 0, 0, 4, 0, 48, 0, 1, 0, 0, 0], &ace.concat()];
+        let values = [
+            ("refusal", refusal),
+            ("descriptor", descriptor.concat()),
+            ("sealed-profile", b"pq1:AQID".to_vec()),
+            ("fence", format!("pq1 {} 3.141", Uuid::nil()).into_bytes()),
+            ("time", b"20260102030405.0Z".to_vec()),
+        ];
+        let inputs = dialogues().into_iter().chain(values);
+        let seeds = (0..).zip(inputs).map(|(task, (name, bytes))| (name, [vec![task], bytes].concat()));
+        replay("ldap_answers", ldap_answers, seeds.collect());
+    }
+}
