@@ -44,7 +44,8 @@ for target in "${targets[@]}"; do
     mkdir -p "$found" "$grown"
     start=$SECONDS
     # Leak detection is off: no pointer points into a buffer that was read to its end, so it would count as a leak.
-    nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory -detect_leaks=0 \
+    # The sanitizer looks for leaks once more at the exit, whatever the fuzzer's flag says.
+    ASAN_OPTIONS=detect_leaks=0 nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory -detect_leaks=0 \
         -malloc_limit_mb=$allocation -timeout=$patience -print_final_stats=1 -artifact_prefix="$found/" \
         "$grown" "fuzz/corpus/$target" >"$log" 2>&1 || echo "$target stopped early: see $log and $found" >&2
     findings=$(find "$found" -type f | wc -l)
