@@ -8,6 +8,9 @@ use passquorum_domain::types::language::Language;
 use std::collections::{BTreeMap, BTreeSet};
 use unic_langid::{CharacterDirection, LanguageIdentifier};
 
+/// The most brackets that one text may open. The library needs stack for each that lies within another.
+const BRACKETS: usize = 200;
+
 /// The texts of one language from one author: the program or an operator.
 pub(super) struct Catalogue {
     bundle: FluentBundle<FluentResource>,
@@ -28,6 +31,7 @@ pub struct Mistake {
 impl Catalogue {
     /// Parses a file. If `known` is given, a key or parameter that it does not have is an error.
     pub(super) fn parse(language: &Language, source: &str, known: Option<&Self>) -> Result<Self, Mistake> {
+        check_brackets(source)?;
         let resource = FluentResource::try_new(source.to_owned()).map_err(|(_, errors)| {
             let first = errors.first();
             let before = first.and_then(|error| source.get(..error.pos.start)).unwrap_or_default();
@@ -98,6 +102,21 @@ impl Catalogue {
         let text = self.bundle.format_pattern(pattern, Some(args), &mut errors);
         errors.is_empty().then(|| text.into_owned())
     }
+}
+
+fn check_brackets(source: &str) -> Result<(), Mistake> {
+    let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
+    let mut opened = 0;
+    for (line, text) in (1..).zip(source.lines()) {
+        if text.split_once('=').is_some_and(|(name, _)| !name.trim().is_empty() && is_name(name.trim_end())) {
+            opened = 0;
+        }
+        opened += text.matches(['{', '(']).count();
+        if opened > BRACKETS {
+            return Err(Mistake { line, why: format!("a text may open at most {BRACKETS} brackets") });
+        }
+    }
+    Ok(())
 }
 
 fn line_of(source: &str, key: &str) -> usize {

@@ -187,6 +187,8 @@ fn a_mistake_is_told_with_its_file_and_line() {
     assert!(broken.contains("fr.ftl, line "), "{broken}");
     let twice = told("fr.ftl", "save = A\nsave = B\n");
     assert!(twice.ends_with("save appears twice"), "{twice}");
+    let deep = told("fr.ftl", &format!("save = A\ncancel = {}", "{".repeat(100_000)));
+    assert!(deep.ends_with("fr.ftl, line 2: a text may open at most 200 brackets"), "{deep}");
     let name = told("french!.ftl", "save = Enregistrer\n");
     assert!(name.contains("name the file after its language"), "{name}");
 }
