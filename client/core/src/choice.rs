@@ -3,6 +3,7 @@
 
 use crate::point::Point;
 use crate::settings::Settings;
+use std::collections::BTreeSet;
 use std::time::Duration;
 use time::format_description::well_known::Rfc3339;
 use time::macros::format_description;
@@ -80,13 +81,8 @@ pub(crate) fn belongs_to(point: &Point, realm: &str) -> bool {
 /// The URLs of the chosen points, each once.
 #[must_use]
 pub fn urls_of(taken: &[&Point]) -> Vec<String> {
-    let mut urls: Vec<String> = Vec::new();
-    for url in taken.iter().flat_map(|point| &point.urls) {
-        if !urls.contains(url) {
-            urls.push(url.clone());
-        }
-    }
-    urls
+    let mut seen = BTreeSet::new();
+    taken.iter().flat_map(|point| &point.urls).filter(|url| seen.insert(*url)).cloned().collect()
 }
 
 /// Where the URLs come from.
