@@ -142,8 +142,11 @@ pub fn certificates(data: &[u8]) {
     }
 }
 
-/// Parses the settings file and a filter for the log. Valid settings must survive writing and reading.
+/// Parses the settings file, headers for a collector and a filter for the log. Valid settings must survive writing and reading.
 pub fn node_settings(data: &[u8]) {
+    if let Ok(headers) = otlp::headers_in(data, Path::new("headers")) {
+        assert!(headers.values().all(http::HeaderValue::is_sensitive));
+    }
     let Ok(text) = std::str::from_utf8(data) else { return };
     drop(LogFilter::read(text).with_rules(&[], NodeId(1), false));
     let directory = DataDir::at(Path::new("data"));
@@ -324,7 +327,8 @@ mod tests {
         let text = "name = \"one\"\n[cluster]\naddress = \"10.0.0.1:7400\"\n[site]\naddress = \"0.0.0.0:8443\"\n\
                     url = \"https://pw.example.com\"\ntrusted_proxies = [\"192.0.2.1\"]\n[log]\nformat = \"json\"\n";
         assert!(file::from_toml(&DataDir::at(Path::new("data")), text).is_ok());
-        replay("node_settings", node_settings, vec![("small", text.as_bytes().to_vec())]);
+        let headers = "# secret\r\nAuthorization: Bearer a:b\r\n\r\nX-Scope : 7\r\n";
+        replay("node_settings", node_settings, vec![("small", text.into()), ("headers", headers.into())]);
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! Read `link` first, then `window`. Each is a process of its own, so a closed window leaves nothing in memory.
 //! `site` says where the window may go and `tunnel` enforces it on the network. `toolkit` calls GTK and WebKit.
 
+mod head;
 mod link;
 mod site;
 mod toolkit;

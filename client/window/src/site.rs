@@ -113,6 +113,8 @@ mod tests {
     fn every_input_of_client_settings_passes() {
         let link = br#"{"url":"https://[::1]:8443/logon/","text":"x","proxy":"http://p.example/"}"#;
         replay::replay("client_settings", fuzz, vec![("link", link.into())]);
+        let connect = b"CONNECT pw.example.com:443 HTTP/1.1\r\nHost: a\r\n\r\n\x16";
+        replay::replay("client_settings", crate::head::fuzz, vec![("connect", connect.into())]);
     }
 
     fn site(url: &str, proxy: Option<&str>) -> Result<Site, String> {

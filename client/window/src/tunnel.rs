@@ -3,14 +3,14 @@
 //! A rule on navigation does not see images, scripts, sockets or the connections that WebKit opens in advance. This
 //! does. TLS passes through it unopened.
 
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream, ToSocketAddrs};
 use std::time::Duration;
 
+use crate::head;
 use crate::site::{Address, Site};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
-const LONGEST_HEAD: usize = 16 * 1024;
 
 /// Serves until the process ends.
 pub(crate) fn start(site: Site) -> io::Result<SocketAddr> {
@@ -28,10 +28,7 @@ pub(crate) fn start(site: Site) -> io::Result<SocketAddr> {
 
 /// Refuses by closing the connection. WebKit would show an error status as if the site had sent it.
 fn serve(mut browser: &TcpStream, site: &Site) -> io::Result<()> {
-    let request = first_line(browser)?;
-    let target =
-        request.strip_prefix("CONNECT ").and_then(|rest| Address::parse(rest.split(' ').next()?, 443));
-    if target.as_ref() != Some(&site.address) {
+    if head::target(&first_line(browser)?).as_ref() != Some(&site.address) {
         return Ok(());
     }
     let server = match reach(site) {
@@ -58,9 +55,10 @@ fn reach(site: &Site) -> io::Result<TcpStream> {
     let mut stream = connect(proxy)?;
     stream.write_all(format!("CONNECT {0} HTTP/1.1\r\nHost: {0}\r\n\r\n", site.address).as_bytes())?;
     let status = first_line(&stream)?;
-    match status.split(' ').nth(1) {
-        Some("200") => Ok(stream),
-        _ => Err(io::Error::other(format!("the proxy answered {status:?}"))),
+    if head::is_connected(&status) {
+        Ok(stream)
+    } else {
+        Err(io::Error::other(format!("the proxy answered {status:?}")))
     }
 }
 
@@ -72,20 +70,11 @@ fn connect(address: &Address) -> io::Result<TcpStream> {
     result
 }
 
-/// Reads the head of a request or response, and no byte of what follows it.
-fn first_line(mut stream: &TcpStream) -> io::Result<String> {
+fn first_line(stream: &TcpStream) -> io::Result<String> {
     stream.set_read_timeout(Some(TIMEOUT))?;
-    let mut head = Vec::new();
-    while !head.ends_with(b"\r\n\r\n") {
-        if head.len() == LONGEST_HEAD {
-            return Err(io::Error::other("the HTTP head is too long"));
-        }
-        let mut byte = [0];
-        stream.read_exact(&mut byte)?;
-        head.extend(byte);
-    }
+    let line = head::first_line(stream)?;
     stream.set_read_timeout(None)?;
-    Ok(String::from_utf8_lossy(&head).lines().next().unwrap_or_default().to_owned())
+    Ok(line)
 }
 
 /// Copies until either side ends. The browser reports a broken connection itself.

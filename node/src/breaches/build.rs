@@ -3,7 +3,7 @@
 //!
 //! Before the file gets its final name, a sample of the list is looked up in it, as nodes will do.
 
-mod words;
+pub(super) mod words;
 
 use super::BreachFile;
 use passquorum_rules::breaches::{HEAD, Head, PasswordHash};

@@ -2,8 +2,9 @@
 
 use super::{build, exported};
 
-/// Reads each line as one of a published list, and as one of a controller's export.
+/// Reads the lines as those of a list of words, of a published list of hashes, and of a controller's export.
 pub(crate) fn lines(data: &[u8]) {
+    build::words::fuzz(&String::from_utf8_lossy(data));
     for line in data.split(|byte| *byte == b'\n') {
         build::hash_of(line);
         str::from_utf8(line).ok().and_then(exported::entry);

@@ -14,3 +14,6 @@ mod choice;
 mod connect;
 mod proxy;
 mod site;
+
+#[cfg(any(test, fuzzing))]
+pub(crate) use connect::refusal;

@@ -2,11 +2,14 @@
 
 use super::{Fixed, REALM, RUNTIME};
 use crate::breaches;
+use crate::cli::spe;
 use crate::config_tree::Tree;
 use crate::keys::keyring::Keyring;
 use passquorum_client::choice::{self, Rule};
+use passquorum_client::directory::{Directory, DirectoryError, Entry, Search};
 use passquorum_client::point::Point;
 use passquorum_client::proxy::Script;
+use passquorum_client::reminder::{self, Registration};
 use passquorum_client::settings::Settings;
 use passquorum_client::target::Target;
 use passquorum_domain::config::RealmConfig;
@@ -16,6 +19,7 @@ use passquorum_history::{Embedded, Keys, Store as _, peer, verify};
 use passquorum_rules::breaches::BreachedPasswords;
 use passquorum_rules::controller::published::Published;
 use passquorum_text::chunks;
+use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io::Cursor;
 use std::sync::Arc;
@@ -74,8 +78,11 @@ pub fn breach_lists(data: &[u8]) {
     drop((list.holds("password"), list.holds_key(0), list.holds_key(u64::MAX)));
 }
 
-/// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL and a redirect.
+/// Reads what a computer's client reads: its settings, a proxy script, a service connection point, a URL, a redirect, a proxy's answer,
+/// and the entries by which it reminds its user.
 pub fn client_settings(data: &[u8]) {
+    drop(registration(data));
+    drop(spe::refusal(&String::from_utf8_lossy(data), "proxy:3128", "pw.example.com:443"));
     if let Some(proxy) = Settings::read_bytes(data).ok().and_then(|settings| settings.proxy) {
         drop(proxy.route(&Target::parse("https://pw.example.com/").expect("it is a URL")));
     }
@@ -87,6 +94,27 @@ pub fn client_settings(data: &[u8]) {
     let Some(target) = Target::parse(url) else { return };
     for target in target.follow(location).into_iter().chain([target]) {
         assert!(Target::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
+    }
+}
+
+fn registration(data: &[u8]) -> Result<Registration, DirectoryError> {
+    reminder::registration(&mut Recorded(data.split(|byte| *byte == 0).collect()), "alice@example.com", None)
+}
+
+/// A controller that answers each search with the next of these entries: a DN, then a line `NAME=VALUE` for each attribute.
+struct Recorded<'a>(VecDeque<&'a [u8]>);
+
+impl Directory for Recorded<'_> {
+    fn search(&mut self, _: Search<'_>) -> Result<Vec<Entry>, DirectoryError> {
+        let Some(entry) = self.0.pop_front().filter(|entry| !entry.is_empty()) else { return Ok(Vec::new()) };
+        let entry = String::from_utf8_lossy(entry);
+        let attributes = entry.lines().skip(1).filter_map(|line| line.split_once('='));
+        let attributes = attributes.map(|(name, value)| (name.to_owned(), vec![value.into()]));
+        Ok(vec![Entry::new(entry.lines().next().unwrap_or_default().to_owned(), attributes)])
+    }
+
+    fn write_keywords(&mut self, _: &str, _: &str, _: &[String]) -> Result<(), DirectoryError> {
+        Err(DirectoryError("this controller only answers searches".to_owned()))
     }
 }
 
@@ -115,11 +143,36 @@ mod tests {
         let lines =
             "5BAA61E4C9B93F3F0682250B6CF8331B7EE68FD8:3\nalice:500:lm:8846F7EAEE8FB117AD06BDD830B7586C:::";
         let short = passquorum_rules::breaches::short_list(["password", "letmein"]);
-        replay("breach_lists", breach_lists, vec![("short", short), ("lines", lines.into())]);
+        replay(
+            "breach_lists",
+            breach_lists,
+            vec![("short", short), ("lines", lines.into()), ("words", "title\n 3 one\n12\ttwo:4\n".into())],
+        );
     }
 
     #[test]
     fn every_input_of_client_settings_passes() {
-        replay("client_settings", client_settings, Vec::new());
+        let mirror = r#"{"realm":"r","policies":[{"requirements":"d","scope":[{"allowed_groups":["CN=G,DC=x"],"allowed_ous":[],
+            "denied_groups":[],"denied_ous":[],"profile_attributes":["info"]}]}]}"#;
+        let entries = [
+            "\ndefaultNamingContext=DC=x",
+            "CN=M,CN=System,DC=x",
+            "CN=System,DC=x\nobjectClass=container",
+            &format!("CN=M\nserviceBindingInformation={}", mirror.replace('\n', "")),
+            "CN=A\\, B,DC=x\nobjectSid=sid-1234\nprimaryGroupID=513",
+            "CN=G,DC=x\nobjectSid=sid-9999",
+            "",
+            "",
+            "CN=Primary,DC=x",
+            "CN=A\ninfo=pq2:d:sealed",
+        ];
+        let entries = entries.join("\0").into_bytes();
+        assert_eq!(registration(&entries), Ok(Registration::UpToDate), "the seed leads through each step");
+        let refused = "HTTP/1.1 407 Who\r\nProxy-Authenticate: Negotiate\r\n\r\n";
+        replay(
+            "client_settings",
+            client_settings,
+            vec![("reminder", entries), ("proxy-answer", refused.into())],
+        );
     }
 }

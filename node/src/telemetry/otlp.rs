@@ -21,7 +21,7 @@ pub(crate) use layer::OtlpLayer;
 pub(crate) use queue::{Count, Signal};
 
 #[cfg(any(test, fuzzing))]
-pub(crate) use sender::refused;
+pub(crate) use {collector::headers_in, sender::refused};
 
 use crate::config::OtlpSettings;
 use collector::Collector;

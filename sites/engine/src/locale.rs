@@ -5,6 +5,8 @@
 
 pub mod audit_text;
 mod catalogue;
+#[cfg(any(test, fuzzing))]
+pub mod fuzzing;
 mod message;
 mod own;
 pub mod siem;

@@ -6,11 +6,13 @@ use super::translations::Languages;
 use super::{duration, policy_form};
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_sites_engine::configuration::delegation::AccountName;
 use passquorum_sites_engine::visitor::Form;
 use uuid::Uuid;
 
-/// Parses a text as a length of time, and as a page of the manual.
+/// Parses a text as the name of an access account, as a length of time, and as a page of the manual.
 pub(crate) fn text(text: &str) {
+    drop(text.parse::<AccountName>());
     if let Some(seconds) = duration::seconds(text) {
         assert_eq!(duration::seconds(&duration::shown(seconds)), Some(seconds));
     }

@@ -68,12 +68,7 @@ impl Browser {
     pub(crate) async fn send(&mut self, request: Request<Body>) -> Page {
         let response = self.node.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
-        for cookie in parts.headers.get_all(header::SET_COOKIE) {
-            let cookie = cookie.to_str().unwrap();
-            assert!(cookie.len() < 4096, "a cookie of {} bytes", cookie.len());
-            let (name, rest) = cookie.split_once('=').unwrap();
-            self.cookies.insert(name.to_owned(), rest.split(';').next().unwrap().to_owned());
-        }
+        self.keep_cookies(&parts.headers);
         let bytes = body.collect().await.unwrap().to_bytes();
         let page = Page {
             status: parts.status,
@@ -85,6 +80,15 @@ impl Browser {
             self.step = page.hidden("step").unwrap_or_default();
         }
         page
+    }
+
+    pub(crate) fn keep_cookies(&mut self, headers: &http::HeaderMap) {
+        for cookie in headers.get_all(header::SET_COOKIE) {
+            let cookie = cookie.to_str().unwrap();
+            assert!(cookie.len() < 4096, "a cookie of {} bytes", cookie.len());
+            let (name, rest) = cookie.split_once('=').unwrap();
+            self.cookies.insert(name.to_owned(), rest.split(';').next().unwrap().to_owned());
+        }
     }
 
     pub(crate) async fn get(&mut self, path: &str) -> Page {
@@ -126,6 +130,39 @@ impl Browser {
         }
         page
     }
+}
+
+/// What a browser would send from the markup of one form, without the CSRF token.
+pub(crate) fn fields_in(form: &str) -> Vec<(String, String)> {
+    let unescape = |text: &str| {
+        let plain = text.replace("&#34;", "\"").replace("&#39;", "'").replace("&#60;", "<");
+        plain.replace("&#62;", ">").replace("&#38;", "&")
+    };
+    let attribute = |tag: &str, name: &str| {
+        let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
+        Some(unescape(rest.split('"').next()?))
+    };
+    let mut fields = Vec::new();
+    for tag in form.split("<input").skip(1).map(|rest| rest.split('>').next().unwrap()) {
+        let unticked = tag.contains("type=\"checkbox\"") && !tag.contains(" checked");
+        if let (Some(name), false) = (attribute(tag, "name"), unticked) {
+            fields.push((name, attribute(tag, "value").unwrap_or_default()));
+        }
+    }
+    for area in form.split("<textarea").skip(1) {
+        let (tag, rest) = area.split_once('>').unwrap();
+        let value = rest.split("</textarea>").next().unwrap().trim_start_matches('\n');
+        fields.push((attribute(tag, "name").unwrap(), unescape(value)));
+    }
+    for list in form.split("<select").skip(1) {
+        let (tag, rest) = list.split_once('>').unwrap();
+        let options: Vec<_> = rest.split("</select>").next().unwrap().split("<option").skip(1).collect();
+        let chosen = options.iter().find(|option| option.split('>').next().unwrap().contains(" selected"));
+        let chosen = chosen.or(options.first()).unwrap();
+        fields.push((attribute(tag, "name").unwrap(), attribute(chosen, "value").unwrap()));
+    }
+    fields.retain(|(name, _)| name != "csrf");
+    fields
 }
 
 /// Percent-encodes every byte.

@@ -56,6 +56,7 @@ mod setup;
 mod shared_activities;
 mod sign_in;
 mod staff;
+mod staff_fuzzing;
 mod translations;
 mod ways;
 mod webhooks;

@@ -4,7 +4,7 @@
 
 mod tokens;
 
-use crate::browser::{Browser, Page};
+use crate::browser::{Browser, Page, fields_in};
 use crate::fakes::{CONNECTION, World};
 use axum::body::Body;
 use http::header;
@@ -47,37 +47,8 @@ pub(crate) fn concrete(path: &str) -> String {
 
 /// What a browser would send from a page with one edit form: every input's name and value.
 pub(crate) fn fields_of(page: &Page) -> Vec<(String, String)> {
-    let unescape = |text: &str| {
-        let plain = text.replace("&#34;", "\"").replace("&#39;", "'").replace("&#60;", "<");
-        plain.replace("&#62;", ">").replace("&#38;", "&")
-    };
     let form = page.html.split("<main").nth(1).unwrap();
-    let form = form[..form.find("</form>").unwrap()].to_owned();
-    let attribute = |tag: &str, name: &str| {
-        let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
-        Some(unescape(rest.split('"').next()?))
-    };
-    let mut fields = Vec::new();
-    for tag in form.split("<input").skip(1).map(|rest| rest.split('>').next().unwrap()) {
-        let unticked = tag.contains("type=\"checkbox\"") && !tag.contains(" checked");
-        if let (Some(name), false) = (attribute(tag, "name"), unticked) {
-            fields.push((name, attribute(tag, "value").unwrap_or_default()));
-        }
-    }
-    for area in form.split("<textarea").skip(1) {
-        let (tag, rest) = area.split_once('>').unwrap();
-        let value = rest.split("</textarea>").next().unwrap().trim_start_matches('\n');
-        fields.push((attribute(tag, "name").unwrap(), unescape(value)));
-    }
-    for list in form.split("<select").skip(1) {
-        let (tag, rest) = list.split_once('>').unwrap();
-        let options: Vec<_> = rest.split("</select>").next().unwrap().split("<option").skip(1).collect();
-        let chosen = options.iter().find(|option| option.split('>').next().unwrap().contains(" selected"));
-        let chosen = chosen.or(options.first()).unwrap();
-        fields.push((attribute(tag, "name").unwrap(), attribute(chosen, "value").unwrap()));
-    }
-    fields.retain(|(name, _)| name != "csrf");
-    fields
+    fields_in(&form[..form.find("</form>").unwrap()])
 }
 
 /// Types something into a field.

@@ -56,6 +56,14 @@ impl Form {
     }
 }
 
+/// A part of a fuzz target: finds the form of a list. All lines but a title then have a password.
+#[cfg(any(test, fuzzing))]
+pub(in crate::breaches) fn fuzz(text: &str) {
+    let lines: Vec<_> = text.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect();
+    let form = Form::of(&lines);
+    assert!(lines.iter().skip(1).all(|line| form.password(line).is_some_and(|found| line.contains(found))));
+}
+
 #[derive(Default)]
 struct Reader {
     keys: Vec<u64>,

@@ -178,13 +178,19 @@ async fn tunnel(host: &str, port: u16, target: &Target, notes: &mut Notes) -> Re
         Ok(answer) => answer.map_err(|error| unreachable(error.to_string()))?,
         Err(_) => return Err(unreachable("no answer in time".to_owned())),
     };
-    let mut lines = answer.lines();
+    if let Some((fault, saw)) = refusal(&answer, &format!("{host}:{port}"), &to) {
+        return Err(problem(Stage::Proxy, fault, saw));
+    }
+    notes.push((Stage::Proxy, format!("{host}:{port} connects to {to} and resolves its name")));
+    Ok(tcp)
+}
+
+/// Why the proxy does not connect, by the head of its answer.
+pub(crate) fn refusal(head: &str, proxy: &str, to: &str) -> Option<(Fault, String)> {
+    let mut lines = head.lines();
     let first = lines.next().unwrap_or_default();
-    match first.split_whitespace().nth(1) {
-        Some(status) if status.starts_with('2') => {
-            notes.push((Stage::Proxy, format!("{host}:{port} connects to {to} and resolves its name")));
-            Ok(tcp)
-        }
+    Some(match first.split_whitespace().nth(1) {
+        Some(status) if status.starts_with('2') => return None,
         Some("407") => {
             let schemes: Vec<_> = lines
                 .filter_map(|line| line.split_once(':'))
@@ -192,16 +198,14 @@ async fn tunnel(host: &str, port: u16, target: &Target, notes: &mut Notes) -> Re
                 .filter_map(|(_, value)| value.split_whitespace().next())
                 .collect();
             let asks = if schemes.is_empty() { String::new() } else { format!(" ({})", schemes.join(", ")) };
-            let saw = format!("{host}:{port} requires a sign-in{asks} before it connects to {to}");
-            Err(problem(Stage::Proxy, Fault::ProxyAuthentication, saw))
+            (
+                Fault::ProxyAuthentication,
+                format!("{proxy} requires a sign-in{asks} before it connects to {to}"),
+            )
         }
-        Some(_) => Err(problem(
-            Stage::Proxy,
-            Fault::ProxyRefused,
-            format!("{host}:{port} answers {first:?} for {to}"),
-        )),
-        None => Err(unreachable("its answer is not that of a proxy".to_owned())),
-    }
+        Some(_) => (Fault::ProxyRefused, format!("{proxy} answers {first:?} for {to}")),
+        None => (Fault::ProxyUnreachable, format!("{proxy}: its answer is not that of a proxy")),
+    })
 }
 
 /// Reads the head of an answer byte by byte, because the bytes after it belong to the server behind the proxy.

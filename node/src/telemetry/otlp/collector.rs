@@ -135,12 +135,15 @@ async fn start_of(mut answer: Answer) -> Result<Vec<u8>, AskError> {
     Ok(body)
 }
 
-/// Reads `Name: value` from each line. Empty lines and lines that begin with `#` are ignored.
 fn read_headers(path: &Path) -> Result<HeaderMap, CollectorError> {
-    let content = secret_file::read(path)?;
+    headers_in(&secret_file::read(path)?, path)
+}
+
+/// Reads `Name: value` from each line. Empty lines and lines that begin with `#` are ignored.
+pub(crate) fn headers_in(content: &[u8], path: &Path) -> Result<HeaderMap, CollectorError> {
     let no_text =
         |_| CollectorError::Header { path: path.to_owned(), line: 1, why: "save the file as text in UTF-8" };
-    let content = Zeroizing::new(passquorum_text::decode(&content).map_err(no_text)?.text);
+    let content = Zeroizing::new(passquorum_text::decode(content).map_err(no_text)?.text);
     let mut headers = HeaderMap::new();
     for (index, line) in content.split('\n').enumerate() {
         let line = line.as_bytes().trim_ascii();
@@ -290,6 +293,13 @@ mod tests {
             let (answered, _) = post("127.0.0.1", answer).await;
             assert_eq!(answered.unwrap_err().may_pass(), again, "{answer}");
         }
+    }
+
+    #[test]
+    fn more_headers_than_a_request_can_have_are_refused() {
+        let lines: Vec<_> = (0..40_000).map(|number| format!("x-{number}: a")).collect();
+        let refusal = headers_in(lines.join("\n").as_bytes(), Path::new("headers")).unwrap_err().to_string();
+        assert!(refusal.ends_with("no request can have so many headers"), "{refusal}");
     }
 
     #[tokio::test]
