@@ -36,12 +36,12 @@ declare -A etcd_pid=() our_pid=()
 # Functions that stop what others started who source this.
 at_end=()
 cleanup() {
-  local stop
+  local status=$? stop
   for stop in "${at_end[@]}"; do "$stop" || true; done
   local pids=("${etcd_pid[@]}" ${demo_pid:+"$demo_pid"} ${joiner_pid:+"$joiner_pid"}) pid
   [ ${#pids[@]} -gt 0 ] && kill "${pids[@]}" 2>/dev/null || true
   for pid in "${pids[@]}"; do until is_gone "$pid"; do sleep 0.05; done; done
-  rm -rf "$work"
+  if [ "$status" -eq 0 ]; then rm -rf "$work"; else echo "logs and data stay in $work" >&2; fi
 }
 trap cleanup EXIT
 
@@ -50,8 +50,9 @@ wait_for() { # what, command...
   for n in $(seq 1 1200); do "$@" >/dev/null 2>&1 && return 0; sleep 0.05; done
   echo "timed out: $what" >&2; exit 1
 }
-# A zombie is gone: it waits only for the machine's first process to notice.
-is_gone() { ! grep -qE '^State:[[:space:]]+[^Z]' "/proc/$1/status" 2>/dev/null; }
+# A zombie is gone: it waits only for the machine's first process to notice. But a thread in a sync outlives the first
+# thread, and keeps the locks of the process.
+is_gone() { ! grep -qE '^State:[[:space:]]+[^Z]' "/proc/$1"/task/*/status 2>/dev/null; }
 joined() { local IFS=,; echo "$*"; }
 
 # --- etcd: own authority, one certificate for all three -------------------------------------------------------------
