@@ -12,6 +12,9 @@ const SEQUENCE: u8 = 0x30;
 const SET: u8 = 0x31;
 const CONTROLS: u8 = 0xa0;
 const REFERRALS: u8 = 0xa3;
+const RESPONSE_NAME: u8 = 0x8a;
+/// The bits of a tag without its class and form.
+const NUMBER: u8 = 0x1f;
 const CONSTRUCTED: u8 = 0x20;
 /// The library parses the value of this control (RFC 2696), so it is checked too.
 const PAGED_RESULTS: &[u8] = b"1.2.840.113556.1.4.319";
@@ -206,7 +209,7 @@ impl<'a> Reader<'a> {
         self.end()
     }
 
-    /// `LDAPResult`, with the fields that answers of some kinds add.
+    /// `LDAPResult`, with the fields that answers of some kinds add. The library tells these by the number of their tag alone.
     fn result(&mut self) -> Result<(), Flaw> {
         self.number(ENUMERATED)?;
         self.text()?;
@@ -214,8 +217,10 @@ impl<'a> Reader<'a> {
         while let Some(tag) = self.rest.first().copied() {
             if tag == REFERRALS {
                 self.each(REFERRALS, |urls| urls.text())?;
-            } else if tag & CONSTRUCTED != 0 {
+            } else if tag & CONSTRUCTED != 0 || tag & NUMBER == REFERRALS & NUMBER {
                 return Err(Flaw::Shape);
+            } else if tag & NUMBER == RESPONSE_NAME & NUMBER {
+                std::str::from_utf8(self.next()?.1).map_err(|_| Flaw::NotText)?;
             } else {
                 self.next()?;
             }
@@ -260,7 +265,7 @@ impl<'a> Reader<'a> {
 fn header(bytes: &[u8]) -> Result<(u8, usize, &[u8]), Flaw> {
     let (&tag, rest) = bytes.split_first().ok_or(Flaw::Truncated)?;
     let (&first, rest) = rest.split_first().ok_or(Flaw::Truncated)?;
-    if tag & 0x1f == 0x1f {
+    if tag & NUMBER == NUMBER {
         return Err(Flaw::Shape);
     }
     if first < 0x80 {
@@ -324,6 +329,12 @@ mod tests {
         assert_eq!(answer(&message(element(0x79, &[]), &[])), Err(Flaw::Shape));
         assert_eq!(answer(&message(element(0x65, &[]), &[])), Err(Flaw::Truncated));
         assert_eq!(answer(&message(vec![0x65, 0x80, 0, 0], &[])), Err(Flaw::Shape));
+        let with = |field: Vec<u8>| {
+            answer(&message(element(0x65, &[vec![10, 1, 0], text(b""), text(b""), field]), &[]))
+        };
+        assert_eq!(with(vec![0x03, 0]), Err(Flaw::Shape));
+        assert_eq!(with(vec![RESPONSE_NAME, 1, 0xff]), Err(Flaw::NotText));
+        assert!(with(vec![RESPONSE_NAME, 1, b'1']).is_ok() && with(vec![0x87, 1, 0xff]).is_ok());
         let deep = (0..50_000).fold(Vec::new(), |inner: Vec<u8>, _| {
             if inner.len() < 100_000 { element(SEQUENCE, &[inner]) } else { inner }
         });
