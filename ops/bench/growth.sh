@@ -34,7 +34,7 @@ measure_records() { # how many there are
   catch_up_ms=$(took 'the follower has caught up' has_applied "$(endpoint "$follower")" "$target")
   join_and_leave "$leader"
   jq -nc --argjson records "$1" --argjson load "$load" --argjson leader_rss_mb "$(rss_mb "${our_pid[$leader]}")" \
-    --argjson disk_mb "$(disk_mb "$(store "$follower")")" --argjson log_mb "$(disk_mb "$(store "$follower")/raft")" \
+    --argjson disk_mb "$(disk_mb "$(store "$follower")")" --argjson log_mb "$(disk_mb "$(store "$follower")/log")" \
     --arg snapshot_kb "$(snapshot_kb "$leader")" --arg snapshot_ms "$(snapshot_ms "$leader")" \
     --argjson restart_ms "$restart_ms" --argjson missed $missed --argjson catch_up_ms "$catch_up_ms" \
     --argjson join_ms "$joined_ms" --argjson joined_rss_mb "$joined_rss_mb" \
@@ -76,7 +76,7 @@ mean_ms() { # path
   curl -sf --cacert "$authority" -H "Authorization: Bearer $token" -w '%{stderr}%{time_total}\n' "${urls[@]}" \
     2>&1 > /dev/null | awk '{sum += $1} END {printf "%.2f", sum / NR * 1000}'
 }
-add_policy() { "$bin/passquorum" policy add --dir "$work/realm/node-1" --name "P$1" --alias DEMO --ou "OU=P$1,$base"; }
+add_policy() { "$bin/passquorum" policy add --dir "$work/realm/node-1" --name "P$1" --alias DEMO --ou "OU=P$1,$base" 2>> "$work/policies.log"; }
 start_realm
 base=$(api "$(endpoint 1)" /api/v1/config | jq -r '.policies[0].scope[0].allowed_ous[0]')
 have=1

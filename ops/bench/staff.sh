@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # The helpdesk's search and a bulk task in a large domain, beside ldapsearch and ldapmodify. Needs root, for Samba.
 #
-#   ops/bench/staff.sh [USERS]              100,000 by default; PROGRAM=PATH measures a program that is built already
+#   ops/bench/staff.sh [USERS]              100,000 by default; PROGRAMS=FOLDER measures a program that is built already
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
-users=${1:-100000} bin=${PROGRAM:-${CARGO_TARGET_DIR:-target}/dist/passquorum}
-[ -n "${PROGRAM:-}" ] || cargo build --quiet --profile dist --locked -p passquorum --bin passquorum
+users=${1:-100000} bin=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/dist}/passquorum
+[ -n "${PROGRAMS:-}" ] || cargo build --quiet --profile dist --locked -p passquorum --bin passquorum
 
 work=$(mktemp -d "$PWD/target/bench.XXXXXX")
 base=DC=corp,DC=example,DC=test site=https://127.0.0.1:24700 node_pid=''
