@@ -5,6 +5,7 @@
 #
 # The realm begins with the release before and is upgraded. Then six events take turns. The clients avoid a node that is about to end,
 # as a load balancer would. Memory and disk are those of the largest node. The history grows until its retention ends.
+# Node 3 never ends after its upgrade, so that a slow leak shows in `steady_mb`.
 . "$(dirname "$0")/common.sh"
 . "$root/ops/bench/nodes.sh"
 seconds=60 turns=10
@@ -33,6 +34,13 @@ slow_disk() {
   rm -f "$work/ballast"
 }
 
+mortal_follower() { if [ "$(our_leader)" = 1 ]; then echo 2; else echo 1; fi; }
+mortal_leader() {
+  [ "$(our_leader)" != 3 ] || pq node transfer-leader --to 1
+  wait_for 'every node has caught up' our_leader
+  our_leader
+}
+
 largest() { local id; for id in "${!our_pid[@]}"; do "$1" "$id"; done | sort -n | tail -1; }
 memory() { rss_mb "${our_pid[$1]}"; }
 raft_disk() { disk_mb "$(store "$1")"; }
@@ -48,7 +56,7 @@ during() { # event, the node that it ends
   wait $load
   wait_for 'every node has caught up' our_leader
   jq -c --argjson second $((SECONDS - begin)) --arg event "$1" --argjson resident_mb "$(largest memory)" \
-    --argjson raft_mb "$(largest raft_disk)" --argjson history_mb "$(largest history_disk)" \
+    --argjson steady_mb "$(memory 3)" --argjson raft_mb "$(largest raft_disk)" --argjson history_mb "$(largest history_disk)" \
     '{measure: "soak"} + $ARGS.named + {p50_ms, p99_ms, max_ms, errors}' "$work/load" | row
 }
 
@@ -57,8 +65,8 @@ for id in 1 2 3; do seconds=10 during upgrade_node $id; done
 seconds=10 during finalise
 for _ in $(seq 1 $turns); do
   during quiet
-  during restart_follower "$(follower_of "$(our_leader)")"
-  during kill_leader "$(our_leader)"
+  during restart_follower "$(mortal_follower)"
+  during kill_leader "$(mortal_leader)"
   during join_a_node
   during rotate_keys
   during slow_disk
