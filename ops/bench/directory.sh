@@ -103,11 +103,11 @@ both() { # measure, more fields of jq
 }
 
 # One name, as a visitor types it: the page with the form, then the form. Only the form is timed.
-ask() { # name
+ask() { # name, more for curl
   local page path=/self-service/start/forgot-password csrf jar; jar=$(mktemp -p "$work")
   page=$(curl -sfk -c "$jar" "$site$path")
   csrf=$(grep -o 'name="csrf" value="[^"]*"' <<<"$page" | head -1 | sed 's/.*value="//; s/"//')
-  curl -sk -b "$jar" -c "$jar" -o "$jar.answer" -w '%{time_total}' --max-time 60 "$site$path" \
+  curl -sk -b "$jar" -c "$jar" -o "$jar.answer" -w '%{time_total}' --max-time 60 "${@:2}" "$site$path" \
     --data-urlencode "csrf=$csrf" --data-urlencode "name=$1" | awk '{printf "%d", $1 * 1000}'
   cp "$jar.answer" "$work/last.answer"
 }
@@ -153,7 +153,7 @@ done
 names name_while_visitors_wait_for_the_other_domain 'CORP\'
 wait "${waiting[@]}" || true
 begin=$(now_ms)
-ask crowd37 > /dev/null
+ask crowd37 --location > /dev/null
 jq -nc --argjson ms $(($(now_ms) - begin)) --arg answer "$(said)" \
   '{measure: "name_without_a_domain_while_one_hangs", ms: $ms, answer: $answer}'
 second_group CONT
