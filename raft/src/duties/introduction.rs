@@ -55,7 +55,13 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
             let (peer, introduction) = (member.peer(voter, roster.address(voter)), &introduction);
             async move { (voter, peer.ask::<_, Recognition>(Request::Introduce, introduction, ANSWER).await) }
         };
-        let answers = join_all(waiting.iter().copied().map(ask)).await;
+        let asked = if member.integrity.gate().is_open() {
+            waiting.clone()
+        } else {
+            // Only a voter that answers can tell that the silent ones were replaced, so each is asked in every round.
+            roster.voters_without(&BTreeSet::from([member.node]))
+        };
+        let answers = join_all(asked.into_iter().map(ask)).await;
         let mut learned = false;
         for (voter, answer) in answers {
             match answer {

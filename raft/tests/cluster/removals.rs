@@ -91,6 +91,28 @@ async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhi
     rig.stop().await;
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile() {
+    let mut rig = Rig::wired().await;
+    let (reachable, replaced) = (rig.leader().await, rig.follower().await);
+    let away = rig.join(Role::SiteLearner, Disk::memory()).await;
+    eventually("the learner knows the voters", || {
+        (rig.node(away.0).progress().voters.len() == 3).then_some(())
+    })
+    .await;
+    let node = rig.crash(away).await;
+    for voter in rig.nodes.values().filter(|voter| voter.id != reachable) {
+        rig.wires.as_ref().unwrap().block(away, &voter.address);
+    }
+    rig.restart(node).await;
+    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));
+    assert!(!rig.node(away.0).status().takes_part);
+    drop(rig.crash(replaced).await);
+    rig.join_in_place_of(replaced).await;
+    eventually("the node follows", || label(&rig.node(away.0).local(), "meanwhile").map(drop)).await;
+    rig.stop().await;
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn the_last_spare_voter_is_given_up_by_force_only() {
     let mut rig = voters(tuning(), 4).await;

@@ -81,6 +81,7 @@ pub(crate) fn identity(node: NodeId, role: Role) -> PeerIdentity {
 /// Provides a socket that is already bound, so that its port is known and reserved. A perimeter node cannot dial.
 struct Bound {
     socket: Mutex<Option<TcpListener>>,
+    node: NodeId,
     role: Role,
     wires: Option<Wires>,
 }
@@ -92,7 +93,7 @@ impl Net for Bound {
             return Err(io::ErrorKind::PermissionDenied.into());
         }
         match &self.wires {
-            Some(wires) => wires.dial(address),
+            Some(wires) => wires.dial(self.node, address),
             None => TcpNet.dial(address).await,
         }
     }
@@ -168,7 +169,7 @@ pub(crate) struct Rig {
     pub(crate) tuning: Tuning,
     pub(crate) nodes: BTreeMap<NodeId, Node>,
     /// If set, the members dial over this network instead of loopback.
-    wires: Option<Wires>,
+    pub(crate) wires: Option<Wires>,
 }
 
 pub(crate) fn tuning() -> Tuning {
@@ -290,7 +291,8 @@ impl Rig {
             tuning: self.tuning.clone(),
             elections: role == Role::Voter,
         };
-        let net = Arc::new(Bound { socket: Mutex::new(Some(listener)), role, wires: self.wires.clone() });
+        let socket = Mutex::new(Some(listener));
+        let net = Arc::new(Bound { socket, node: id, role, wires: self.wires.clone() });
         let tls = self.authority.tls(id, role);
         let store = disk.open().await;
         let clock = Arc::new(ShiftedClock::default());

@@ -2,8 +2,9 @@
 //! any task has work, so a busy machine is never mistaken for a silent peer.
 
 use async_trait::async_trait;
+use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::net::{BoxStream, Listener};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::{Arc, Mutex};
@@ -14,21 +15,34 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 /// The most bytes in flight in one direction of a stream.
 const UNDER_WAY: usize = 64 * 1024;
 
-/// The listeners, by address.
 #[derive(Clone, Default)]
-pub(crate) struct Wires(Arc<Mutex<BTreeMap<String, UnboundedSender<DuplexStream>>>>);
+pub(crate) struct Wires(Arc<Mutex<Network>>);
+
+#[derive(Default)]
+struct Network {
+    /// By address.
+    listeners: BTreeMap<String, UnboundedSender<DuplexStream>>,
+    blocked: BTreeSet<(NodeId, String)>,
+}
 
 impl Wires {
-    pub(crate) fn dial(&self, address: &str) -> io::Result<BoxStream> {
+    pub(crate) fn dial(&self, from: NodeId, address: &str) -> io::Result<BoxStream> {
         let (near, far) = duplex(UNDER_WAY);
-        let is_taken = self.0.lock().unwrap().get(address).is_some_and(|listener| listener.send(far).is_ok());
+        let network = self.0.lock().unwrap();
+        let is_taken = !network.blocked.contains(&(from, address.to_owned()))
+            && network.listeners.get(address).is_some_and(|listener| listener.send(far).is_ok());
         if is_taken { Ok(Box::new(near)) } else { Err(io::ErrorKind::ConnectionRefused.into()) }
+    }
+
+    /// Refuses a node's new connections to an address, as a firewall would.
+    pub(crate) fn block(&self, from: NodeId, address: &str) {
+        self.0.lock().unwrap().blocked.insert((from, address.to_owned()));
     }
 
     /// Listens at the address of a socket. Keeps the socket open to reserve the address.
     pub(crate) fn listen(&self, socket: TcpListener) -> io::Result<Box<dyn Listener>> {
         let (listener, streams) = unbounded_channel();
-        self.0.lock().unwrap().insert(socket.local_addr()?.to_string(), listener);
+        self.0.lock().unwrap().listeners.insert(socket.local_addr()?.to_string(), listener);
         Ok(Box::new(End { socket, streams }))
     }
 }
