@@ -188,6 +188,25 @@ fn a_batch_behind_a_torn_one_does_not_come_back_behind_a_new_one() {
     assert_eq!(pairs(&journal).len(), 1);
 }
 
+/// After a failed sync the kernel shows bytes that it will never write. No test can make a disk fail so, but it can count the bytes.
+#[test]
+fn a_start_writes_again_what_no_sync_has_confirmed_and_only_that() {
+    let written = || -> usize {
+        let counters = fs::read_to_string("/proc/thread-self/io").unwrap();
+        counters.lines().find_map(|line| line.strip_prefix("wchar: ")).unwrap().parse().unwrap()
+    };
+    let directory = TempDir::new().unwrap();
+    let journal = create(directory.path());
+    journal.write(put(b"a", &[1; 4000]), Durability::Synced).unwrap();
+    journal.write(put(b"b", &[2; 2000]), Durability::Buffered).unwrap();
+    let expected = pairs(&journal);
+    drop(journal);
+    let before = written();
+    drop(open(directory.path()).unwrap());
+    assert_eq!((written() - before) / 1000, 2);
+    assert_eq!(pairs(&open(directory.path()).unwrap()), expected);
+}
+
 #[test]
 fn an_older_record_in_a_reused_block_ends_the_journal() {
     let directory = TempDir::new().unwrap();
