@@ -3,14 +3,18 @@
 //!
 //! Each line of an input is one request. `/PATH` opens a page. `/PATH A=B&C=D` sends the page's form for that path with
 //! these values, and confirms it; the path `.` means the first form. A number in the place of a name counts the form's fields.
+//! An input that begins with the form of the set-up has the link of a realm with a domain alone. Every other one is signed in.
 
 #![expect(clippy::unwrap_used, reason = "a finding is a panic")]
 
 use crate::browser::{Browser, FORM, fields_in};
-use crate::fakes::World;
+use crate::fakes::{World, config};
 use axum::body::Body;
 use http::{Method, StatusCode, header};
 use http_body_util::BodyExt as _;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::state::audit::Actor;
+use passquorum_sites_engine::configuration::setup;
 use tower::ServiceExt as _;
 
 /// The most requests of one input.
@@ -20,15 +24,13 @@ const MARKUP: &str = "<typed";
 
 /// Plays the input in a new realm. Returns each form that the site has read, by its path.
 pub(crate) async fn staff_forms(data: &[u8]) -> Vec<String> {
-    let mut browser = Browser::new(World::raised().node("n1"));
-    let (path, name, password) = if data.starts_with(b"/helpdesk") {
-        ("/helpdesk/sign-in", "hilda", "Hilda-0ld-Secret")
+    let mut visit = if data.starts_with(b"/admin/setup ") {
+        Visit::invited().await
+    } else if data.starts_with(b"/helpdesk") {
+        Visit::signed_in("/helpdesk/sign-in", "hilda", "Hilda-0ld-Secret").await
     } else {
-        ("/admin/sign-in", "root", "Rita-0ld-Secret")
+        Visit::signed_in("/admin/sign-in", "root", "Rita-0ld-Secret").await
     };
-    browser.get(path).await;
-    browser.submit(path, &[("name", name), ("password", password)]).await;
-    let mut visit = Visit { browser, page: String::new(), read: Vec::new() };
     for line in String::from_utf8_lossy(data).lines().take(STEPS) {
         match line.split_once(' ') {
             None => visit.request(Method::GET, line.to_owned(), String::new()).await,
@@ -50,6 +52,22 @@ struct Visit {
 }
 
 impl Visit {
+    async fn invited() -> Self {
+        let world = World::with(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+        world.raise();
+        let link = setup::another_link(&world.ports(), Actor::Realm).await.unwrap();
+        let mut browser = Browser::new(world.node("n1"));
+        let page = browser.get(&link[link.find(setup::PATH).unwrap()..]).await.html;
+        Self { browser, page, read: Vec::new() }
+    }
+
+    async fn signed_in(path: &str, name: &str, password: &str) -> Self {
+        let mut browser = Browser::new(World::raised().node("n1"));
+        browser.get(path).await;
+        browser.submit(path, &[("name", name), ("password", password)]).await;
+        Self { browser, page: String::new(), read: Vec::new() }
+    }
+
     async fn send(&mut self, path: &str, typed: &str) {
         let main = self.page.split_once("<main").map_or("", |(_, main)| main);
         let mut forms = main.split("<form method=\"post\" action=\"").skip(1).map(|rest| {
@@ -106,10 +124,9 @@ mod tests {
     use passquorum_sites::admin::ROUTES;
     use std::path::Path;
 
-    /// Forms that are only a button, and those that come before the sign-in.
-    const WITHOUT_FIELDS: [&str; 12] = [
+    /// Forms that are only a button, and those of the sign-in.
+    const WITHOUT_FIELDS: [&str; 11] = [
         "/sign-",
-        "/setup",
         "/remove",
         "/revoke",
         "/retry",
