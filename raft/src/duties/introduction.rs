@@ -85,12 +85,15 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
         if learned && let Err(error) = member.integrity.books.keep_roster(&roster).await {
             tracing::warn!(%error, "cannot save the list of members");
         }
-        let missing = roster.voters_without(&welcomed);
         if member.integrity.gate().is_open() {
+            // Only silent voters are still asked, so its own log has to tell it that one of them is removed.
+            let Some(own) = member.roster().await else { return };
+            roster.learn(own);
             // Since it takes part, it has confirmed more than its introduction says. So no further voters are asked.
+            let missing = roster.voters_without(&welcomed);
             waiting.retain(|voter| missing.contains(voter));
         } else {
-            waiting = missing;
+            waiting = roster.voters_without(&welcomed);
         }
         let pause = member.tuning.heartbeat;
         drop(member);

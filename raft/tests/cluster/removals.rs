@@ -113,6 +113,28 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
     rig.stop().await;
 }
 
+#[tokio::test(start_paused = true)]
+async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_removed() {
+    let mut rig = Rig::wired().await;
+    let learner = rig.join(Role::SiteLearner, Disk::memory()).await;
+    eventually("the learner knows the voters", || {
+        (rig.node(learner.0).progress().voters.len() == 3).then_some(())
+    })
+    .await;
+    let (leader, follower) = (rig.leader().await, rig.follower().await);
+    let dead = rig.crash(follower).await;
+    let node = rig.crash(learner).await;
+    rig.restart(node).await;
+    eventually("the learner takes part", || rig.node(learner.0).status().takes_part.then_some(())).await;
+    rig.node(leader.0).remove(dead.id, Removal::Forced, Actor::Realm).await.unwrap();
+    let last_dialed = || rig.wires.as_ref().unwrap().last_dialed(learner, &dead.address);
+    eventually("the learner leaves the address alone", || {
+        last_dialed().filter(|at| at.elapsed() > Duration::from_secs(10))
+    })
+    .await;
+    rig.stop().await;
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn the_last_spare_voter_is_given_up_by_force_only() {
     let mut rig = voters(tuning(), 4).await;

@@ -11,6 +11,7 @@ use std::sync::{Arc, Mutex};
 use tokio::io::{DuplexStream, duplex};
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::time::Instant;
 
 /// The most bytes in flight in one direction of a stream.
 const UNDER_WAY: usize = 64 * 1024;
@@ -23,12 +24,14 @@ struct Network {
     /// By address.
     listeners: BTreeMap<String, UnboundedSender<DuplexStream>>,
     blocked: BTreeSet<(NodeId, String)>,
+    last_dialed: BTreeMap<(NodeId, String), Instant>,
 }
 
 impl Wires {
     pub(crate) fn dial(&self, from: NodeId, address: &str) -> io::Result<BoxStream> {
         let (near, far) = duplex(UNDER_WAY);
-        let network = self.0.lock().unwrap();
+        let mut network = self.0.lock().unwrap();
+        network.last_dialed.insert((from, address.to_owned()), Instant::now());
         let is_taken = !network.blocked.contains(&(from, address.to_owned()))
             && network.listeners.get(address).is_some_and(|listener| listener.send(far).is_ok());
         if is_taken { Ok(Box::new(near)) } else { Err(io::ErrorKind::ConnectionRefused.into()) }
@@ -37,6 +40,11 @@ impl Wires {
     /// Refuses a node's new connections to an address, as a firewall would.
     pub(crate) fn block(&self, from: NodeId, address: &str) {
         self.0.lock().unwrap().blocked.insert((from, address.to_owned()));
+    }
+
+    /// When a node last dialed an address, by the paused clock.
+    pub(crate) fn last_dialed(&self, from: NodeId, address: &str) -> Option<Instant> {
+        self.0.lock().unwrap().last_dialed.get(&(from, address.to_owned())).copied()
     }
 
     /// Listens at the address of a socket. Keeps the socket open to reserve the address.
