@@ -3,6 +3,7 @@
 //! know how the sites decide.
 
 use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::mail::MailClaim;
 use passquorum_domain::state::State;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::{AttemptId, BulkTaskId, KeyedHash, MailId, NodeId, TicketId};
@@ -133,8 +134,10 @@ pub enum Fact {
     Posted(MailId, String),
     /// The cluster confirmed to a node that a mail is queued.
     Queued(MailId),
-    /// The cluster gave a node the exclusive claim to send a mail, from the first time to the second.
-    Claimed(MailId, Timestamp, Timestamp),
+    /// The cluster gave a node the exclusive claim to send a mail, from this time on.
+    Claimed(MailId, Timestamp, MailClaim),
+    /// A node said at this time that it no longer needs its prolonged claim.
+    GaveBack(MailId, Timestamp, MailClaim),
     /// A node offered a mail to a server. Has the server's name and the `Message-ID`.
     Offered(String, String),
     /// A mail server accepted the mail with this `Message-ID`.

@@ -206,29 +206,34 @@ impl Postman {
         let (Some(settings), Some(content)) = (&config.general.mail, mail.content()) else { return };
         let id = mail.id;
         let until = self.clock.now().plus(mail.next_pause());
-        let ends = self.clock.now().plus(QueuedMail::ATTEMPT).minus(MARGIN);
+        let ends = self.cut_off();
         if let Err(why) = self.commit(Action::ClaimMail { id, claim: MailClaim { term, until } }).await {
             tracing::debug!(mail = %id, %why, "could not reserve a mail for sending");
             return;
         }
+        let mut hold = Hold { id, term, next_pause: mail.next_pause(), prolonged: None, place: Some(place) };
         if self.term() != Some(term) {
-            return self.put_off(id, MailTrouble::Handover).await;
+            return self.put_off(&hold, MailTrouble::Handover).await;
         }
         let opened = self.keyring.open(Purpose::Mail, id.0.as_bytes(), content);
         let written = opened.ok().and_then(|clear| serde_json::from_slice::<Mail>(&clear).ok());
         let Some(written) = written else {
             tracing::error!(mail = %id, "cannot decrypt a mail in the queue");
-            return self.put_off(id, MailTrouble::Unsendable).await;
+            return self.put_off(&hold, MailTrouble::Unsendable).await;
         };
-        let mut hold = Hold { id, term, next_pause: mail.next_pause(), place: Some(place) };
         match self.hand_to_first(settings, &config.general.looks, &written, ends, &mut hold).await {
             Ok(result) => self.close(id, result).await,
             Err(trouble) => {
                 let attempts = mail.attempts.saturating_add(1);
                 tracing::warn!(mail = %id, attempts, %trouble, "no mail server accepted a mail");
-                self.put_off(id, trouble).await;
+                self.put_off(&hold, trouble).await;
             }
         }
+    }
+
+    /// When the time ends for servers that are tried from now on.
+    fn cut_off(&self) -> Timestamp {
+        self.clock.now().plus(QueuedMail::ATTEMPT).minus(MARGIN)
     }
 
     /// Sends a mail to the first server that accepts it. Otherwise returns the refusal, if all servers that can be
@@ -238,7 +243,7 @@ impl Postman {
         settings: &MailSettings,
         looks: &Looks,
         mail: &Mail,
-        ends: Timestamp,
+        mut ends: Timestamp,
         hold: &mut Hold,
     ) -> Result<MailResult, MailTrouble> {
         let (mut trouble, mut refusal, mut is_put_off) = (None, None, false);
@@ -264,7 +269,12 @@ impl Postman {
             let mut handing = self.transport.hand(server, account, settings, looks, mail, &delivery);
             let handed = match timeout(share, &mut handing).await {
                 Ok(handed) => handed,
-                Err(_) if left == 0 || delivery.was_made() => self.wait_on(handing, &delivery, hold).await,
+                Err(_) if left == 0 || delivery.was_made() => {
+                    let handed = self.wait_on(handing, &delivery, hold).await;
+                    // The wait has used up the time of the servers that come after this one.
+                    ends = self.cut_off();
+                    handed
+                }
                 Err(_) => silent(),
             };
             match handed {
@@ -297,11 +307,14 @@ impl Postman {
         hold: &mut Hold,
     ) -> Handed {
         let pause = if delivery.was_made() { QueuedMail::LONGEST_PAUSE } else { hold.next_pause };
-        let until = self.clock.now().plus(PATIENCE).plus(pause);
-        let claim = Action::ClaimMail { id: hold.id, claim: MailClaim { term: hold.term, until } };
-        let is_held =
-            self.states.borrow().level() >= FeatureLevel::SEVENTH && self.commit(claim).await.is_ok();
-        if is_held {
+        let waited = self.clock.now().plus(PATIENCE);
+        let claim = MailClaim { term: hold.term, until: waited.plus(pause) };
+        let may_prolong = self.states.borrow().level() >= FeatureLevel::SEVENTH;
+        if may_prolong && self.commit(Action::ClaimMail { id: hold.id, claim }).await.is_ok() {
+            hold.prolonged = Some(claim);
+        }
+        // The claim that an earlier slow server needed may be long enough already.
+        if hold.prolonged.is_some_and(|claim| claim.until >= waited.plus(QueuedMail::ATTEMPT)) {
             hold.place = None;
             if let Ok(handed) = timeout(Duration::from_millis(PATIENCE.0), handing).await {
                 return handed;
@@ -337,11 +350,12 @@ impl Postman {
     }
 
     /// Records why an attempt failed, so that every node knows.
-    async fn put_off(&self, id: MailId, trouble: MailTrouble) {
+    async fn put_off(&self, hold: &Hold, trouble: MailTrouble) {
+        let Hold { id, prolonged, .. } = *hold;
         if self.states.borrow().level() < FeatureLevel::SEVENTH {
             return;
         }
-        if let Err(why) = self.insist(Action::PutOffMail { id, trouble }).await {
+        if let Err(why) = self.insist(Action::PutOffMail { id, trouble, prolonged }).await {
             tracing::warn!(mail = %id, %why, "could not record why a mail is waiting");
         }
     }
@@ -373,6 +387,8 @@ struct Hold {
     id: MailId,
     term: u64,
     next_pause: Span,
+    /// The longer claim, once the attempt has one.
+    prolonged: Option<MailClaim>,
     /// The place among the concurrent attempts.
     place: Option<OwnedSemaphorePermit>,
 }

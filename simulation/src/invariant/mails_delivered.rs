@@ -4,9 +4,10 @@
 
 use super::Broken;
 use crate::ledger::Fact;
-use passquorum_domain::mail::{MailResult, MailState};
+use passquorum_domain::mail::{MailClaim, MailResult, MailState};
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::MailId;
+use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks a state without waiting mails. The first `known` facts are older than the state.
@@ -20,7 +21,11 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
             Fact::Queued(id) | Fact::CodeKept(_, Some(id)) if place < known && state.mail(*id).is_none() => {
                 return broken(format!("mail {id} was queued, and the state does not know it"));
             }
-            Fact::Claimed(id, from, until) => claims.entry(*id).or_default().push((*from, *until)),
+            Fact::Claimed(id, from, claim) => add(claims.entry(*id).or_default(), *from, *claim),
+            Fact::GaveBack(id, at, given) => {
+                let held = claims.entry(*id).or_default().iter_mut().filter(|(_, claim)| claim == given);
+                held.for_each(|(_, claim)| claim.until = *at);
+            }
             Fact::Offered(server, message) => {
                 let Some(id) = posted.get(message) else {
                     return broken(format!("{server} was offered the mail {message}, which no node queued"));
@@ -38,8 +43,8 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
     }
     for (id, mut tries) in claims {
         // Nodes may record claims in another order than that of the log.
-        tries.sort_unstable();
-        if tries.windows(2).any(|two| matches!(two, [(_, until), (next, _)] if next < until)) {
+        tries.sort_unstable_by_key(|(from, claim)| (*from, claim.until));
+        if tries.windows(2).any(|two| matches!(two, [(_, claim), (next, _)] if *next < claim.until)) {
             return broken(format!("two claims of mail {id} overlap"));
         }
     }
@@ -52,16 +57,45 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
     Ok(())
 }
 
+/// Adds a claim to those of its mail. One that prolongs a claim of the same leader replaces it, and allows no further offer.
+fn add(claims: &mut Vec<(Timestamp, MailClaim)>, from: Timestamp, claim: MailClaim) {
+    let is_prolonged = |held: &MailClaim| {
+        held.term == claim.term && from < held.until && claim.until >= held.until.plus(Span::minutes(5))
+    };
+    match claims.iter_mut().find(|(_, held)| is_prolonged(held)) {
+        Some((_, held)) => *held = claim,
+        None => claims.push((from, claim)),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_domain::types::time::Timestamp;
+
+    const MAIL: MailId = MailId(uuid::Uuid::nil());
+
+    fn until(second: u64) -> MailClaim {
+        MailClaim { term: 1, until: Timestamp(second * 1000) }
+    }
+
+    fn claim(from: u64, to: u64) -> Fact {
+        Fact::Claimed(MAIL, Timestamp(from * 1000), until(to))
+    }
+
+    fn judged(facts: &[Fact]) -> Result<(), Broken> {
+        check(facts, 0, &State::default())
+    }
 
     #[test]
     fn a_try_that_is_allowed_before_the_last_one_is_over_is_told() {
-        let claim = |from, until| Fact::Claimed(MailId(uuid::Uuid::nil()), Timestamp(from), Timestamp(until));
-        let judged = |facts: &[Fact]| check(facts, 0, &State::default());
         assert_eq!(judged(&[claim(60, 180), claim(0, 60)]), Ok(()));
         assert!(judged(&[claim(0, 60), claim(59, 180)]).is_err());
+    }
+
+    #[test]
+    fn a_prolonged_claim_holds_until_it_is_given_back() {
+        let gave_back = |to| Fact::GaveBack(MAIL, Timestamp(120_000), until(to));
+        assert_eq!(judged(&[claim(0, 60), claim(58, 718), gave_back(718), claim(180, 300)]), Ok(()));
+        assert!(judged(&[claim(0, 60), claim(58, 718), gave_back(700), claim(180, 300)]).is_err());
     }
 }

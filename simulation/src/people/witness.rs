@@ -84,8 +84,9 @@ impl Consensus for Witness {
             }
             Action::EndSession { subject: Some(subject), .. } => when_done = Some(Fact::Ended(*subject)),
             Action::RememberPasswords { subject, .. } => when_done = Some(Fact::Remembered(*subject)),
-            Action::ClaimMail { id, claim } => {
-                when_done = Some(Fact::Claimed(*id, command.at, claim.until));
+            Action::ClaimMail { id, claim } => when_done = Some(Fact::Claimed(*id, command.at, *claim)),
+            Action::PutOffMail { id, prolonged: Some(claim), .. } => {
+                self.ledger.note(Fact::GaveBack(*id, command.at, *claim));
             }
             _ => {}
         }

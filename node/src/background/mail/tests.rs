@@ -17,6 +17,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 const ONE: NodeId = NodeId(1);
 const TERM: u64 = 3;
 
+/// The clock. Tests set it, and a slow server moves it on by the time that it takes.
+#[derive(Default)]
 struct Watch(AtomicU64);
 
 impl Clock for Watch {
@@ -38,8 +40,9 @@ impl LeaderReads for Reads {
 #[derive(Default)]
 struct Servers {
     answers: BTreeMap<&'static str, Handed>,
-    /// A server that answers late, and whether it has the whole mail by then.
-    slow: Mutex<Option<(&'static str, Duration, bool)>>,
+    /// The servers that answer late, and whether they have the whole mail by then.
+    slow: Mutex<Vec<(&'static str, Duration, bool)>>,
+    clock: Arc<Watch>,
     asked: Mutex<Vec<(String, String)>>,
 }
 
@@ -55,12 +58,13 @@ impl Transport for Servers {
         delivery: &Delivery,
     ) -> Handed {
         self.asked.lock().unwrap().push((server.host.clone(), mail.message_id.clone()));
-        let slow = *self.slow.lock().unwrap();
-        if let Some((_, after, has_mail)) = slow.filter(|(host, ..)| *host == server.host) {
+        let slow = self.slow.lock().unwrap().iter().copied().find(|(host, ..)| *host == server.host);
+        if let Some((_, after, has_mail)) = slow {
             if has_mail {
                 delivery.is_made();
             }
             sleep(after).await;
+            self.clock.0.fetch_add(after.as_secs() * 1000, Ordering::Relaxed);
         }
         self.answers[server.host.as_str()].clone()
     }
@@ -105,7 +109,8 @@ impl World {
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
         cluster.upgrade().await;
         let clock = Arc::new(Watch(AtomicU64::new(SystemClock.now().0)));
-        let servers = Arc::new(Servers { answers: answers.iter().cloned().collect(), ..Servers::default() });
+        let answers = answers.iter().cloned().collect();
+        let servers = Arc::new(Servers { answers, clock: Arc::clone(&clock), ..Servers::default() });
         let (leads, leadership) = watch::channel(Leadership { leader: Some(ONE), term: TERM });
         let (_, states) = watch::channel(cluster.local());
         let postman = Arc::new(Postman {
@@ -154,6 +159,19 @@ impl World {
         }
     }
 
+    fn slow_down(&self, host: &'static str, by: Duration, has_mail: bool) {
+        self.servers.slow.lock().unwrap().push((host, by, has_mail));
+    }
+
+    /// Moves the clock on until the mail is due, and returns how many seconds that took.
+    fn wait_for(&self, id: MailId) -> u64 {
+        let (state, now) = (self.cluster.local(), self.clock.now().0);
+        let is_due = |at: &u64| state.mail(id).unwrap().is_due(Timestamp(*at));
+        let due = (now..now + Span::hours(1).0).step_by(1000).find(is_due).unwrap();
+        self.clock.0.store(due, Ordering::Relaxed);
+        (due - now) / 1000
+    }
+
     fn asked(&self) -> Vec<String> {
         self.servers.asked.lock().unwrap().iter().map(|(host, _)| host.clone()).collect()
     }
@@ -199,7 +217,7 @@ async fn what_one_server_refuses_another_may_take_now_or_later() {
 #[tokio::test(start_paused = true)]
 async fn who_has_the_whole_mail_gets_ten_minutes_and_nobody_else_gets_it_meanwhile() {
     let world = World::with(&[("a", Handed::Taken), ("b", Handed::Taken)]).await;
-    *world.servers.slow.lock().unwrap() = Some(("a", Duration::from_secs(9 * 60), true));
+    world.slow_down("a", Duration::from_secs(9 * 60), true);
     let id = world.queue(1).await;
     world.attempt(id).await;
     assert_eq!((world.result(id), world.asked()), (Some(MailResult::Sent), vec!["a".to_owned()]));
@@ -208,7 +226,7 @@ async fn who_has_the_whole_mail_gets_ten_minutes_and_nobody_else_gets_it_meanwhi
 #[tokio::test(start_paused = true)]
 async fn one_that_never_answers_for_a_whole_mail_gets_it_twice_and_then_it_is_set_aside() {
     let world = World::with(&[("a", Handed::Taken), ("b", Handed::Taken)]).await;
-    *world.servers.slow.lock().unwrap() = Some(("a", Duration::from_secs(60 * 60), true));
+    world.slow_down("a", Duration::from_secs(60 * 60), true);
     let id = world.queue(1).await;
     for unfinished in [1, 2] {
         let begun = world.clock.now();
@@ -226,13 +244,41 @@ async fn one_that_never_answers_for_a_whole_mail_gets_it_twice_and_then_it_is_se
 async fn a_slow_server_gives_way_to_the_next_and_the_last_one_has_time() {
     for (slow, asked) in [("a", vec!["a", "b"]), ("b", vec!["a", "b"])] {
         let world = World::with(&[("a", later()), ("b", Handed::Taken)]).await;
-        *world.servers.slow.lock().unwrap() = Some((slow, Duration::from_secs(4 * 60), false));
+        world.slow_down(slow, Duration::from_secs(4 * 60), false);
         let id = world.queue(1).await;
         world.attempt(id).await;
         assert_eq!(
             (world.result(id), world.asked()),
             (Some(MailResult::Sent), asked.iter().map(ToString::to_string).collect())
         );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_mail_that_a_slow_server_puts_off_is_tried_again_after_the_usual_pause() {
+    for has_mail in [false, true] {
+        let world = World::with(&[("a", later())]).await;
+        world.slow_down("a", Duration::from_secs(2 * 60), has_mail);
+        let id = world.queue(1).await;
+        for pause in [60, 120, 240] {
+            world.attempt(id).await;
+            assert_eq!(world.wait_for(id), pause, "the server has the mail: {has_mail}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_other_servers_get_their_time_after_a_slow_one_has_put_a_whole_mail_off() {
+    let answers = [("a", later()), ("b", Handed::Taken), ("c", Handed::Taken)];
+    // The second server is quick; or it is slow too, and has the whole mail.
+    for (seconds, has_mail) in [(1, false), (2 * 60, true)] {
+        let world = World::with(&answers).await;
+        world.slow_down("a", Duration::from_secs(2 * 60), true);
+        world.slow_down("b", Duration::from_secs(seconds), has_mail);
+        let id = world.queue(1).await;
+        world.attempt(id).await;
+        assert_eq!(world.result(id), Some(MailResult::Sent), "the second takes {seconds} s");
+        assert_eq!(world.asked(), ["a", "b"], "the second takes {seconds} s");
     }
 }
 
@@ -244,10 +290,7 @@ async fn what_no_server_takes_is_tried_again_after_pauses_that_grow_until_it_exp
     let mut pauses = Vec::new();
     for _ in 0..3 {
         world.attempt(id).await;
-        let due = |at: &u64| world.cluster.local().mail(id).unwrap().is_due(Timestamp(*at));
-        let next = (world.clock.now().0..).step_by(1000).find(due).unwrap();
-        pauses.push((next - world.clock.now().0) / 1000);
-        world.clock.0.store(next, Ordering::Relaxed);
+        pauses.push(world.wait_for(id));
     }
     assert_eq!(pauses, [60, 120, 240]);
     world.clock.0.store(begun.plus(Span::hours(1)).0, Ordering::Relaxed);

@@ -205,6 +205,17 @@ impl QueuedMail {
             && matches!(&self.state, MailState::Waiting { claim: Some(claim), .. } if held(claim))
     }
 
+    /// Cuts a prolonged claim down to the usual pause, since its attempt is over. Any other claim stays: a report can
+    /// arrive late, when the next attempt is under way.
+    pub(crate) fn shorten(&mut self, prolonged: MailClaim, at: Timestamp) {
+        let pause = Self::pause_after(self.attempts.saturating_sub(1));
+        if let MailState::Waiting { claim: Some(claim), .. } = &mut self.state
+            && *claim == prolonged
+        {
+            claim.until = claim.until.min(at.plus(pause));
+        }
+    }
+
     fn is_free(&self, at: Timestamp) -> bool {
         matches!(&self.state, MailState::Waiting { claim, .. } if claim.is_none_or(|claim| at >= claim.until))
     }
@@ -238,7 +249,11 @@ impl QueuedMail {
     /// [`Self::LONGEST_PAUSE`].
     #[must_use]
     pub fn next_pause(&self) -> Span {
-        let doubled = Self::ATTEMPT.0.saturating_mul(1_u64.checked_shl(self.attempts).unwrap_or(u64::MAX));
+        Self::pause_after(self.attempts)
+    }
+
+    fn pause_after(earlier_attempts: u32) -> Span {
+        let doubled = Self::ATTEMPT.0.saturating_mul(1_u64.checked_shl(earlier_attempts).unwrap_or(u64::MAX));
         Span(doubled.min(Self::LONGEST_PAUSE.0))
     }
 }

@@ -140,7 +140,7 @@ impl Change<'_> {
             }
             Action::RevokeJoinToken(id) => self.revoke_join_token(id),
             Action::NoteTokenUse(id) => self.note_token_use(id),
-            Action::PutOffMail { id, trouble } => self.put_off_mail(id, trouble),
+            Action::PutOffMail { id, trouble, prolonged } => self.put_off_mail(id, trouble, prolonged),
             Action::ReleaseMail(id) => self.release_mail(id),
             Action::AddCredential { subject, credential } => self.add_credential(subject, credential),
             Action::RemoveCredential { subject, id } => self.remove_credential(subject, id),

@@ -272,6 +272,9 @@ pub enum Action {
     PutOffMail {
         id: MailId,
         trouble: MailTrouble,
+        /// The longer claim that the attempt took to wait for a slow server.
+        #[serde(default)]
+        prolonged: Option<MailClaim>,
     },
     /// Releases a mail that was set aside, or whose next attempt is far off.
     ReleaseMail(MailId),

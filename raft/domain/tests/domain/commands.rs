@@ -169,7 +169,11 @@ fn action() -> impl Strategy<Value = Action> {
             },
             1 => Action::ClaimMail { id, claim: MailClaim { term: 1, until } },
             2 => Action::CloseMail { id, result: MailResult::Sent },
-            3 => Action::PutOffMail { id, trouble: MailTrouble::Silent },
+            3 => Action::PutOffMail {
+                id,
+                trouble: MailTrouble::Silent,
+                prolonged: Some(MailClaim { term: 1, until }),
+            },
             4 => Action::ReleaseMail(id),
             _ => Action::CloseMail { id, result: MailResult::Expired },
         }

@@ -192,16 +192,32 @@ fn an_attempt_that_came_to_nothing_counts_for_no_end_and_says_why() {
     let trouble = MailTrouble::PutOff(451);
     for _ in 0..5 {
         world.claim(1, 20).unwrap();
-        world.act(Action::PutOffMail { id: id(1), trouble }).unwrap();
+        world.act(Action::PutOffMail { id: id(1), trouble, prolonged: None }).unwrap();
         assert_eq!(world.mail(1).tries, MailTries { unfinished: 0, trouble: Some(trouble) });
         assert!(!world.mail(1).is_due(Timestamp(world.at)), "the pause stays");
         world.at += Span::seconds(20).0;
     }
     assert!(world.mail(1).is_due(Timestamp(world.at)));
     world.claim(1, 1_000).unwrap();
-    world.act(Action::PutOffMail { id: id(1), trouble }).unwrap();
+    world.act(Action::PutOffMail { id: id(1), trouble, prolonged: None }).unwrap();
     world.act(Action::ReleaseMail(id(1))).unwrap();
     assert!(world.mail(1).is_due(Timestamp(world.at)), "who asks for it need not wait for the pause");
+}
+
+#[test]
+fn a_late_report_does_not_shorten_the_claim_of_the_next_attempt() {
+    let mut world = World::new().upgraded();
+    world.queue(1, 1).unwrap();
+    world.claim(1, 60).unwrap();
+    world.claim(1, 900).unwrap();
+    let prolonged = Some(MailClaim { term: 1, until: Timestamp(world.at).plus(Span::seconds(900)) });
+    let report = Action::PutOffMail { id: id(1), trouble: MailTrouble::PutOff(451), prolonged };
+    world.act(report.clone()).unwrap();
+    world.at += Span::seconds(60).0;
+    world.claim(1, 120).unwrap();
+    world.claim(1, 900).unwrap();
+    world.act(report).unwrap();
+    assert!(!world.mail(1).is_due(Timestamp(world.at).plus(Span::seconds(899))));
 }
 
 #[test]

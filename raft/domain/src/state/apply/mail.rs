@@ -122,7 +122,12 @@ impl Change<'_> {
     }
 
     /// Records a failed attempt. The claim stays, and delays the next attempt.
-    pub(super) fn put_off_mail(&mut self, id: MailId, trouble: MailTrouble) -> Outcome {
+    pub(super) fn put_off_mail(
+        &mut self,
+        id: MailId,
+        trouble: MailTrouble,
+        prolonged: Option<MailClaim>,
+    ) -> Outcome {
         let mut mail = self.state.outbox.get(&id).cloned().ok_or(Rejection::NotFound)?;
         if mail.content().is_none() {
             return Err(Rejection::ConditionFailed { current: None });
@@ -130,6 +135,9 @@ impl Change<'_> {
         // An attempt without an answer has an unknown result: each repetition may send the mail again.
         let unfinished = if trouble == MailTrouble::Unanswered { mail.tries.unfinished } else { 0 };
         mail.tries = MailTries { unfinished, trouble: Some(trouble) };
+        if let Some(prolonged) = prolonged.filter(|_| trouble != MailTrouble::Unanswered) {
+            mail.shorten(prolonged, self.at);
+        }
         self.put_mail(mail);
         Ok(Effect::Done)
     }
