@@ -225,8 +225,9 @@ impl ControllerWatch {
     /// The next round commits it again if this fails.
     async fn commit(&self, connection: ConnectionId, status: Option<DomainStatus>) {
         let action = Action::RecordControllers { connection, status: status.map(Document) };
-        let request = RequestId::Internal(fresh_uuid(&*self.entropy));
-        let command = Command { request, at: self.clock.now(), actor: Actor::Realm, detail: None, action };
+        let at = self.clock.now();
+        let request = RequestId::internal(at, fresh_uuid(&*self.entropy));
+        let command = Command { request, at, actor: Actor::Realm, detail: None, action };
         if let Err(error) = self.consensus.propose(command).await {
             tracing::warn!(%error, "could not record the state of the domain controllers");
         }
