@@ -119,6 +119,13 @@ impl RequestId {
         let [_, _, _, _, _, _, tail @ ..] = random.into_bytes();
         Self::Internal(uuid::Builder::from_unix_timestamp_millis(at.0, &tail).into_uuid())
     }
+
+    /// The time that [`Self::internal`] put into the id.
+    pub(crate) fn time(self) -> Option<Timestamp> {
+        let Self::Internal(id) = self else { return None };
+        let has_time = id.get_version() == Some(uuid::Version::SortRand);
+        has_time.then(|| Timestamp(id.as_u64_pair().0 >> 16))
+    }
 }
 
 /// A keyed hash (HMAC-SHA-256 under a realm key) of a value that could be guessed. Without the key it reveals

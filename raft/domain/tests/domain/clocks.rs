@@ -23,6 +23,16 @@ fn realm() -> State {
     state
 }
 
+fn realm_at(level: u32) -> State {
+    let mut state = realm();
+    while state.level().number() < level {
+        let from = state.level();
+        let action = Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] };
+        state.apply(Command { action, ..write(from.number().into(), START) }).outcome.unwrap();
+    }
+    state
+}
+
 /// A write that returns a different outcome each time it is applied.
 fn write(number: u128, at: u64) -> Command {
     let key = LabelKey::parse("label").unwrap();
@@ -34,15 +44,7 @@ fn write(number: u128, at: u64) -> Command {
 #[test]
 fn a_sweep_forgets_a_burst_of_requests_once_every_node_does_so() {
     for (level, is_forgotten) in [(6, false), (7, true)] {
-        let mut state = realm();
-        while state.level().number() < level {
-            let raise =
-                Action::RaiseLevel { from: state.level(), to: state.level().next(), asked: vec![NodeId(1)] };
-            state
-                .apply(Command { action: raise, ..write(state.level().number().into(), START) })
-                .outcome
-                .unwrap();
-        }
+        let mut state = realm_at(level);
         let burst: Vec<_> = (100..1_200).map(|number| write(number, START + 1_000)).collect();
         let young = write(2_000, START + MINUTE);
         burst.iter().chain([&young]).for_each(|command| drop(state.apply(command.clone())));
@@ -53,6 +55,23 @@ fn a_sweep_forgets_a_burst_of_requests_once_every_node_does_so() {
         let last = burst.last().unwrap();
         assert_eq!(state.apply(last.clone()).outcome == Err(Rejection::TooOld), is_forgotten);
         assert!(state.answered(young.request).is_some() && !state.sweep_is_due(Timestamp(later)));
+    }
+}
+
+#[test]
+fn a_form_is_remembered_until_its_run_ends_although_a_clock_ran_ahead() {
+    for (level, is_remembered) in [(6, false), (7, true)] {
+        let mut state = realm_at(level);
+        let ahead = Command { request: RequestId::Client(Uuid::nil()), ..write(100, START + 4 * MINUTE) };
+        state.apply(ahead).outcome.unwrap();
+        (101..120_u64).for_each(|number| drop(state.apply(write(number.into(), START + number))));
+        let end = START + 15 * MINUTE;
+        let form = |at| Command { at: Timestamp(at), ..write(200, end) };
+        let first = state.apply(form(START + 1_000)).outcome;
+        assert!(first.is_ok());
+        assert_eq!(state.apply(form(START + 1_100)).outcome == first, is_remembered);
+        (201..210).for_each(|number| drop(state.apply(write(number, end + 3 * MINUTE))));
+        assert!(state.answered(form(START).request).is_none(), "it does not stay for ever");
     }
 }
 

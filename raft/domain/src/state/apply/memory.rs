@@ -57,8 +57,8 @@ impl State {
     /// The oldest expired requests of one kind. Examines at most `most`, so a command's cost does not
     /// depend on how many are remembered.
     ///
-    /// Internal request ids begin with their time, so the oldest sort first. A request whose id has another time is
-    /// evicted late, or delays the others until it expires.
+    /// Internal request ids begin with their time, so the oldest sort first. A request whose id has an earlier time
+    /// delays the others until it expires.
     fn overdue(&self, memory: Memory, now: Timestamp, most: usize) -> Vec<(Timestamp, RequestId)> {
         let past = |at: &Timestamp| now.since(*at) > memory.span();
         match memory {
@@ -67,13 +67,20 @@ impl State {
                 .range(RequestId::Internal(Uuid::nil())..RequestId::Client(Uuid::nil()))
                 .map(|(request, remembered)| (remembered.at, *request))
                 .take(most)
-                .take_while(|(at, _)| past(at))
+                .take_while(|(at, request)| past(&self.kept_from(*request, *at)))
                 .collect(),
             Memory::Client => {
                 let first = self.client_requests.iter().take(most);
                 first.take_while(|(at, _)| past(at)).copied().collect()
             }
         }
+    }
+
+    /// When the span of an internal request begins. A form that may be repeated until its run ends has that end in its
+    /// id. The release before ignores this, so every node must until the upgrade is finished.
+    fn kept_from(&self, request: RequestId, at: Timestamp) -> Timestamp {
+        let named = request.time().filter(|_| self.level >= FeatureLevel::SEVENTH);
+        named.map_or(at, |named| named.max(at))
     }
 
     /// Whether a sweep at this time would evict requests. The release before does not, so no node may until the upgrade is finished.
