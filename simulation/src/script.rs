@@ -114,12 +114,15 @@ async fn bootstrap(stage: &Arc<Stage>, rng: &mut SmallRng) -> Result<(), Broken>
             .await
             .ok_or_else(|| late("a node was not admitted"))?;
     }
-    let voters = stage.plan.voters;
-    let all = stage.nodes().len();
     loop {
-        let progress = progress_of(&first).await;
-        if progress.is_some_and(|now| now.voters.len() == voters && now.members.len() == all) {
-            return Ok(());
+        if let Some(now) = progress_of(&first).await {
+            // Some plans remove a voter that misses two roll calls, and lost messages can cause that already.
+            take_off_removed(stage, &now);
+            let nodes = stage.nodes();
+            let voters = nodes.iter().filter(|node| node.role == Role::Voter).count();
+            if now.voters.len() == voters && now.members.len() == nodes.len() {
+                return Ok(());
+            }
         }
         if Instant::now() > deadline {
             return Err(late("the nodes did not all become members"));
@@ -203,6 +206,10 @@ async fn progress_of(node: &SimulatedNode) -> Option<Progress> {
     node.ask(|ports| async move { ports.cluster.progress() }).await.ok()
 }
 
+fn take_off_removed(stage: &Stage, seen: &Progress) {
+    seen.state.instances().filter(|node| node.is_removed()).for_each(|node| stage.take_off(node.id));
+}
+
 /// Checks the recovery after the faults: every node must serve a write and a read, and all nodes must reach the same state.
 async fn heal(stage: &Arc<Stage>) -> Result<Arc<State>, Broken> {
     let deadline = Instant::now() + RECOVERY_TIMEOUT;
@@ -230,9 +237,7 @@ async fn heal(stage: &Arc<Stage>) -> Result<Arc<State>, Broken> {
             last.extend(progress_of(&node).await);
         }
         // A removal that started during the faults may end only now.
-        for removed in last.iter().flat_map(|seen| seen.state.instances()).filter(|node| node.is_removed()) {
-            stage.take_off(removed.id);
-        }
+        last.iter().for_each(|seen| take_off_removed(stage, seen));
         let together = last.windows(2).all(|pair| matches!(pair, [a, b] if a.applied == b.applied));
         if together && last.len() == stage.nodes().len() {
             let same = last.windows(2).all(|pair| matches!(pair, [a, b] if a.state == b.state));
