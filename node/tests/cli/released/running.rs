@@ -24,7 +24,7 @@ use tokio::sync::mpsc;
 
 /// The order matters: some commands show what earlier ones did. FOLDER has files for them, URL is
 /// the node's own, and SERVER a mail server.
-const COMMANDS: [&str; 37] = [
+const COMMANDS: [&str; 47] = [
     "config plan FOLDER/tree",
     "config apply FOLDER/tree",
     "backup FOLDER/realm.backup --passphrase-file FOLDER/passphrase",
@@ -39,6 +39,7 @@ const COMMANDS: [&str; 37] = [
     "node transfer-leader",
     "token create --role voter",
     "token create --api --name reader --scope read",
+    "token list",
     "replace 1",
     "keys status",
     "keys rotate",
@@ -59,6 +60,15 @@ const COMMANDS: [&str; 37] = [
     "policy users --names",
     "policy explain alice",
     "policy explain nobody-at-all",
+    "passwords explain alice",
+    "passwords controllers",
+    "methods list alice",
+    "methods report",
+    "computers list",
+    "offline status",
+    "history status",
+    "history verify",
+    "history erase carol --yes",
     "profiles migrate --alias DEMO --dry-run",
     "profiles unregister --alias DEMO --user alice --dry-run",
     "profiles unregister --alias NONE --user alice",
@@ -243,12 +253,19 @@ async fn a_running_node_answers_as_each_release_did() {
 
     let webhook = message(&realm, &client).await;
     let pages = pages(base, &client).await;
-    until("the mirror is written", || async {
+    until("the mirror is written and the state is checked", || async {
         let (_, status) = realm.ask(Method::GET, 1, "/status", "").await;
-        status.contains(r#""mirror":{"state":"current""#).then_some(())
+        (status.contains(r#""mirror":{"state":"current""#) && !status.contains(r#""checked":null"#))
+            .then_some(())
     })
     .await;
     let dir = realm.data_dir(1);
+    until("the history has entries", || async {
+        let status: Value =
+            serde_json::from_str(&run(&["history", "status", "--json", "--dir", &dir]).out).ok()?;
+        status["embedded"]["extent"]["last"].as_object().map(drop)
+    })
+    .await;
     let mut answers = answers_of_commands(&dir, folder.path(), base);
     let mut line = realm.line.clone();
     for account in line["accounts"].as_array_mut().unwrap() {
