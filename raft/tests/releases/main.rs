@@ -1,8 +1,7 @@
-//! Tests that this release reads the data of the first release, and writes the same bytes at that feature level. So a
+//! Tests that this release reads the data of each release, and writes the same bytes at that one's feature level. So a
 //! node that goes back to the old program can read what the new one wrote.
 //!
-//! This test wrote the files itself, on the commit in `ops/previous-release`, with `PASSQUORUM_WRITE_GOLDEN=1`; see
-//! CONTRIBUTING.md. This file uses only items that were public in that commit too.
+//! This test wrote the files itself, on the commit of each release; see `tests/golden/README.md`.
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "helpers of tests, where a panic is a failed test")]
 
@@ -11,6 +10,7 @@ mod daily_tasks;
 mod mail_codes;
 mod mails;
 mod refused;
+mod seventh;
 mod webhooks;
 
 use openraft::storage::{RaftLogStorageExt as _, RaftStateMachine as _};
@@ -18,6 +18,7 @@ use openraft::{
     CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader as _, RaftSnapshotBuilder as _,
     SnapshotMeta,
 };
+use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::{Outcome, Rejection};
 use passquorum_raft::Store;
 use passquorum_raft::types::{Batch, NodeInfo, TypeConfig};
@@ -27,8 +28,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-fn golden(name: &str) -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/releases/golden").join(name)
+fn golden(level: u32, name: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("tests/releases/golden/{name}-{level}.txt"))
 }
 
 fn hex(bytes: &[u8]) -> String {
@@ -48,11 +49,11 @@ fn id(index: u64) -> LogId<u64> {
 }
 
 /// A membership, a blank entry, and one entry for every few commands.
-fn entries() -> Vec<Entry<TypeConfig>> {
+fn entries(commands: &[Command]) -> Vec<Entry<TypeConfig>> {
     let member = (1, NodeInfo { cluster_address: "host:1".into() });
     let membership = Membership::new(vec![BTreeSet::from([1])], BTreeMap::from([member]));
     let mut payloads = vec![EntryPayload::Membership(membership), EntryPayload::Blank];
-    payloads.extend(commands::all().chunks(5).map(|some| EntryPayload::Normal(Batch(some.to_vec()))));
+    payloads.extend(commands.chunks(5).map(|some| EntryPayload::Normal(Batch(some.to_vec()))));
     (0..).zip(payloads).map(|(index, payload)| Entry { log_id: id(index), payload }).collect()
 }
 
@@ -64,11 +65,12 @@ struct Written {
 }
 
 /// What this program writes for the commands.
-async fn written() -> Written {
+async fn written(commands: &[Command]) -> Written {
     let disk = MemoryDisk::default();
     let Store { mut log, mut state } = Store::memory(&disk).unwrap();
-    log.blocking_append(entries()).await.unwrap();
-    let outcomes = state.apply(entries()).await.unwrap().into_iter().flat_map(|answer| answer.0).collect();
+    log.blocking_append(entries(commands)).await.unwrap();
+    let outcomes =
+        state.apply(entries(commands)).await.unwrap().into_iter().flat_map(|answer| answer.0).collect();
     let built = state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     let mut text = String::new();
     let mut add = |key: &[u8], value: &[u8]| {
@@ -80,9 +82,47 @@ async fn written() -> Written {
     Written { log: text, snapshot, meta: built.meta, outcomes }
 }
 
+/// Compares what this program writes with the files of a level, and returns the outcomes of the commands.
+async fn write_as_released(level: u32, commands: &[Command]) -> Vec<Outcome> {
+    let Written { log, snapshot, outcomes, .. } = written(commands).await;
+    for (name, text) in [("log", log), ("snapshot", snapshot)] {
+        let path = golden(level, name);
+        if std::env::var_os("PASSQUORUM_RELEASE").is_some() && !path.exists() {
+            std::fs::write(&path, &text).unwrap();
+        }
+        assert!(std::fs::read_to_string(path).unwrap() == text, "the {name} of level {level} differs");
+    }
+    outcomes
+}
+
+/// Reads the log and the snapshot of a level. Both must give the same state.
+async fn read_released(level: u32, commands: &[Command]) {
+    let disk = MemoryDisk::default();
+    let mut writes = Writes::default();
+    let text = std::fs::read_to_string(golden(level, "log")).unwrap();
+    for (key, value) in text.lines().map(|line| line.split_once(' ').unwrap()) {
+        writes.put(bytes(key), bytes(value));
+    }
+    disk.raft.write(writes, Durability::Synced).unwrap();
+    let Store { mut log, mut state } = Store::memory(&disk).unwrap();
+    let read = log.try_get_log_entries(..).await.unwrap();
+    assert_eq!(read, entries(commands));
+    state.apply(read).await.unwrap();
+    let replayed = state.subscribe().borrow().machine.state();
+    assert_eq!(replayed.level().number(), level);
+
+    let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let mut body = state.begin_receiving_snapshot().await.unwrap();
+    let snapshot = std::fs::read_to_string(golden(level, "snapshot")).unwrap();
+    body.append(0, &bytes(snapshot.trim_end())).unwrap();
+    body.verify().unwrap();
+    state.install_snapshot(&written(commands).await.meta, body).await.unwrap();
+    assert_eq!(state.subscribe().borrow().machine.state(), replayed);
+}
+
 #[tokio::test]
 async fn at_the_level_of_the_first_release_this_one_writes_the_same_bytes() {
-    let Written { log, snapshot, outcomes, .. } = written().await;
+    let outcomes = write_as_released(6, &commands::all()).await;
     let done = outcomes.iter().filter(|outcome| outcome.is_ok()).count();
     let refused = outcomes.len() - done;
     assert!(done > 150 && refused > 30, "the commands meet one another: {done} done, {refused} refused");
@@ -96,36 +136,24 @@ async fn at_the_level_of_the_first_release_this_one_writes_the_same_bytes() {
         .map(|problem| problem.message.clone())
         .collect();
     assert!(sentences.len() >= 100, "{} sentences: {sentences:#?}", sentences.len());
-    for (name, text) in [("log.txt", log), ("snapshot.txt", snapshot)] {
-        if std::env::var_os("PASSQUORUM_WRITE_GOLDEN").is_some() {
-            std::fs::create_dir_all(golden("")).unwrap();
-            std::fs::write(golden(name), &text).unwrap();
-        }
-        assert!(std::fs::read_to_string(golden(name)).unwrap() == text, "{name} differs");
-    }
 }
 
 #[tokio::test]
 async fn the_log_and_the_snapshot_of_the_first_release_are_read() {
-    let disk = MemoryDisk::default();
-    let mut writes = Writes::default();
-    let text = std::fs::read_to_string(golden("log.txt")).unwrap();
-    for (key, value) in text.lines().map(|line| line.split_once(' ').unwrap()) {
-        writes.put(bytes(key), bytes(value));
-    }
-    disk.raft.write(writes, Durability::Synced).unwrap();
-    let Store { mut log, mut state } = Store::memory(&disk).unwrap();
-    let read = log.try_get_log_entries(..).await.unwrap();
-    assert_eq!(read, entries());
-    state.apply(read).await.unwrap();
-    let replayed = state.subscribe().borrow().machine.state();
-    assert_eq!(replayed.level().number(), 6);
+    read_released(6, &commands::all()).await;
+}
 
-    let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
-    let mut body = state.begin_receiving_snapshot().await.unwrap();
-    let snapshot = std::fs::read_to_string(golden("snapshot.txt")).unwrap();
-    body.append(0, &bytes(snapshot.trim_end())).unwrap();
-    body.verify().unwrap();
-    state.install_snapshot(&written().await.meta, body).await.unwrap();
-    assert_eq!(state.subscribe().borrow().machine.state(), replayed);
+#[tokio::test]
+async fn at_the_seventh_level_this_release_writes_the_same_bytes() {
+    let (commands, accepted): (Vec<_>, Vec<_>) = seventh::all().into_iter().unzip();
+    let outcomes = write_as_released(7, &commands).await;
+    let all = commands.iter().zip(accepted).zip(outcomes);
+    let wrong: Vec<_> = all.filter(|((_, accepted), outcome)| outcome.is_ok() != *accepted).collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+}
+
+#[tokio::test]
+async fn the_log_and_the_snapshot_of_the_seventh_level_are_read() {
+    let commands: Vec<_> = seventh::all().into_iter().map(|(command, _)| command).collect();
+    read_released(7, &commands).await;
 }
