@@ -3,6 +3,7 @@
 mod directory;
 mod files;
 mod offline;
+mod released;
 mod reminder;
 mod settings;
 mod sync;

@@ -2,6 +2,8 @@
 
 mod api;
 mod commands;
+mod data;
+mod directory;
 mod drills;
 mod running;
 mod settings;
@@ -31,6 +33,18 @@ fn releases() -> Vec<String> {
     let names: Vec<_> = folders.map(|entry| entry.file_name().into_string().unwrap()).collect();
     assert!(!names.is_empty());
     names
+}
+
+/// This part of each release that has it. The first release lacks some.
+fn parts(name: &str) -> Vec<PathBuf> {
+    let all = releases().into_iter().map(|release| golden().join(release).join(name));
+    let parts: Vec<_> = all.filter(|part| part.exists()).collect();
+    assert!(!parts.is_empty(), "no release has {name}");
+    parts
+}
+
+fn read_json(path: &Path) -> serde_json::Value {
+    serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
 /// Compares what this program offers, one line each, with a golden file of every release. If PASSQUORUM_RELEASE names a new

@@ -1,5 +1,7 @@
 //! The agent's rounds against a directory in memory, with a clock that only the test and the listings move.
 
+mod released;
+
 use super::*;
 use crate::directory::Entry;
 use crate::problem::NotTaken;

@@ -1,0 +1,160 @@
+//! The data directory and the backup of a realm of one node, which `tests/golden/write_data.py` had a release write.
+
+use super::{golden, parts, read_json};
+use crate::program::{command, run, run_with_input};
+use crate::realm::until;
+use http::Method;
+use passquorum_node::cli::client::Client;
+use passquorum_node::host::data_dir::DataDir;
+use serde_json::{Value, json};
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::time::SystemTime;
+use tempfile::TempDir;
+
+const PASSPHRASE: &str = "a long enough passphrase\n";
+
+/// A running node. Dropping this kills its process.
+struct Node {
+    dir: PathBuf,
+    process: Child,
+}
+
+impl Node {
+    /// Starts the node in `folder` on free ports. Its clock shows the time of the writing, so nothing has expired.
+    async fn start(folder: &Path, held: &Value) -> Self {
+        let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let [site, cluster] = listeners.map(|listener| listener.local_addr().unwrap());
+        let now = i64::try_from(SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis()).unwrap();
+        let offset = held["written"].as_i64().unwrap() + 1000 - now;
+        let directory = folder.join("directory.json");
+        let settings = format!(
+            "name = 'node-1'\ncluster.address = '{cluster}'\nsite.address = '{site}'\nsite.url = 'https://{site}'\n\
+             demo.directory = {directory:?}\ndrill.clock_offset_ms = {offset}\n"
+        );
+        let dir = folder.join("node");
+        std::fs::write(dir.join("node.toml"), settings).unwrap();
+        let process = command().args(["run", "--dir"]).arg(&dir).stderr(Stdio::null()).spawn().unwrap();
+        let node = Self { dir, process };
+        until("the node answers", || node.ask(Method::GET, "labels/in-log", String::new())).await;
+        node
+    }
+
+    async fn ask(&self, method: Method, path: &str, body: String) -> Option<String> {
+        let (client, path) = (Client::of(DataDir::at(&self.dir)), format!("/api/v1/{path}"));
+        let answer = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
+        String::from_utf8(answer.body().to_vec()).ok()
+    }
+
+    async fn get(&self, path: &str) -> String {
+        self.ask(Method::GET, path, String::new()).await.unwrap()
+    }
+
+    async fn post(&self, path: &str, body: Value) -> Value {
+        serde_json::from_str(&self.ask(Method::POST, path, body.to_string()).await.unwrap()).unwrap()
+    }
+
+    fn run(&self, words: &str) -> Value {
+        let words: Vec<_> = words.split(' ').chain(["--dir", self.dir.to_str().unwrap()]).collect();
+        let ran = run(&words);
+        assert_eq!(ran.code, 0, "{words:?}: {}{}", ran.out, ran.err);
+        serde_json::from_str(&ran.out).unwrap()
+    }
+
+    async fn assert_config_and_audit(&self, held: &Value) {
+        assert_eq!(self.run("config show"), held["config"]);
+        let audit: Value = serde_json::from_str(&self.get("audit?limit=1000").await).unwrap();
+        let hashes = |records: &Value| -> Vec<Value> {
+            records.as_array().unwrap().iter().map(|record| record["hash"].clone()).collect()
+        };
+        assert!(hashes(&audit["records"]).starts_with(&hashes(&held["audit"])), "{audit}");
+    }
+
+    /// Compares the state with what the release held. Bob's app and Alice's profile open only with the realm's keys.
+    async fn assert_whole(&self, held: &Value) {
+        assert_eq!([self.get("labels/in-snapshot").await, self.get("labels/in-log").await], ["one", "two"]);
+        self.assert_config_and_audit(held).await;
+        let methods = self.run("methods list bob --json").to_string();
+        assert!(methods.contains("Work phone"), "{methods}");
+
+        let turn =
+            self.post("workflows/run", json!({ "workflow": "forgot-password", "name": "alice" })).await;
+        let answer = |field: &Value| {
+            let answers = [("school", "Northside Primary"), ("pet", "Biscuit the cat"), ("town", "Lakeford")];
+            let (_, answer) =
+                answers.iter().find(|(word, _)| field["label"].to_string().contains(word)).unwrap();
+            (field["name"].as_str().unwrap().to_owned(), json!(answer))
+        };
+        let fields: serde_json::Map<_, _> =
+            turn["step"]["fields"].as_array().unwrap().iter().map(answer).collect();
+        let turn = self.post("workflows/step", json!({ "run": turn["run"], "fields": fields })).await;
+        assert_eq!(turn["step"]["kind"], "ResetPassword", "{turn}");
+    }
+}
+
+impl Drop for Node {
+    fn drop(&mut self) {
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+/// A copy of a golden folder that a node may use, and what the release said that it holds.
+fn copy_of(data: &Path) -> (TempDir, Value) {
+    let folder = tempfile::tempdir().unwrap();
+    let succeeds = |command: &mut Command| assert!(command.arg(folder.path()).status().unwrap().success());
+    succeeds(Command::new("cp").arg("-R").arg(data.join(".")));
+    // Git keeps no rights.
+    succeeds(Command::new("chmod").args(["-R", "go="]));
+    (folder, read_json(&data.join("held.json")))
+}
+
+#[tokio::test]
+async fn the_data_directory_of_each_release_opens_whole() {
+    for data in parts("data") {
+        let (folder, held) = copy_of(&data);
+        let node = Node::start(folder.path(), &held).await;
+        node.assert_whole(&held).await;
+
+        let stores = node.run("history verify --json");
+        assert_eq!(stores["stores"][0]["findings"], json!([]), "{stores}");
+        let extent = &node.run("history status --json")["embedded"]["extent"];
+        assert_eq!(extent["entries"], extent["last"]["seq"], "{extent}");
+        // A new store would get the entries from the audit, but not the users of the last census.
+        assert_eq!(extent["users"], held["users"], "{extent}");
+        assert!(extent["entries"].as_u64() >= u64::try_from(held["audit"].as_array().unwrap().len()).ok());
+    }
+}
+
+#[tokio::test]
+async fn the_backup_of_each_release_is_restored_whole() {
+    for data in parts("data") {
+        let (folder, held) = copy_of(&data);
+        let (backup, dir) = (data.join("realm.backup"), folder.path().join("node"));
+        std::fs::remove_dir_all(&dir).unwrap();
+        let words =
+            "--name node-1 --cluster-address 127.0.0.1:1 --site-address 127.0.0.1:2 --passphrase-file -";
+        let restore = ["restore", backup.to_str().unwrap(), "--dir", dir.to_str().unwrap()];
+        let restored =
+            run_with_input(&restore.into_iter().chain(words.split(' ')).collect::<Vec<_>>(), PASSPHRASE);
+        assert_eq!(restored.code, 0, "{}", restored.err);
+        let format = |folder: &Path| std::fs::read_to_string(folder.join("node/store/FORMAT")).unwrap();
+        assert_eq!(format(folder.path()), format(&data));
+        Node::start(folder.path(), &held).await.assert_whole(&held).await;
+    }
+}
+
+#[tokio::test]
+async fn a_data_directory_of_the_sixth_level_opens_whole_and_again_after_its_log_has_left_sled() {
+    let (folder, held) = copy_of(&golden().join("13072faf/level-6"));
+    let node = Node::start(folder.path(), &held).await;
+    node.assert_config_and_audit(&held).await;
+    node.run("upgrade finalise --json");
+    node.ask(Method::PUT, "labels/later", "three".into()).await.unwrap();
+    assert!(!node.dir.join("store/raft").exists());
+    drop(node);
+    let node = Node::start(folder.path(), &held).await;
+    node.assert_config_and_audit(&held).await;
+    assert_eq!([node.get("labels/in-log").await, node.get("labels/later").await], ["two", "three"]);
+}
