@@ -1,0 +1,169 @@
+//! Runs and sessions that a release sealed go on in this one, before and after the feature level rises.
+//! `tests/golden/README.md` describes `cookies.json`.
+
+#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
+
+mod recording;
+
+use crate::browser::{ANSWERS, Browser, STEP};
+use crate::fakes::World;
+use crate::helpdesk_tasks::{act, named};
+use crate::staff::{location, look};
+use axum::body::Body;
+use http::{Request, StatusCode};
+use passquorum_domain::policy::profile::ProfileValue;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::state::State;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_sites::PeerAddress;
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+
+const RELEASES: [&str; 1] = ["13072faf"];
+const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
+const FACTOR: &str = "/admin/sign-in/factor";
+
+fn golden(release: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/golden").join(release).join("cookies.json")
+}
+
+fn typed<T: DeserializeOwned>(value: &Value) -> T {
+    serde_json::from_value(value.clone()).unwrap()
+}
+
+/// The realm as a release left it, and what its visitors hold.
+struct Released {
+    world: World,
+    held: Value,
+}
+
+impl Released {
+    /// Each release at its own feature level, and at the newest.
+    fn all() -> impl Iterator<Item = Self> {
+        RELEASES.into_iter().flat_map(|release| [Self::of(release), Self::of(release).raised()])
+    }
+
+    fn of(release: &str) -> Self {
+        let held: Value = serde_json::from_slice(&std::fs::read(golden(release)).unwrap()).unwrap();
+        let (world, mut state) = (World::new(), State::default());
+        for (key, cell) in typed::<Vec<_>>(&held["state"]) {
+            state.restore_cell(key, cell).unwrap();
+        }
+        *world.consensus.state.lock().unwrap() = state;
+        world.clock.forward(typed::<Timestamp>(&held["now"]).since(world.clock.now()));
+        let (sealed, digest) = typed(&held["profile"]);
+        world.directory.edit("alice", |alice| alice.profile = Some(ProfileValue { sealed, digest }));
+        Self { world, held }
+    }
+
+    fn raised(self) -> Self {
+        for from in self.world.consensus.state().level().number()..FeatureLevel::CURRENT.number() {
+            let (from, asked) = (FeatureLevel::from(from), vec![NodeId(1)]);
+            self.world.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked }).unwrap();
+        }
+        self
+    }
+
+    fn browser(&self, name: &str) -> Browser {
+        let mut browser = Browser::new(self.world.node("n2"));
+        (browser.cookies, browser.csrf, browser.step) = typed(&self.held[name]);
+        browser
+    }
+
+    fn assert_reset(&self) {
+        assert_eq!(self.world.directory.user("alice").password, NEW[0].1);
+    }
+}
+
+/// Sends a request to the API, which must accept it.
+async fn call(world: &World, token: &Value, path: &str, body: Value) -> Value {
+    let request = Request::post(format!("/api/v1/{path}"))
+        .header("authorization", token.as_str().unwrap())
+        .header("idempotency-key", path)
+        .extension(PeerAddress([192, 0, 2, 7].into()));
+    let answer =
+        Browser::new(world.node("n1")).send(request.body(Body::from(body.to_string())).unwrap()).await;
+    assert_eq!(answer.status, StatusCode::OK, "{path}: {}", answer.html);
+    serde_json::from_str(&answer.html).unwrap()
+}
+
+fn fields(fields: &[(&str, &str)]) -> Value {
+    fields.iter().copied().collect()
+}
+
+fn alice(world: &World, proof: &Value) -> Value {
+    let guid = world.directory.user("alice").record.user.guid.to_string();
+    json!({ "name": "EXAMPLE\\alice", "guid": guid, "proof": proof })
+}
+
+#[tokio::test]
+async fn a_run_goes_on_before_its_proof() {
+    recording::write_if_asked().await;
+    for released in Released::all() {
+        let mut browser = released.browser("before the proof");
+        assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), "Choose a new password");
+        browser.post(STEP, &NEW).await;
+        released.assert_reset();
+    }
+}
+
+#[tokio::test]
+async fn a_run_goes_on_after_its_proof() {
+    for released in Released::all() {
+        assert_eq!(
+            released.browser("after the proof").post(STEP, &NEW).await.heading(),
+            "Your password is changed"
+        );
+        released.assert_reset();
+    }
+}
+
+#[tokio::test]
+async fn staff_stay_signed_in() {
+    for released in Released::all() {
+        for (name, path) in [("administrator", "/admin/"), ("operator", "/helpdesk/")] {
+            assert_eq!(look(&mut released.browser(name), path).await.status, StatusCode::OK, "{path}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_pending_sign_in_takes_its_second_factor() {
+    for released in Released::all() {
+        let (mut browser, code) =
+            (released.browser("pending sign-in"), typed::<String>(&released.held["code"]));
+        assert_eq!(location(&browser.submit(FACTOR, &[("code", &code)]).await), "/admin/");
+        assert_eq!(look(&mut browser, "/admin/").await.status, StatusCode::OK);
+    }
+}
+
+#[tokio::test]
+async fn a_caller_stays_verified() {
+    for released in Released::all() {
+        let form = named(&released.world, "alice", "2");
+        for (name, status) in [("operator", StatusCode::FORBIDDEN), ("verified caller", StatusCode::OK)] {
+            let page = act(&mut released.browser(name), "/helpdesk/force-change", &form, &[]).await;
+            assert_eq!(page.status, status, "{}", page.html);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_session_a_verification_and_a_run_of_the_api_go_on() {
+    for released in Released::all() {
+        let (world, api) = (&released.world, &released.held["api"]);
+        let task = json!({ "session": api["session"], "person": alice(world, &api["proof"]), "task": "force-change" });
+        call(world, &api["token"], "helpdesk/task", task).await;
+        assert!(!world.directory.changes.lock().unwrap().is_empty());
+    }
+    for released in Released::all() {
+        let (world, api) = (&released.world, &released.held["api"]);
+        call(world, &api["token"], "workflows/step", json!({ "run": api["run"], "fields": fields(&NEW) }))
+            .await;
+        released.assert_reset();
+    }
+}

@@ -1,0 +1,87 @@
+//! Writes `cookies.json` of a new release.
+
+use super::{FACTOR, alice, call, fields, golden, typed};
+use crate::browser::{ANSWERS, Browser, STEP, register, start};
+use crate::factors::{add_codes, overview, registering};
+use crate::fakes::World;
+use crate::helpdesk_tasks::{VERIFIED, act, all, configure, hilda, named};
+use crate::sign_in::second_factor::demand;
+use crate::staff::sign_in;
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
+use passquorum_domain::ports::{Clock as _, Vault as _};
+use passquorum_domain::types::sealed::Purpose;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+const PASSWORD: &str = "Rita-0ld-Secret";
+
+fn held(browser: &Browser) -> Value {
+    json!([browser.cookies, browser.csrf, browser.step])
+}
+
+/// Alice's answer to the one question in this text.
+fn answer(asked: &str) -> [(&'static str, &'static str); 1] {
+    [("answer-0", ANSWERS[usize::from(!asked.contains("Which town were you born in?"))].1)]
+}
+
+async fn of_the_api(world: &World) -> Value {
+    let (id, secret) = (Uuid::from_u128(7), world.vault.keyed_hash(Purpose::Token, b"desk").unwrap());
+    let token = json!({ "id": id, "secret": secret, "name": "desk", "scopes": ["workflows", "helpdesk"] });
+    world.consensus.apply(typed(&json!({ "CreateApiToken": token }))).unwrap();
+    let token = json!(format!("Bearer pqa1.{id}.desk"));
+    let call = async |path: &str, body: Value| call(world, &token, path, body).await;
+
+    let turn = call("workflows/run", json!({ "workflow": "forgot-password", "name": "alice" })).await;
+    let turn = call("workflows/step", json!({ "run": turn["run"], "fields": fields(&ANSWERS) })).await;
+    let signed_in =
+        call("helpdesk/sign-in", json!({ "name": "hilda", "password": "Hilda-0ld-Secret" })).await;
+    let session = &signed_in["session"];
+    let found = call("helpdesk/person", json!({ "session": session, "name": "alice" })).await;
+    let answers = fields(&answer(&found["caller"].to_string()));
+    let person = alice(world, &Value::Null);
+    let verify =
+        json!({ "session": session, "person": person, "day": found["caller"]["day"], "answers": answers });
+    let verified = call("helpdesk/verify", verify).await;
+    json!({ "token": token, "run": turn["run"], "session": session, "proof": verified["proof"] })
+}
+
+pub(super) async fn write_if_asked() {
+    let Ok(release) = std::env::var("PASSQUORUM_RELEASE") else { return };
+    let world = registering();
+    let codes = add_codes(&mut overview(&world, "root", PASSWORD).await.0).await;
+    demand(&world, StaffRole::Full);
+    configure(&world, HelpdeskPolicy { verification: Some(VERIFIED), ..all() });
+    register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let mut all = json!({ "code": codes[1], "api": of_the_api(&world).await });
+
+    for (name, is_proved) in [("before the proof", false), ("after the proof", true)] {
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "forgot-password", "alice").await;
+        if is_proved {
+            browser.post(STEP, &ANSWERS).await;
+        }
+        all[name] = held(&browser);
+    }
+    for (name, is_proved) in [("pending sign-in", false), ("administrator", true)] {
+        let mut browser = Browser::new(world.node("n1"));
+        sign_in(&mut browser, "admin", "root", PASSWORD).await;
+        browser.get(FACTOR).await;
+        if is_proved {
+            browser.post(FACTOR, &[("code", &codes[0])]).await;
+        }
+        all[name] = held(&browser);
+    }
+    all["operator"] = held(&hilda(&world).await);
+    let mut browser = hilda(&world).await;
+    let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
+    act(&mut browser, "/helpdesk/verify", &named(&world, "alice", "1"), &answer(&page.html)).await;
+    all["verified caller"] = held(&browser);
+
+    let state = world.consensus.state();
+    all["state"] = state.cell_keys().map(|key| json!([key, state.cell(&key)])).collect();
+    all["now"] = json!(world.clock.now());
+    let profile = world.directory.user("alice").profile.unwrap();
+    all["profile"] = json!([profile.sealed, profile.digest]);
+    std::fs::write(golden(&release), all.to_string() + "\n").unwrap();
+}
