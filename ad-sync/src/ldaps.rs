@@ -304,6 +304,14 @@ impl Directory for Ldaps {
         .await
     }
 
+    async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        self.pool
+            .run("read rights", Prefer::This(&user.dc), |lease| async move {
+                password::may_change(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         self.pool
             .run("read password rules", Prefer::This(&user.dc), |lease| async move {

@@ -5,20 +5,18 @@
 //! rights. For these, this module reads the object's access control list and compares it with the account's token
 //! (`tokenGroups` of the root entry). It writes nothing.
 
-pub(crate) mod security;
-
 use crate::connection::{Connection, Entry, filter};
 use crate::container::{DOCUMENT, FENCE};
 use crate::error::Fault;
 use crate::points;
-use crate::rights::security::{
-    CONTROL_ACCESS, DELETE_CHILD, Descriptor, Grant, LIST_CHILDREN, READ_PROPERTY, Sid,
-};
 use crate::users::find::{self, Origin};
 use crate::users::profile::ProfileAttributes;
+use crate::users::security::{
+    self, CONTROL_ACCESS, DELETE_CHILD, Descriptor, Grant, LIST, LIST_CHILDREN, READ_PROPERTY, Sid,
+    USER_CLASS,
+};
 use crate::users::versions::{self, AttributeNumber};
 use ldap3::Scope;
-use ldap3::controls::RawControl;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
 use passquorum_domain::ports::connection_point::Point;
 use passquorum_domain::ports::{Found, Right, RightCheck, RightStatus, RightsAsked, RightsReport};
@@ -30,7 +28,6 @@ use uuid::{Uuid, uuid};
 const SAMPLE: i32 = 50;
 /// User-Force-Change-Password, which administrators know as *Reset Password*.
 const RESET_PASSWORD: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
-const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2");
 const INET_ORG_PERSON_CLASS: Uuid = uuid!("4828cc14-1437-45bc-9b07-ad6f015e5f28");
 const CONNECTION_POINT_CLASS: Uuid = uuid!("28630ec1-41d5-11d1-a9c1-0000f80367c1");
 const CONNECTION_POINT: &str = "serviceConnectionPoint";
@@ -53,13 +50,9 @@ const READ: [(&str, [Uuid; 2]); 3] = [
     ),
 ];
 const CHANGE_RIGHTS: i64 = 4;
-/// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
-/// needs more rights.
-const SD_FLAGS: (&str, [u8; 5]) = ("1.2.840.113556.1.4.801", [0x30, 0x03, 0x02, 0x01, 0x04]);
 
 const CHILDREN: &str = "allowedChildClassesEffective";
 const WRITABLE: &str = "allowedAttributesEffective";
-const LIST: &str = "nTSecurityDescriptor";
 
 /// The account and the objects to check.
 pub(crate) struct Question<'a> {
@@ -201,8 +194,7 @@ impl Inspection<'_> {
         limit: i32,
         attributes: &[&str],
     ) -> Result<Vec<Entry>, Fault> {
-        let (oid, value) = SD_FLAGS;
-        let control = RawControl { ctype: oid.to_owned(), crit: true, val: Some(value.to_vec()) };
+        let control = security::list_only();
         let found =
             self.connection.search_with(at.as_str(), scope, filter, attributes, limit, vec![control]).await;
         match found {

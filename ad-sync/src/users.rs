@@ -9,4 +9,5 @@ pub(crate) mod password;
 pub(crate) mod password_rules;
 pub(crate) mod profile;
 pub(crate) mod scope;
+pub(crate) mod security;
 pub(crate) mod versions;

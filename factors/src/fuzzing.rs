@@ -96,6 +96,8 @@ mod tests {
             flags: 0,
             realm,
             user,
+            rids: &[1104],
+            is_pac_forged: false,
             start: sent,
             end: sent,
             sender: user,
@@ -103,7 +105,7 @@ mod tests {
         };
         let challenge = [&[11, 0, 0, 30][..], &[0; 16], &[18, 7], b"a\ncod", &[24, 3, 1]].concat();
         let seeds = vec![
-            ("ticket", request.ticket_content(&[7; 32])),
+            ("ticket-with-pac", request.ticket_content(&[7; 32], &[8; 32]).unwrap()),
             ("claims", openid::fuzzing::right_claims()),
             (
                 "return",

@@ -11,12 +11,12 @@ packages=(
     samba-common-bin python3-samba                                        # to change a password by SMB and SAMR
     sssd-ad sssd-krb5 libnss-sss libpam-sss adcli pamtester               # the laptop, and its login screen
     libsasl2-modules-gssapi-mit                                           # its LDAP with Kerberos
-    haproxy keepalived tinyproxy-bin curl                                 # in front of the nodes
+    haproxy nginx-light keepalived tinyproxy-bin curl                     # in front of the nodes
     wrk jq python3-scipy                                                  # load, and whether samples are told apart
     prometheus binutils systemd                                           # what operators are given, tried out
     skopeo umoci runc                                                     # to read, unpack and run the image
     python3-aiosmtpd                                                      # the mail server
-    rsyslog rsyslog-openssl                                               # the syslog server
+    rsyslog rsyslog-openssl rsyslog-gnutls                                # the syslog server
     freeradius                                                            # the RADIUS server
     postgresql                                                            # the database of the history
     liblemonldap-ng-portal-perl lemonldap-ng-uwsgi-app starman            # the identity provider

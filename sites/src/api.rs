@@ -2,7 +2,7 @@
 //!
 //! Invariants: [`ROUTES`] lists every route with the access that it needs, and the router is built only from this table, so that no
 //! route is unguarded; every refusal is an `application/problem+json` (RFC 9457) with a stable code; no answer contains a secret,
-//! except the text of a new token and what helpdesk operators see once; a backup contains only sealed secrets. The API must not know
+//! except the text of a new token and what helpdesk operators see once, such as a passcode; a backup contains only sealed secrets. The API must not know
 //! pages, sessions or cookies: `self_service::program` runs workflows, and `helpdesk::program` does the helpdesk's work.
 
 mod audit;
@@ -179,6 +179,11 @@ pub const ROUTES: &[Route] = &[
     route(Method::GET, "/api/v1/users/count", PROFILES, SMALL, || routing::get(profiles::count_users)),
     route(Method::POST, "/api/v1/methods/list", PROFILES, SMALL, || routing::post(methods::list)),
     route(Method::POST, "/api/v1/methods/remove", PROFILES, SMALL, || routing::post(methods::remove)),
+    // A passcode gets past the second factor of staff, so it needs the scope that can give roles.
+    route(Method::POST, "/api/v1/methods/passcode", CONFIGURE, SMALL, || routing::post(methods::passcode)),
+    route(Method::POST, "/api/v1/methods/withdraw-passcode", PROFILES, SMALL, || {
+        routing::post(methods::withdraw_passcode)
+    }),
     route(Method::GET, "/api/v1/methods/report", PROFILES, SMALL, || routing::get(methods::report)),
     route(Method::POST, "/api/v1/profiles/migrate", PROFILES, SMALL, || routing::post(profiles::migrate)),
     route(Method::POST, "/api/v1/profiles/unregister", PROFILES, CONFIG, || {
@@ -196,6 +201,9 @@ pub const ROUTES: &[Route] = &[
         routing::post(helpdesk::show_answers)
     }),
     route(Method::POST, "/api/v1/helpdesk/verify", HELPDESK, SMALL, || routing::post(helpdesk::verify)),
+    route(Method::POST, "/api/v1/helpdesk/withdraw-passcode", HELPDESK, SMALL, || {
+        routing::post(helpdesk::withdraw_passcode)
+    }),
     route(Method::POST, "/api/v1/helpdesk/task", HELPDESK, SMALL, || routing::post(helpdesk::act)),
     route(Method::POST, "/api/v1/helpdesk/workflow", HELPDESK, SMALL, || routing::post(helpdesk::run)),
     route(Method::GET, "/api/v1/history", READ, SMALL, || routing::get(history_store::status)),

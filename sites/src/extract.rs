@@ -5,6 +5,7 @@ pub(crate) mod computer;
 pub(crate) mod cookies;
 pub(crate) mod door;
 pub(crate) mod source;
+pub(crate) mod stored_cookies;
 pub(crate) mod tab;
 
 use crate::extract::computer::Computer;

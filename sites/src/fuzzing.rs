@@ -15,7 +15,7 @@ use passquorum_sites_engine::people::sign_in::openid::Trip;
 use passquorum_sites_engine::ports::SiteSettings;
 use passquorum_sites_engine::run::Progress;
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::{Staff, opened, sealed};
+use passquorum_sites_engine::visitor::session::{Staff, opened, sealed, stored};
 
 /// The body of a form, read as fields of the Self-Service site and as the Admin site's form of a policy.
 pub fn forms(data: &[u8]) {
@@ -42,7 +42,7 @@ pub fn cookies(data: &[u8]) {
         cookies::language(&headers).as_ref().map(cookies::set_language),
     ));
     if let Ok(held) = str::from_utf8(data) {
-        drop((sealed(held), Trip::parse(held, Site::Admin)));
+        drop((sealed(held), stored::reference(held), Trip::parse(held, Site::Admin)));
     }
     // A browser carries the failure of its last form without a seal.
     if let Ok(failure) = serde_json::from_slice::<Failure>(data) {
@@ -118,7 +118,16 @@ mod tests {
         let hash = KeyedHash([3; 32]);
         let (site, display_name) = (Site::Admin, "Rita".into());
         let (groups, password_set) = (Some(Vec::new()), Some(expires));
-        let staff = Staff { site, user, subject: hash, display_name, groups, password_set, proof: None };
+        let staff = Staff {
+            site,
+            user,
+            subject: hash,
+            display_name,
+            groups,
+            password_set,
+            proof: None,
+            revocation: Default::default(),
+        };
         let progress = Progress {
             run: Uuid::from_u128(1),
             expires,
@@ -133,7 +142,8 @@ mod tests {
             ending: None,
             language: None,
             update: false,
-            by_credential: false,
+            by_factor: false,
+            by_passkey: false,
             within: Within::default(),
             left_out: Vec::new(),
             values: Values::default(),

@@ -1,10 +1,10 @@
 //! The middleware around every request. It adds the request id, the visit, the error page and the security headers.
 
 use crate::extract::computer::Computer;
-use crate::extract::cookies;
 use crate::extract::source::{self, marked};
 use crate::extract::tab::Tab;
 use crate::extract::{LANGUAGE, Visit, speaks};
+use crate::extract::{cookies, stored_cookies};
 use crate::page_error::PageError;
 use crate::view;
 use crate::view::said::{self, Said};
@@ -87,22 +87,32 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     let failed = said.as_ref().and_then(Said::failure);
     visit.wrong = said.and_then(Said::wrong);
     let is_form = request.method() == Method::POST;
-    request.extensions_mut().insert(visit.clone());
+    let is_of_staff = stored_cookies::apply_to(&visit.path);
     let mut response = match app.sources.enter(source::counted(&request, &app.settings)) {
-        Ok(_until_answered) => match failed {
-            Some((request, failure)) => {
-                view::failure_page(&app, &Visit { request, ..visit.clone() }, &failure)
+        Ok(_until_answered) => {
+            if is_of_staff {
+                visit.cookies = stored_cookies::fetched(&app.ports, &visit.cookies).await;
             }
-            None => next.run(request).await,
-        },
+            request.extensions_mut().insert(visit.clone());
+            match failed {
+                Some((request, failure)) => {
+                    view::failure_page(&app, &Visit { request, ..visit.clone() }, &failure)
+                }
+                None => next.run(request).await,
+            }
+        }
         Err(Full) => {
             let failure = Failure::new(ErrorCode::TooManyRequests).saying(text::SOURCE_IS_FULL);
             marked(PageError(failure).into_response(), Limit::SourceRequests)
         }
     };
+    if is_of_staff {
+        stored_cookies::store(&app.ports, response.headers_mut()).await;
+    }
     if let Some(failure) = response.extensions_mut().remove::<Failure>() {
         failure.log(visit.request);
-        let told = Some(&failure).filter(|_| is_form).and_then(|failure| said::failed(&app, &visit, failure));
+        let other_cookies = response.headers().get_all(header::SET_COOKIE).iter().map(HeaderValue::len).sum();
+        let told = is_form.then(|| said::failed(&app, &visit, &failure, other_cookies)).flatten();
         let mut page = told.unwrap_or_else(|| view::failure_page(&app, &visit, &failure));
         *page.extensions_mut() = std::mem::take(response.extensions_mut());
         for cookie in response.headers().get_all(header::SET_COOKIE) {

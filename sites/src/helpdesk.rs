@@ -44,6 +44,7 @@ pub const ROUTES: &[Route] = &[
     Route::post("/helpdesk/workflow/run", || routing::post(pages::run_workflow)),
     Route::post("/helpdesk/unlock", || task(HelpdeskTask::UnlockProfile)),
     Route::post("/helpdesk/passcode", || task(HelpdeskTask::AssignPasscode)),
+    Route::post("/helpdesk/withdraw-passcode", || routing::post(pages::withdraw_passcode)),
     Route::post("/helpdesk/reset", || task(HelpdeskTask::ResetPassword)),
     Route::post("/helpdesk/enforce-update", || task(HelpdeskTask::EnforceUpdate)),
     Route::post("/helpdesk/force-change", || task(HelpdeskTask::ForceChange)),

@@ -8,12 +8,24 @@ use crate::error::{self, Fault};
 use crate::pool::ControllerLease;
 use crate::users::find::{DISABLED, NEVER_DEMANDED};
 use crate::users::password_rules;
+use crate::users::security::{self, CONTROL_ACCESS, Descriptor, Grant, USER_CLASS};
+use ldap3::Scope;
 use ldap3::controls::RawControl;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{DirectoryReason, PasswordCheck, ResetOptions};
+use uuid::{Uuid, uuid};
 
 const CONTROL: &str = "userAccountControl";
+
+/// User-Change-Password.
+const CHANGE_PASSWORD: Uuid = uuid!("ab721a53-1e2f-11d0-9819-00aa0040529b");
+/// Everyone, Principal Self and Authenticated Users (MS-DTYP 2.4.2.4).
+const ANY_USER: [[u8; 12]; 3] = [
+    [1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0],
+    [1, 1, 0, 0, 0, 0, 0, 5, 10, 0, 0, 0],
+    [1, 1, 0, 0, 0, 0, 0, 5, 11, 0, 0, 0],
+];
 
 /// `SEQUENCE { INTEGER 1 }`: the reset must obey the history and the minimum age too.
 const ENFORCE: [u8; 5] = [0x30, 0x03, 0x02, 0x01, 0x01];
@@ -92,12 +104,29 @@ pub(crate) async fn enable(connection: &Connection, guid: ObjectGuid) -> Result<
     connection.modify(&dn_of(guid), vec![enabled], Vec::new()).await
 }
 
-/// Requires a password change at the next logon. Fails for accounts from which the domain never requires one.
+/// Requires a password change at the next logon. Fails for accounts from which the domain never requires one, and
+/// for those that could not make it.
 pub(crate) async fn set_must_change(connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
     if control(connection, guid).await? & NEVER_DEMANDED != 0 {
         return Err(Fault::Because(DirectoryReason::NeverDemanded));
     }
+    if !may_change(connection, guid).await? {
+        return Err(Fault::Because(DirectoryReason::CannotChange));
+    }
     connection.modify(&dn_of(guid), vec![must_be_changed()], Vec::new()).await
+}
+
+/// False if the account has *User cannot change password*. That box is no flag: it denies the extended right to the user. True if
+/// the access account may not read the user's rights.
+pub(crate) async fn may_change(connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+    let (dn, controls) = (dn_of(guid), vec![security::list_only()]);
+    let found =
+        connection.search_with(&dn, Scope::Base, filter::USER, &[security::LIST], 1, controls).await?;
+    let descriptor = found.first().and_then(|user| Descriptor::parse(user.values(security::LIST).first()?));
+    let token = ANY_USER.map(|sid| sid.to_vec()).into();
+    Ok(descriptor.is_none_or(|rights| {
+        rights.grants(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD], USER_CLASS) != Grant::Withheld
+    }))
 }
 
 async fn control(connection: &Connection, guid: ObjectGuid) -> Result<i64, Fault> {

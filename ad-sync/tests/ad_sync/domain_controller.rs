@@ -134,6 +134,14 @@ impl DomainController {
         self.tool("ldbmodify", &["-H", &self.database(), file.to_str().unwrap()]).await;
     }
 
+    /// Does what the check box *User cannot change password* does.
+    pub(crate) async fn forbid_password_change(&self, dn: &str) {
+        let right = "ab721a53-1e2f-11d0-9819-00aa0040529b";
+        let (object, sddl) =
+            (format!("--objectdn={dn}"), format!("--sddl=(OD;;CR;{right};;WD)(OD;;CR;{right};;PS)"));
+        self.tool("samba-tool", &["dsacl", "set", "-H", &self.database(), &object, &sddl]).await;
+    }
+
     /// Runs a shell script on the controller's database.
     pub(crate) async fn run_script(&self, file: &str) {
         let settings = format!("--configfile={}", self.directory().join("etc/smb.conf").display());

@@ -90,6 +90,11 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     let bob = one(directory, "bob").await;
     seen.outcome("must change", "password never expires", directory.set_must_change(&bob.user).await);
 
+    assert!(directory.may_change_password(&alice.user).await.unwrap());
+    samba.forbid_password_change(&person("alice")).await;
+    assert!(!directory.may_change_password(&alice.user).await.unwrap());
+    seen.outcome("must change", "user cannot change password", directory.set_must_change(&alice.user).await);
+
     let dave = one(directory, "dave").await;
     let (second, third) = (password("Second-Orchard-2"), password("Third-Orchard-3"));
     let wrong = directory.change_password(&dave.user, &password("Not-It-1"), &second).await;

@@ -75,6 +75,10 @@ pub enum OpenIdError {
         "the issuer sends no usable claim {0}; check the scopes, and the claims that the issuer gives this client"
     )]
     NoClaim(String),
+    #[error(
+        "the ID token has none of the required values in {0}, but {1}; let the issuer demand a stronger sign-in for this client"
+    )]
+    NotAssured(&'static str, String),
     #[error("the issuer has not verified the claim {0}")]
     Unverified(String),
     #[error("the issuer's userinfo endpoint describes another user than the ID token")]

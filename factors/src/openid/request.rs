@@ -4,8 +4,9 @@ use super::error::quoted;
 use super::{FRESH, Metadata, OpenIdError, with_query};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::config::factors::{AssuranceClaim, Issuer};
 use ring::{digest, hmac};
+use serde_json::json;
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
@@ -53,6 +54,8 @@ impl Flow {
             // `max_age` makes the issuer send `auth_time`. Some issuers refuse or ignore a zero.
             fields.extend([("prompt", "login"), ("max_age", &max_age)]);
         }
+        let assurance = assurance(issuer);
+        fields.extend(assurance.as_ref().map(|(name, value)| (*name, value.as_str())));
         // `returning_to` relies on this end.
         fields.extend([("redirect_uri", back), ("state", &state)]);
         with_query(metadata.authorization_endpoint.as_str(), &fields)
@@ -84,6 +87,17 @@ impl Flow {
         let key = hmac::Key::new(hmac::HMAC_SHA256, &*self.secret);
         URL_SAFE_NO_PAD.encode(hmac::sign(&key, purpose.as_bytes()))
     }
+}
+
+/// The parameter that asks for a sign-in as strong as the settings require (OpenID Connect Core, 3.1.2.1 and 5.5.1).
+fn assurance(issuer: &Issuer) -> Option<(&'static str, String)> {
+    let wanted = match (issuer.assurance_claim, issuer.assurance_values.as_slice()) {
+        (_, []) => return None,
+        (AssuranceClaim::Acr, values) => return Some(("acr_values", values.join(" "))),
+        (_, [value]) => json!({ "essential": true, "value": value }),
+        (_, values) => json!({ "essential": true, "values": values }),
+    };
+    Some(("claims", json!({ "id_token": { issuer.assurance_claim.name(): wanted } }).to_string()))
 }
 
 /// Changes a link of [`Flow::link`], so that the browser returns to `back` and brings `note` along. This needs no secret.

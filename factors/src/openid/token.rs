@@ -85,6 +85,11 @@ impl Claims {
         if apart > CLOCK_TOLERANCE {
             return Err(OpenIdError::Clocks(apart.0 / 1000));
         }
+        let (claim, required) = (issuer.assurance_claim.name(), &issuer.assurance_values);
+        let stated = self.texts(claim);
+        if !required.is_empty() && !required.iter().any(|value| stated.contains(value.as_str())) {
+            return Err(OpenIdError::NotAssured(claim, quoted(&Vec::from_iter(stated).join(" "))));
+        }
         // Both times are by the issuer's clock.
         match self.time("auth_time").map(|signed_in| issued.since(signed_in)) {
             Ok(age) if flow.is_fresh && age > FRESH => Err(OpenIdError::NotFresh(age.0 / 1000)),

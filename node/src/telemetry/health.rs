@@ -16,6 +16,7 @@ use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{BreachList, ClusterStatus, Consensus, Fingerprint};
 use passquorum_domain::projections::controllers::DomainControllers;
+use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::rate_limit::Refusals;
 use passquorum_domain::state::instance::{Instance, Role};
 use passquorum_domain::types::ids::NodeId;
@@ -85,6 +86,9 @@ pub struct NodeStatus {
     /// The domains whose controllers get the password rules.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub controllers: Vec<DomainControllers>,
+    /// RADIUS servers and identity providers that prove less than they should.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub factors: Vec<Finding>,
 }
 
 /// Whether a node can look up breached passwords.
@@ -177,6 +181,7 @@ impl Health {
         NodeStatus {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
             controllers: DomainControllers::of(&state),
+            factors: projections::factors::findings(&state),
             cluster: self.consensus.status(),
             mirror: self.mirrored.borrow().clone(),
             points: self.published.borrow().clone(),

@@ -286,6 +286,10 @@ impl Directory for ObservedDirectory {
         self.count("list", self.inner.list(listing)).await
     }
 
+    async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        self.count("may-change-password", self.inner.may_change_password(user)).await
+    }
+
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         self.count("password-rules", self.inner.password_rules(user)).await
     }

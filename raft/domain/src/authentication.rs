@@ -8,5 +8,6 @@ pub mod lockout;
 pub mod mail_code;
 pub mod passcode;
 pub mod password_record;
+pub mod revocation;
 pub mod secret;
 pub mod session;

@@ -30,6 +30,10 @@ pub enum Plant {
     BulkSkipsUser,
     /// An erasure leaves the notes that a history store already has.
     KeepErasedNotes,
+    /// A revocation ends nothing.
+    KeepRevokedProofs,
+    /// The guard of changes counts only the factors that users register.
+    IgnoreOutsideFactors,
 }
 
 #[cfg(feature = "planted")]

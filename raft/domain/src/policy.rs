@@ -57,6 +57,17 @@ pub struct ManagementPolicy {
 }
 
 impl ManagementPolicy {
+    /// The activities of the workflows that users can start.
+    pub fn enabled_activities(&self) -> impl Iterator<Item = &Activity> {
+        self.workflows.iter().filter(|workflow| workflow.enabled).flat_map(|workflow| &workflow.activities)
+    }
+
+    /// The factors that prove a user in a workflow or at the helpdesk. One may come several times.
+    pub fn factors(&self) -> impl Iterator<Item = &workflow::Factor> {
+        let callers = self.helpdesk.caller_factors.iter().filter(|_| self.helpdesk.verification.is_some());
+        self.enabled_activities().flat_map(Activity::factors).chain(callers)
+    }
+
     /// The lowest feature level that allows this policy.
     pub(crate) fn needs(&self) -> FeatureLevel {
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);

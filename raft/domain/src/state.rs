@@ -29,7 +29,8 @@ use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
-use crate::authentication::session::SessionId;
+use crate::authentication::revocation::Revocation;
+use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
@@ -43,6 +44,7 @@ use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
+use crate::types::address::HostPort;
 use crate::types::feature_level::{FeatureLevel, RealmTooOld};
 use crate::types::ids::{
     ApiTokenId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
@@ -143,6 +145,11 @@ pub struct State {
     pub(crate) bulk_tasks: OrdMap<BulkTaskId, bulk_task::BulkTask>,
     /// The list of each bulk task. It has a cell of its own, which is written once.
     pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
+    /// The recent revocations, by subject.
+    pub(crate) revocations: OrdMap<KeyedHash, Revocation>,
+    pub(crate) cookies: OrdMap<CookieId, StoredCookie>,
+    /// The RADIUS servers that accept decoys, and since when.
+    pub(crate) failing_open: OrdMap<HostPort, Timestamp>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

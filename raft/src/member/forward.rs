@@ -48,6 +48,20 @@ fn may_propose(role: Role, action: &Action) -> bool {
                 | Action::ConfirmKey { .. }
                 | Action::EndSession { .. }
                 | Action::NoteTokenUse(_)
+                | Action::QueueMail { .. }
+                | Action::AddCredential { .. }
+                | Action::RemoveCredential { .. }
+                | Action::ChangeCredential { .. }
+                | Action::UseCredential { .. }
+                | Action::BeginExchange { .. }
+                | Action::EndExchange { .. }
+                | Action::RememberPasswords { .. }
+                | Action::RevokeProofs { .. }
+                | Action::IssuePasscode { .. }
+                | Action::WithdrawPasscode(_)
+                | Action::FinishRun { .. }
+                | Action::StoreCookie { .. }
+                | Action::NoteRadiusServer { .. }
         ),
         Role::DmzLearner => false,
     }
@@ -191,7 +205,7 @@ mod tests {
     use passquorum_domain::types::blob::Blob;
     use passquorum_domain::types::feature_level::FeatureLevel;
     use passquorum_domain::types::ids::{
-        ApiTokenId, AttemptId, JoinTokenId, KeyedHash, NodeId, Revision, TicketId,
+        ApiTokenId, AttemptId, CredentialId, JoinTokenId, KeyedHash, NodeId, Revision, TicketId,
     };
     use std::collections::BTreeSet;
     use uuid::Uuid;
@@ -217,6 +231,9 @@ mod tests {
             Action::AssignPasscode { subject: HASH, secret: HASH, life: Span::seconds(1) },
             Action::SpendPasscode { subject: HASH, secret: HASH },
             Action::SpendMailCode { subject: HASH, secret: HASH },
+            Action::RemoveCredential { subject: HASH, id: CredentialId(Uuid::nil()) },
+            Action::RevokeProofs { subject: HASH, by: None },
+            Action::WithdrawPasscode(HASH),
             Action::TurnOffNotifications { subject: HASH, events: BTreeSet::new() },
             Action::OpenTicket {
                 ticket,

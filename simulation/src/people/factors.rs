@@ -108,6 +108,10 @@ impl Holder {
     async fn register(&mut self) -> Option<()> {
         let mut window = self.open(settings::REGISTER).await?;
         window.send(&[("password", &self.people.persons.password(self.person.guid)?)]).await?;
+        // The policy accepts a token, so the password alone registers nothing.
+        window.send(&[("confirm-radius", "")]).await?;
+        let (field, response) = self.secret(&mut window, &Factor::Radius).await?;
+        window.send(&[(field, &response)]).await?;
         window.send(&[("add-app", "")]).await?;
         self.app = totp::Key::parse(window.page.shown()?);
         let code = self.app_code(&mut window, 0)?;

@@ -19,6 +19,7 @@ pub(super) const SECRET: &[u8] = b"shared with the simulated server";
 /// The server accepts a response that ends like this.
 pub(super) const RIGHT: &str = "-right";
 
+const USER_NAME: u8 = 1;
 const USER_PASSWORD: u8 = 2;
 const STATE: u8 = 24;
 const ACCEPT: u8 = 2;
@@ -65,18 +66,20 @@ impl OutsideServices {
     fn answer(&self, request: &[u8]) -> Option<Vec<u8>> {
         let (&[_, id, _, _], rest) = request.split_first_chunk()?;
         let (authenticator, mut rest) = rest.split_first_chunk::<16>()?;
-        let (mut password, mut state) = (String::new(), None);
+        let (mut name, mut password, mut state) = (String::new(), String::new(), None);
         while let Some((&[kind, length], after)) = rest.split_first_chunk() {
             let value;
             (value, rest) = after.split_at_checked(usize::from(length).checked_sub(2)?)?;
             match kind {
+                USER_NAME => name = String::from_utf8_lossy(value).into_owned(),
                 USER_PASSWORD => password = revealed(value, authenticator),
                 STATE => state = Some(value),
                 _ => {}
             }
         }
         // A challenge may be answered once, whatever the answer is.
-        let what = state.map_or_else(|| password.clone(), |state| format!("the response to {state:02x?}"));
+        let what = state
+            .map_or_else(|| format!("{password} of {name}"), |state| format!("the response to {state:02x?}"));
         self.ledger.note(Fact::Requested(what, u128::from_be_bytes(*authenticator)));
         let (code, attributes) = match state {
             None => (CHALLENGE, [[STATE, 18].as_slice(), authenticator].concat()),

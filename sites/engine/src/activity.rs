@@ -12,6 +12,7 @@ mod check_factor;
 mod check_passcode;
 mod check_password;
 mod choose_method;
+mod confirm;
 pub mod custom;
 mod edit_profile;
 mod enable_account;

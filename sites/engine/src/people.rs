@@ -3,6 +3,7 @@
 
 pub mod decoy;
 pub mod explained;
+pub mod guard;
 pub mod methods;
 pub mod notify;
 pub mod offline;
@@ -10,6 +11,7 @@ pub mod openid;
 pub mod passcodes;
 pub mod passwords;
 pub mod permission;
+pub(crate) mod revocation;
 pub mod sign_in;
 
 use crate::failure::Failure;

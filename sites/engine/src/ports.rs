@@ -27,6 +27,7 @@ use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::{Effect, Rejection};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
@@ -110,6 +111,12 @@ impl Ports {
     #[must_use]
     pub fn now(&self) -> Timestamp {
         self.clock.now()
+    }
+
+    /// Whether the realm has reached this feature level, as far as this node knows.
+    #[must_use]
+    pub fn is_at(&self, level: FeatureLevel) -> bool {
+        self.consensus.local().level() >= level
     }
 
     /// Commits one action under a fresh request id.

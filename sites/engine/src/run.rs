@@ -9,6 +9,7 @@
 //! action; each state of the cookie has one ticket, so replaying it acts at most once; no step of an ended run is shown or taken.
 
 mod attempt;
+pub(crate) mod basis;
 mod ending;
 pub(crate) mod onwards;
 mod progress;
@@ -18,20 +19,27 @@ pub(crate) mod update;
 mod values;
 
 pub use attempt::count_typed;
+pub use basis::ProofBasis;
 pub use ending::{end, ended, replaced};
+pub(crate) use ending::{finish, finished_by};
 pub use progress::{Detour, Plan, Progress, Subject, Within};
 pub use step::{CustomField, Ending, ProfileSlot, SlotKind, StepView, Verdict};
-pub use ticket::{TicketEnd, Ticketed, TicketedChange, ask_first, carry_out, taking_away, under_ticket};
+pub use ticket::{
+    TicketEnd, Ticketed, TicketedChange, aside, ask_first, carry_out, taking_away, under_ticket,
+};
 pub use values::Values;
 
+use self::progress::Use;
 use crate::failure::Failure;
 use crate::locale::{Texts, text};
+use crate::people::guard::{self, Clearance, RunProofs};
 use crate::people::methods::{Claim, Position};
 use crate::people::notify::{Notice, Task};
 use crate::ports::app::App;
 use crate::ports::limits::Origin;
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::revocation::Revocation;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::Notices;
@@ -68,19 +76,38 @@ pub struct Stage {
     pub(crate) notices: Option<Notices>,
     /// The language of the page, if it is known.
     pub(crate) language: Option<Language>,
-    /// When the lock of the user ends, if they are locked.
-    pub(crate) locked: Option<Timestamp>,
+    pub(crate) user: UserState,
+    /// Whether the present step sets a password and has used its ticket. It then changes nothing more, and says which password holds.
+    pub(crate) has_set_password: bool,
+}
+
+/// What the replicated state says about the user of a run.
+#[derive(Default)]
+pub(crate) struct UserState {
+    /// When their lock ends, if they are locked.
+    locked: Option<Timestamp>,
+    /// The same, if an administrator has set the lock.
+    imposed_lock: Option<Timestamp>,
+    revocation: Revocation,
 }
 
 impl Stage {
     /// Reads it from the linearizable state, for a page in this language. Fails if the run was ended.
     pub async fn of(app: &App, progress: &Progress, language: Option<Language>) -> Result<Self, Failure> {
-        let state = app.ports.current().await?;
+        Self::in_state(app, &*app.ports.current().await?, progress, language)
+    }
+
+    pub(crate) fn in_state(
+        app: &App,
+        state: &State,
+        progress: &Progress,
+        language: Option<Language>,
+    ) -> Result<Self, Failure> {
         if state.has_ended(progress.session(&app.ports)?) {
             return Err(ended());
         }
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
-        let (mut activities, names, notices) = match (began_with(&state, progress), progress.ending) {
+        let (mut activities, names, notices) = match (began_with(state, progress), progress.ending) {
             (Some(kept), _) => kept,
             // The page about the outcome needs no activities.
             (None, Some(_)) => Default::default(),
@@ -89,8 +116,20 @@ impl Stage {
         if progress.update {
             activities = update::inserted(activities);
         }
-        let locked = state.locked_until(AttemptTarget::User(progress.subject.hash()), app.ports.now());
-        Ok(Self { config, activities, names, notices, language, locked })
+        let (subject, now) = (progress.subject.hash(), app.ports.now());
+        let counter = state.counter(AttemptTarget::User(subject));
+        let user = UserState {
+            locked: counter.and_then(|counter| counter.locked_at(now)),
+            imposed_lock: counter.and_then(|counter| counter.imposed_lock(now)),
+            revocation: state.revocation(subject),
+        };
+        let has_set_password = activities.get(progress.position).is_some_and(basis::sets_password)
+            && state.ticket(progress.ticket(&app.ports, Use::Change)?).is_some();
+        let is_earlier_copy = progress.ending.is_none() && state.has_ended(progress.finish_id(&app.ports)?);
+        if is_earlier_copy && !has_set_password {
+            return Err(ended());
+        }
+        Ok(Self { config, activities, names, notices, language, user, has_set_password })
     }
 
     /// Fails if the user is locked and the present step needs a proof: its page would refuse every answer.
@@ -98,7 +137,7 @@ impl Stage {
         let proves =
             !self.has_proved(progress) || self.present(progress).is_some_and(Activity::authenticates);
         // A challenge or a push notification that was the last attempt may still succeed. Any further attempt is refused.
-        match self.locked.filter(|_| proves && progress.within.pending.is_none()) {
+        match self.user.locked.filter(|_| proves && progress.within.pending.is_none()) {
             Some(until) => Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) }),
             None => Ok(()),
         }
@@ -293,16 +332,24 @@ impl<'a> Context<'a> {
         self.stage.has_proved(self.progress)
     }
 
-    /// Whether the private address may belong to an attacker who had taken the account over. That is possible if the user came in with
-    /// a passcode of the helpdesk and has not confirmed the address since.
-    pub fn doubts_private_address(&self) -> bool {
-        let confirms = |activity: &Activity| matches!(activity, Activity::RegisterPrivateAddress(_));
-        self.came_with_passcode() && !self.stage.before(self.progress).iter().any(confirms)
+    /// Whether the user may change their methods now, or what they have to show first.
+    pub(crate) async fn clearance(&self) -> Result<Clearance, Failure> {
+        let before = self.stage.before(self.progress);
+        self.ask_guard(
+            before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_))),
+        )
+        .await
     }
 
-    pub fn came_with_passcode(&self) -> bool {
-        let before = self.stage.before(self.progress);
-        before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
+    /// The same for the step that has just accepted a passcode.
+    pub(crate) async fn clearance_by_passcode(&self) -> Result<Clearance, Failure> {
+        self.ask_guard(matches!(self.activity(), Some(Activity::AuthenticateWithPasscode(_)))).await
+    }
+
+    async fn ask_guard(&self, has_passcode: bool) -> Result<Clearance, Failure> {
+        let (run, strength) = (self.progress.session(&self.app.ports)?, self.progress.strength());
+        let claim = Claim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
+        guard::check(&claim, self.policy()?, RunProofs { run, strength, has_passcode }).await
     }
 
     /// Whether the visitor has passed no method so far, not even one of several that a step needs.

@@ -20,7 +20,9 @@ use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
 use passquorum_domain::config::factors::{FactorSettings, ProviderTemplate};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmConfig};
+use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::configuration::service_secrets::{self, ClearSecret, Entered};
 use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::failure::Failure;
@@ -40,6 +42,7 @@ trait PartForm: Send + Sync {
 /// A form while it is read.
 struct Reading {
     fields: Fields,
+    level: FeatureLevel,
     /// The secrets that were typed or removed, by their paths below the settings.
     entered: BTreeMap<String, Entered>,
     /// Paths below the settings, each with the prefix of its inputs. The first one that fits applies.
@@ -140,6 +143,7 @@ struct Overview<'s> {
     /// The factors that policies can use.
     available: Vec<String>,
     staff: Vec<String>,
+    findings: Vec<Finding>,
     templates: [ProviderTemplate; ProviderTemplate::ALL.len()],
 }
 
@@ -153,6 +157,7 @@ pub(super) async fn overview(desk: Desk) -> Result<Response, PageError> {
         settings,
         available: settings.available().iter().map(|factor| picks::label(factor, settings)).collect(),
         staff: staff::in_words(&config),
+        findings: projections::factors::findings(&desk.app.ports.consensus.local()),
         templates: ProviderTemplate::ALL,
     })
 }
@@ -179,8 +184,13 @@ pub(super) async fn save(
     let config = desk.seen(&posted).await?;
     let stored = &config.general.factors;
     let form = form_at(stored, &part, None)?;
-    let mut reading =
-        Reading { fields: confirm::opened(&desk, posted), entered: BTreeMap::new(), places: Vec::new() };
+    let level = desk.app.ports.consensus.local().level();
+    let mut reading = Reading {
+        fields: confirm::opened(&desk, posted),
+        level,
+        entered: BTreeMap::new(),
+        places: Vec::new(),
+    };
     let editor = form.editor(&config);
     super::lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut reading.fields).await;
     let mut next = stored.clone();

@@ -112,9 +112,9 @@ impl Admitted {
         if held.is_some_and(|held| setup::continues(&app.ports, &state, visit.browser, held)) {
             return Ok(Self { step: Step::wanted(form, &config), key: None, app, visit, state, config });
         }
-        let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &config, key)) else {
+        let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &state, key)) else {
             let why = if setup::is_open(&config) {
-                "The set-up needs a link that is not used yet and at most a day old. On a node's host, passquorum access link prints one."
+                "The set-up needs the newest link, not used yet and at most a day old. On a node's host, passquorum access link prints one."
             } else {
                 "The set-up is over. Administrators sign in on the Admin site."
             };

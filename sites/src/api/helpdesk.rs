@@ -38,6 +38,15 @@ pub(super) async fn show_answers(
     Ok(Json(program::show_answers(&app, &visitor, body.secret_json()?).await?))
 }
 
+pub(super) async fn withdraw_passcode(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<Caller>,
+    request: Request,
+) -> Result<Json<OutcomeJson>, ApiProblem> {
+    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    Ok(Json(program::withdraw_passcode(&app, &visitor, body.secret_json()?).await?))
+}
+
 pub(super) async fn verify(
     Extension(app): Extension<App>,
     Extension(caller): Extension<Caller>,

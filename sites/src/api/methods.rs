@@ -9,11 +9,13 @@ use super::request::Body;
 use axum::extract::State;
 use axum::response::Response;
 use axum::{Extension, Json};
+use passquorum_domain::authentication::passcode::Passcode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
+use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::profiles::profile_tasks;
-use passquorum_sites_engine::profiles::user_methods::{self, UserMethods, Which};
+use passquorum_sites_engine::profiles::user_methods::{self, UserMethods, UserPasscode, Which};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -49,6 +51,36 @@ pub(super) async fn remove(
         _ => return Err(ApiProblem::bad_input("id", "give either the id of a method or \"all\": true")),
     };
     Ok(Json(user_methods::remove(&ports, &caller.actor, &login_name(&name)?, which).await?))
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct PasscodeRequest {
+    name: String,
+    #[serde(default)]
+    hours: Option<u64>,
+}
+
+pub(super) async fn passcode(
+    State(ports): State<Shared>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<Json<UserPasscode>, ApiProblem> {
+    let PasscodeRequest { name, hours } = body.json()?;
+    let life = Span::hours(hours.unwrap_or(1));
+    if !(Span::hours(1)..=Passcode::MOST_LIFE).contains(&life) {
+        return Err(ApiProblem::bad_input("hours", "give 1 to 168 hours"));
+    }
+    Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &login_name(&name)?, life).await?))
+}
+
+pub(super) async fn withdraw_passcode(
+    State(ports): State<Shared>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<Json<UserMethods>, ApiProblem> {
+    let Listing { name } = body.json()?;
+    Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &login_name(&name)?).await?))
 }
 
 pub(super) async fn report(

@@ -527,6 +527,29 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/withdraw-passcode:
+    post:
+      operationId: withdrawPasscodeAsOperator
+      tags: [helpdesk]
+      summary: Withdraws a user's unused passcode.
+      description: |
+        The caller need not be verified. The answer says whether there was a passcode.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/AnswersAsked'}}}}
+      responses:
+        '200': {description: The result., content: {application/json: {schema: {$ref: '#/components/schemas/HelpdeskTold'}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/helpdesk/verify:
     post:
       operationId: verifyCaller
@@ -1725,6 +1748,44 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/passcode:
+    post:
+      operationId: assignPasscode
+      tags: [profiles]
+      summary: Gives a user a passcode. This works for staff too, and gets past their second factor.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PasscodeRequest'}}}}
+      responses:
+        '200': {description: The passcode. No other answer has it., content: {application/json: {schema: {$ref: '#/components/schemas/UserPasscode'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/methods/withdraw-passcode:
+    post:
+      operationId: withdrawPasscode
+      tags: [profiles]
+      summary: Withdraws a user's unused passcode. This works for staff too.
+      security: [{token: [profiles]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '200': {description: The credentials without their secrets., content: {application/json: {schema: {$ref: '#/components/schemas/UserMethods'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/methods/report:
     get:
       operationId: reportMethods
@@ -1932,6 +1993,7 @@ components:
         authority: {$ref: '#/components/schemas/Fingerprint'}
         lenders: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
         controllers: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
+        factors: {type: array, description: 'RADIUS servers and identity providers that prove less than they should.', items: {type: object, additionalProperties: false, required: [severity, what, remedy], properties: {severity: {enum: [bad, warning, note]}, what: {type: string}, remedy: {type: string}}}}
         breached_passwords: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {known: {type: integer}, not-needed: {type: string}, missing: {type: string}}, description: 'How many the node knows, or why it knows none; missing when a policy refuses them.'}
     LogPositions:
       type: object
@@ -2020,11 +2082,11 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped]
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged]}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -3047,6 +3109,10 @@ components:
         claim: {type: string, title: 'Claim that names the user', description: 'Choose one that users cannot change there.'}
         attribute: {type: string, title: 'Attribute with the same value', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
         authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Claim that shows a strong sign-in'}
+        assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs.'}
+        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'That password alone signs no user in there.'}
+        sign_in_only: {type: boolean, default: false, title: 'Use it only for the sign-in of staff', description: 'Then it is no factor, and no second factor of staff.'}
         groups_claim: {type: [string, 'null'], title: 'Claim that lists groups', description: 'Without it the directory decides about the roles of staff.'}
         groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Groups that its values stand for', description: 'A member of staff with such a value gets the roles of the group.'}
     ClaimedGroup:
@@ -3615,6 +3681,18 @@ components:
       properties:
         user: {type: string}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
+    PasscodeRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, description: 'A logon name, a UPN, an email address or DOMAIN\name.'}
+        hours: {type: [integer, 'null'], minimum: 1, maximum: 168, default: 1}
+    UserPasscode:
+      type: object
+      additionalProperties: false
+      required: [user, passcode, until]
+      properties: {user: {type: string}, passcode: {type: string}, until: {$ref: '#/components/schemas/Time'}}
     MethodRemoval:
       description: Give either `id` or `all`.
       type: object

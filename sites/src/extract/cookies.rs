@@ -16,6 +16,8 @@ const LANGUAGE: &str = "__Host-pq-language";
 const LANGUAGE_KEPT: time::Duration = time::Duration::days(365);
 const RETURN: &str = "__Host-pq-return";
 const RETURN_KEPT: time::Duration = time::Duration::minutes(15);
+/// The maximum length of a path to return to. Those of the routes are shorter.
+const RETURN_MAX: usize = 160;
 /// The value of the progress cookie after its run has ended.
 const ENDED: &str = "ended";
 
@@ -99,6 +101,7 @@ pub(crate) fn clear_return() -> HeaderValue {
 
 fn is_admin_path(path: &str) -> bool {
     path.starts_with("/admin/")
+        && path.len() <= RETURN_MAX
         && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_".contains(&byte))
 }
 

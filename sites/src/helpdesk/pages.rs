@@ -121,6 +121,11 @@ pub(super) async fn show_answers(desk: Desk, Checked(form): Checked) -> Result<R
     person(&desk, user, said).await
 }
 
+pub(super) async fn withdraw_passcode(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+    let (user, said) = passcode::withdraw(&desk, &form).await?;
+    person(&desk, user, said).await
+}
+
 pub(super) async fn act(desk: Desk, form: Form, task: HelpdeskTask) -> Result<Response, PageError> {
     let (user, said) = errand::act(&desk, &form, task).await?;
     // After an error the operator need not ask the caller for the challenge again.

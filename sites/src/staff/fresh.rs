@@ -12,7 +12,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::permission::Rights;
+use passquorum_sites_engine::people::permission::{Permission, Rights};
 use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::visitor::session::Staff;
 use std::collections::BTreeMap;
@@ -24,18 +24,27 @@ pub(super) async fn demand(
     (staff, rights): (&Staff, &Rights),
     route: &Route,
 ) -> Option<Response> {
-    let fresh_for = app.ports.local_config().map_or(Span(0), |config| config.general.factors.staff.fresh_for);
     if route.method == Method::GET {
-        // Half of the time must be left for filling in the form. Other roles can only read these pages.
-        let asks = rights.are_full() && !staff.is_fresh(&app.ports, Span(fresh_for.0 / 2));
-        return asks.then(|| go(sign_in_path(staff.site), cookies::set_return(&visit.path)));
+        // A role that may only see the settings cannot send the page's form.
+        let may_send = rights.are_full() || route.permission != Some(Permission::SeeSettings);
+        return before_form(app, visit, staff).filter(|_| may_send);
     }
-    if staff.is_fresh(&app.ports, fresh_for) {
+    if staff.is_fresh(&app.ports, fresh_for(app)) {
         return None;
     }
     let refusal = PageError(stale(app, staff, &format!("{} {}", route.method, route.path)).await);
     let section = route.path.split('/').take(3).collect::<Vec<_>>().join("/");
     Some(cookies::set_return(&section).into_iter().fold(refusal.into_response(), with_cookie))
+}
+
+/// Leads to the sign-in and back, unless half of the time is left for filling in a form that needs a fresh proof.
+pub(crate) fn before_form(app: &App, visit: &Visit, staff: &Staff) -> Option<Response> {
+    let is_fresh = staff.is_fresh(&app.ports, Span(fresh_for(app).0 / 2));
+    (!is_fresh).then(|| go(sign_in_path(staff.site), cookies::set_return(&visit.path)))
+}
+
+fn fresh_for(app: &App) -> Span {
+    app.ports.local_config().map_or(Span(0), |config| config.general.factors.staff.fresh_for)
 }
 
 /// Refuses an edit of roles, connections or factors without a fresh proof, on whichever page it was made.

@@ -21,8 +21,10 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 const COOKIE: &str = "__Host-pq-said";
-/// The maximum length of the cookie's value. Browsers accept 4,096 bytes including the name.
-const MOST: usize = 3_800;
+/// The maximum length of the cookie's value: what the other cookies leave of 4,000 bytes.
+const MAX_LENGTH: usize = 800;
+/// The room for the cookies and the address of a redirect: what the other headers leave of 3,500 bytes.
+const HEADER_ROOM: usize = 2_500;
 
 /// The result of a posted form.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -91,29 +93,32 @@ impl Said {
 
     /// Redirects to the form's page with the result in the cookie. Returns `None` if the result is too long, or before
     /// feature level 7: a node of the previous release may serve the page, and does not know the cookie.
-    fn send(self, app: &App, visit: &Visit) -> Option<Response> {
+    fn send(self, app: &App, visit: &Visit, other_cookies: usize) -> Option<Response> {
         if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return None;
         }
         let carried = URL_SAFE_NO_PAD.encode(serde_json::to_vec(&self).ok()?);
-        let cookie = (carried.len() <= MOST).then(|| cookies::strict(COOKIE, carried))?;
-        Some(view::go_to(&visit.own_address(), Some(cookie)))
+        let address = visit.own_address();
+        let fits =
+            carried.len() <= MAX_LENGTH && carried.len() + address.len() + other_cookies <= HEADER_ROOM;
+        fits.then(|| view::go_to(&address, Some(cookies::strict(COOKIE, carried))))
     }
 }
 
-/// Redirects with a failure, if both the form and the failure qualify for it.
-pub(crate) fn failed(app: &App, visit: &Visit, failure: &Failure) -> Option<Response> {
+/// Redirects with a failure, if both the form and the failure qualify for it. The response is to set `other_cookies` bytes
+/// besides.
+pub(crate) fn failed(app: &App, visit: &Visit, failure: &Failure, other_cookies: usize) -> Option<Response> {
     again(&visit.path).filter(|_| is_about_the_form(failure.code))?;
     let failure = failure.clone().said_in(&visit.spoken.texts);
     let what = What::Failed { again: failure.again.is_some(), failure };
-    Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit)
+    Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit, other_cookies)
 }
 
 /// Redirects with the problems of a form's fields.
 pub(crate) fn wrong(app: &App, visit: &Visit, wrong: &Wrong) -> Option<Response> {
     let Wrong { problems, entered } = wrong.clone();
     let what = What::Wrong(Wrong { problems: problems.said_in(&visit.spoken.texts), entered });
-    Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit)
+    Said { path: visit.path.clone(), request: visit.request, what }.send(app, visit, 0)
 }
 
 /// The `Set-Cookie` that clears the result, if the browser has one.

@@ -85,6 +85,25 @@ fn demand_approval(world: &World) {
     world.consensus.configure(ConfigChange::SetGeneral(general));
 }
 
+/// Locks a user out of Self-Service by a task.
+pub(crate) async fn lock_by_task(world: &World, account: &str) {
+    request(&mut administrator(world).await, &[("users", account), LOCK[0], LOCK[1]]).await;
+    work_off(world, 1).await;
+    assert!(is_locked(world, account));
+}
+
+#[tokio::test]
+async fn a_responder_and_an_approver_are_asked_to_sign_in_again_before_their_form() {
+    let world = World::raised();
+    give(&world, "olga", AdminRole::Responder);
+    let (mut olga, mut root) = (signed_in(&world, "olga").await, administrator(&world).await);
+    let address = request(&mut olga, &[("users", "alice"), FORCE]).await;
+    world.clock.forward(Span::minutes(6));
+    for (browser, path) in [(&mut olga, PATH), (&mut root, &address)] {
+        assert!(browser.get(path).await.html.contains("needs a recent sign-in"), "{path}");
+    }
+}
+
 #[tokio::test]
 async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role() {
     let world = World::raised();

@@ -15,6 +15,9 @@ use tower::ServiceExt;
 
 pub(crate) const FORM: &str = "application/x-www-form-urlencoded";
 
+/// Of one response. nginx takes 4,096 bytes, with the status line and what the server adds.
+const MAX_HEADER_BYTES: usize = 3_400;
+
 /// One response.
 #[derive(Debug)]
 pub(crate) struct Page {
@@ -69,6 +72,9 @@ impl Browser {
         let response = self.node.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
         self.keep_cookies(&parts.headers);
+        let headers: usize =
+            parts.headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
+        assert!(headers <= MAX_HEADER_BYTES, "a response has {headers} bytes of headers");
         let bytes = body.collect().await.unwrap().to_bytes();
         let page = Page {
             status: parts.status,

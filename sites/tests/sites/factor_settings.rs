@@ -143,6 +143,9 @@ async fn an_identity_provider_is_added_used_for_staff_and_removed_only_when_noth
         ("issuer.groups_claim", "groups"),
         (&groups, "cn=admins -> CN=Admins,DC=example,DC=com"),
     ];
+    let unassured = edit(&mut browser, "/admin/factors/new-issuer", &issuer).await;
+    assert!(unassured.html.contains("show a strong sign-in") && factors(&world).issuers.is_empty());
+    let issuer = [&issuer[..], &[("issuer.independent", "on")]].concat();
     saved(&mut browser, "/admin/factors/new-issuer", &issuer).await;
     assert_eq!(factors(&world).issuers[0].groups[0].value, "cn=admins");
     assert_eq!(clear_secrets(&world), [SECRET]);

@@ -21,7 +21,7 @@ pub(crate) const SITE: &str = "https://pw.example.com";
 const PASSED: &str = "Choose a new password";
 const OVERVIEW: &str = "Your methods";
 
-fn reset() -> Activity {
+pub(crate) fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
 }
 
@@ -65,16 +65,16 @@ async fn forgot(world: &World, name: &str) -> (Browser, Page) {
     (browser, page)
 }
 
-async fn press(browser: &mut Browser, button: &str) -> Page {
+pub(crate) async fn press(browser: &mut Browser, button: &str) -> Page {
     browser.post(STEP, &[(button, "on")]).await
 }
 
-fn between<'p>(page: &'p Page, start: &str, end: &str) -> &'p str {
+pub(crate) fn between<'p>(page: &'p Page, start: &str, end: &str) -> &'p str {
     let (_, rest) = page.html.split_once(start).ok_or(&page.html).unwrap();
     rest.split_once(end).unwrap().0
 }
 
-fn shown(page: &Page) -> &str {
+pub(crate) fn shown(page: &Page) -> &str {
     between(page, "<pre class=\"shown\"", "</pre>").split_once('>').unwrap().1
 }
 

@@ -277,6 +277,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
         "workflow",
         "workflow/run",
         "remove-method",
+        "withdraw-passcode",
     ]
     .map(|path| format!("/helpdesk/{path}"));
     let forms: Vec<_> = posts.filter(|path| !others.iter().any(|other| other == path)).collect();

@@ -178,9 +178,9 @@ async fn what_speaks_against_a_response_is_said_before_the_password_is_set() {
     );
     fleet::set_revoked(&world.ports(), Actor::Realm, &name, false).await.unwrap();
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
-    world.directory.edit("alice", |user| user.record.status.disabled = true);
+    world.directory.edit("alice", |user| user.record.status.expired = true);
     assert!(phone.set(NEW).await.html.contains("disabled or has expired"));
-    world.directory.edit("alice", |user| user.record.status.disabled = false);
+    world.directory.edit("alice", |user| user.record.status.expired = false);
     assert!(response(&phone.set(NEW).await).is_some());
 }
 

@@ -150,6 +150,30 @@ async fn a_faulty_token_lets_nobody_in_and_the_audit_names_the_cause() {
 }
 
 #[tokio::test]
+async fn an_issuer_that_requires_a_strong_sign_in_takes_no_other_and_one_that_requires_none_is_warned_of() {
+    for (claim, strong, weak) in [
+        ("acr", json!("mfa"), json!("pwd")),
+        ("amr", json!(["pwd", "mfa"]), json!(["pwd"])),
+        ("acrs", json!(["mfa"]), Value::Null),
+    ] {
+        let (world, issuer) = by_identity();
+        let warnings = || passquorum_domain::projections::factors::findings(&world.consensus.state()).len();
+        assert_eq!(warnings(), 1);
+        issuer::configure(&world, |factors| {
+            factors.issuers[0].assurance_claim = serde_json::from_value(json!(claim)).unwrap();
+            factors.issuers[0].assurance_values = vec!["mfa".to_owned()];
+        });
+        assert_eq!(warnings(), 0);
+        let (mut browser, link) = begin(&world, "alice").await;
+        let page = come_back(&mut browser, &issuer.sign_in(&link, "alice", &json!({ claim: weak }))).await;
+        is_refused(&page, "was not strong enough");
+        let (mut browser, link) = begin(&world, "alice").await;
+        let page = come_back(&mut browser, &issuer.sign_in(&link, "alice", &json!({ claim: strong }))).await;
+        assert_eq!(page.heading(), PASSED, "{claim}");
+    }
+}
+
+#[tokio::test]
 async fn a_withdrawn_key_stops_working_and_a_new_one_works_at_once() {
     let (world, issuer) = by_identity();
     let (mut browser, first) = begin(&world, "alice").await;

@@ -344,7 +344,7 @@ async fn a_code_proves_nothing_once_its_address_was_taken_away() {
 }
 
 #[tokio::test]
-async fn who_comes_back_with_a_passcode_is_rid_of_an_address_that_they_did_not_see() {
+async fn who_comes_back_with_a_passcode_is_rid_of_the_earlier_address() {
     for sees in [false, true] {
         let world = usual();
         register_address(&world, "alice", PASSWORD, "thief@far.example").await;
@@ -358,6 +358,7 @@ async fn who_comes_back_with_a_passcode_is_rid_of_an_address_that_they_did_not_s
         let (mut browser, _) = forgotten(&world, "alice").await;
         let mut page = browser.post(STEP, &[("passcode", &passcode)]).await;
         if sees {
+            assert!(!page.html.contains("far.example") && !page.html.contains("f***"), "{}", page.html);
             page = browser.post(STEP, &[("keep", "on")]).await;
         }
         assert_eq!(page.heading(), "Choose your security questions");
@@ -366,7 +367,7 @@ async fn who_comes_back_with_a_passcode_is_rid_of_an_address_that_they_did_not_s
         let page = browser.post(STEP, &[&chosen[..], &ANSWERS[..]].concat()).await;
         assert_eq!(page.heading(), "Your security questions are saved");
         let (_, page) = managing(&world, "alice", PASSWORD).await;
-        assert_eq!(page.html.contains("Continue without one"), !sees, "{}", page.html);
+        assert!(page.html.contains("Continue without one"), "{}", page.html);
     }
 }
 

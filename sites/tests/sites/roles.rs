@@ -327,11 +327,14 @@ async fn nobody_wins_a_role_by_a_policy_that_others_administer() {
         start(&mut browser, "forgot-password", name).await;
         browser.post(STEP, &ANSWERS).await
     };
+    let delegating = config(&world).administrators.clone();
+    let groups: Vec<_> = delegating.iter().filter(|group| group.role.is_full()).cloned().collect();
+    world.consensus.configure(ConfigChange::SetAdministrators(groups.clone()));
     register(&node, "root", "Rita-0ld-Secret").await;
+    world.consensus.configure(ConfigChange::SetAdministrators(delegating));
     let page = reset("root").await;
     assert_eq!(page.status, StatusCode::FORBIDDEN, "{}", page.html);
     assert!(page.html.contains("You may use the Admin or the Helpdesk site"), "{}", page.html);
-    let groups = config(&world).administrators.iter().filter(|group| group.role.is_full()).cloned().collect();
     // The policy's lockout must not govern the sign-in of staff. Its administrator could otherwise lock them out, or
     // allow guessing of their passwords.
     let mut policy = config(&world).policies[0].clone();

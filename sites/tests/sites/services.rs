@@ -26,12 +26,24 @@ use tokio::time::Instant;
 const PASSED: &str = "Choose a new password";
 const FAILED: &str = "does not answer as it should";
 const SEND: [(&str, &str); 1] = [("send", "on")];
+pub(crate) const NUMBER: &str = "+49 171 3920012";
 const FIRST: &str = "first.example.test:1812";
 const SECOND: &str = "second.example.test:1812";
 
 /// A realm whose *Forgot My Password* asks for this factor. Only alice has a number, which the fake directory holds in `mail`.
 fn world(factor: &str) -> (World, Arc<Played>) {
-    let (world, played) = (World::raised(), Arc::new(Played::default()));
+    let world = World::raised();
+    let played = play(&world);
+    world.directory.edit("alice", |user| user.record.mail = Some(NUMBER.into()));
+    world.set_steps(vec![proof(factor), reset()]);
+    // Requests at several nodes interleave.
+    world.consensus.set_quorum(Quorum::Slow);
+    (world, played)
+}
+
+/// Gives a realm two RADIUS servers and the providers `sms`, `push` and `token`.
+pub(crate) fn play(world: &World) -> Arc<Played> {
+    let played = Arc::new(Played::default());
     *world.services.0.lock().unwrap() = Some(played.clone());
     let seal = |context: &[u8]| world.vault.seal(Purpose::ServiceSecret, context, played::SECRET).unwrap();
     let server = |address: &str| {
@@ -53,6 +65,7 @@ fn world(factor: &str) -> (World, Arc<Played>) {
             ..blank
         }
     };
+    let general = world.consensus.state().config().unwrap().general.clone();
     let factors = Box::new(FactorSettings {
         radius: Some(Radius { label, user_attribute, nas_identifier, servers }),
         providers: vec![
@@ -60,18 +73,13 @@ fn world(factor: &str) -> (World, Arc<Played>) {
             provider("push", ProviderTemplate::StarlingPush),
             provider("token", ProviderTemplate::StarlingCode),
         ],
-        ..FactorSettings::default()
+        ..*general.factors.clone()
     });
-    let general = world.consensus.state().config().unwrap().general.clone();
     world.consensus.configure(ConfigChange::SetGeneral(GeneralSettings { factors, ..general }));
-    world.directory.edit("alice", |user| user.record.mail = Some("+49 171 3920012".into()));
-    world.set_steps(vec![proof(factor), reset()]);
-    // Requests at several nodes interleave.
-    world.consensus.set_quorum(Quorum::Slow);
-    (world, played)
+    played
 }
 
-fn proof(factor: &str) -> Activity {
+pub(crate) fn proof(factor: &str) -> Activity {
     Activity::AuthenticateWithFactor(FactorAuthentication { factor: factor.parse().unwrap() })
 }
 

@@ -98,6 +98,15 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
 }
 
 #[tokio::test]
+async fn a_new_link_withdraws_an_unused_older_one() {
+    let world = realm(RealmConfig::empty());
+    let (older, newer) = (link(&world).await, link(&world).await);
+    let mut browser = Browser::new(world.node("n2"));
+    assert_eq!(browser.get(&older).await.status, StatusCode::NOT_FOUND);
+    assert_eq!(browser.get(&newer).await.status, StatusCode::OK);
+}
+
+#[tokio::test]
 async fn a_link_is_used_up_even_if_its_form_changes_nothing() {
     let world = realm(RealmConfig::empty());
     let first = link(&world).await;

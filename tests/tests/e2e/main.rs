@@ -35,6 +35,7 @@ mod mail;
 mod mail_code;
 mod mirror;
 mod mirror_churn;
+mod nginx;
 mod offline;
 mod openapi;
 mod openid;

@@ -63,27 +63,9 @@ impl Site {
         [1, 2, 3].map(|id| self.realm.node(id).unwrap().health.trim_start_matches("https://").to_owned())
     }
 
-    /// A balancer with the previous release's configuration, which identifies each node by its id.
     async fn balance(&self) -> HaProxy {
-        let [first, second, third] = self.addresses();
         let (dir, port) = (self.folder.path().join("haproxy"), ports::block(2).unwrap());
-        let nodes = [(1, first), (2, second), (3, third)];
-        HaProxy::start(&dir, port, &nodes, &authority(self.folder.path())).await.unwrap()
-    }
-
-    /// Checks that a balancer with this release's configuration accepts every node, as `status` predicts.
-    async fn takes_the_new_settings(&self) {
-        let status = self.json(1, &["status", "--json"]).await;
-        assert_eq!(status["load_balancer_names"], json!(["node.passquorum", "perimeter.passquorum"]));
-        let (dir, port) = (self.folder.path().join("haproxy-new"), ports::block(2).unwrap());
-        let authority = authority(self.folder.path());
-        let balancer = HaProxy::as_shipped(&dir, port, &self.addresses(), &authority).await.unwrap();
-        wait::until("every node is ready behind it", LIMIT, || async {
-            (balancer.ready_nodes().await.ok()? == 3).then_some(())
-        })
-        .await
-        .unwrap();
-        balancer.stop().await.unwrap();
+        HaProxy::as_shipped(&dir, port, &self.addresses(), &authority(self.folder.path())).await.unwrap()
     }
 
     /// Stops a node gracefully and starts it with another program.
@@ -119,18 +101,46 @@ impl Site {
         .unwrap()
     }
 
-    /// Creates a join token and returns its id. Revoking it needs the next feature level.
-    async fn join_token(&self, id: u64) -> String {
-        let token = self.json(id, &["token", "create", "--role", "voter", "--json"]).await;
-        token["token"].as_str().unwrap().split('.').nth(1).unwrap().to_owned()
+    /// Posts to a node's API, and returns the body of a successful answer.
+    async fn post(&self, client: &Client, id: u64, path: &str, body: &Value) -> Value {
+        let url = format!("{}{path}", self.realm.node(id).unwrap().api);
+        let answer = client.post(url).bearer_auth(&self.token).json(body).send().await.unwrap();
+        let (status, body) = (answer.status(), answer.json().await.unwrap_or(Value::Null));
+        assert!(status.is_success(), "{path} at node {id}: {body}");
+        body
     }
 
-    /// Posts to node 1's API. Returns the status and the body.
-    async fn post(&self, client: &Client, path: &str, body: &Value) -> (u16, Value) {
-        let url = format!("{}{path}", self.realm.node(1).unwrap().api);
-        let answer = client.post(url).bearer_auth(&self.token).json(body).send().await.unwrap();
-        let status = answer.status().as_u16();
-        (status, answer.json().await.unwrap_or(Value::Null))
+    fn password(&self, user: &str) -> &str {
+        &self
+            .realm
+            .demo_line()
+            .unwrap()
+            .accounts
+            .iter()
+            .find(|account| account.user == user)
+            .unwrap()
+            .password
+    }
+
+    /// Alice's run after her password, and Hugo's session, both from this node.
+    async fn sign_in(&self, client: &Client, id: u64) -> [Value; 2] {
+        let first = json!({ "workflow": "manage-profile", "name": "alice" });
+        let run = &self.post(client, id, "/workflows/run", &first).await["run"];
+        let proof = json!({ "run": run, "fields": { "password": self.password("alice") } });
+        let hugo = json!({ "name": "hugo", "password": self.password("hugo") });
+        [
+            self.post(client, id, "/workflows/step", &proof).await["run"].take(),
+            self.post(client, id, "/helpdesk/sign-in", &hugo).await["session"].take(),
+        ]
+    }
+
+    /// Checks that every node continues this run and this session.
+    async fn continues(&self, client: &Client, [run, session]: &[Value; 2]) {
+        for id in 1..=3 {
+            let turn = self.post(client, id, "/workflows/step", &json!({ "run": run })).await;
+            assert_eq!(turn["step"]["kind"], "EditProfile", "node {id}: {turn}");
+            self.post(client, id, "/helpdesk/person", &json!({ "session": session, "name": "bob" })).await;
+        }
     }
 }
 
@@ -233,6 +243,7 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
     let direct = https::client(Trust::Anyone).unwrap();
     let load = Load::start(&client, &balancer.url(), &site.token);
     load.more(50).await;
+    let of_old = site.sign_in(&direct, 1).await;
 
     // The leader is upgraded second.
     let leader = site.leader().await;
@@ -249,7 +260,11 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
     load.more(50).await;
     let asked = order[0];
     let status = site.json(asked, &["upgrade", "status", "--json"]).await;
-    assert_eq!(status["level"], 6);
+    assert_eq!(status["level"], 7);
+    let of_new = site.sign_in(&direct, asked).await;
+    for held in [&of_old, &of_new] {
+        site.continues(&direct, held).await;
+    }
     let obstacles = status["obstacles"].as_array().unwrap();
     assert!(obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")));
     let refusal = site.refusal(&new, asked, &["upgrade", "finalise"]).await;
@@ -260,19 +275,13 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
     site.change(back, &new).await;
     load.more(50).await;
 
-    assert!(site.json(asked, &["status", "--json"]).await["load_balancer_names"].is_null());
-    let drill = json!({ "event": "begun", "drill": "kill-leader" });
-    let token = site.join_token(asked).await;
-    let refusal = site.refusal(&new, asked, &["token", "revoke", &token]).await;
-    assert!(refusal.contains("PQ-UPGRADE-UNFINISHED"), "{refusal}");
     let finished = site.json(asked, &["upgrade", "finalize", "--json"]).await;
-    assert_eq!(finished, json!({ "level": 7 }));
-    site.takes_the_new_settings().await;
+    assert_eq!(finished, json!({ "level": 8 }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
-    assert_eq!(again, json!({ "level": 7 }), "what is done already is not done again");
-    site.ask(&new, asked, &["token", "revoke", &token]).await.unwrap();
-    let (code, problem) = site.post(&direct, "/drills", &drill).await;
-    assert_eq!(code, 204, "{problem}");
+    assert_eq!(again, json!({ "level": 8 }), "what is done already is not done again");
+    for held in [&of_old, &of_new] {
+        site.continues(&direct, held).await;
+    }
     load.more(50).await;
 
     let told = load.end().await;
@@ -283,25 +292,14 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
         assert_eq!(answer.text().await.unwrap(), value, "{label}");
     }
     let raised = in_the_audit(&site, &direct).await;
-    assert_eq!(
-        raised,
-        [
-            json!({ "LevelRaised": 2 }),
-            json!({ "LevelRaised": 3 }),
-            json!({ "LevelRaised": 4 }),
-            json!({ "LevelRaised": 5 }),
-            json!({ "LevelRaised": 6 }),
-            json!({ "LevelRaised": 7 }),
-            json!({ "DrillBegun": { "drill": "kill-leader" } })
-        ]
-    );
+    assert_eq!(raised, (2..=8).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
     keeps_the_old_program_out(&mut site, back).await;
     balancer.stop().await.unwrap();
     site.realm.stop().await.unwrap();
 }
 
-/// The events of the audit window that only the new level has.
+/// The raises of the feature level in the audit window.
 async fn in_the_audit(site: &Site, client: &Client) -> Vec<Value> {
     let (mut after, mut found) = (0, Vec::new());
     loop {
@@ -312,9 +310,7 @@ async fn in_the_audit(site: &Site, client: &Client) -> Vec<Value> {
         let Some(last) = records.last() else { return found };
         after = last["seq"].as_u64().unwrap();
         let events = records.iter().map(|record| record["event"].clone());
-        found.extend(events.filter(|event| {
-            ["LevelRaised", "DrillBegun", "DrillEnded"].iter().any(|name| !event[name].is_null())
-        }));
+        found.extend(events.filter(|event| !event["LevelRaised"].is_null()));
     }
 }
 
@@ -324,7 +320,7 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let (old, new) = (site.old.clone(), site.new.clone());
     site.realm.terminate(id).await.unwrap();
     let refusal = site.refusal(&old, id, &["run"]).await;
-    assert!(refusal.contains("storage format 7, this release knows up to 6"), "{refusal}");
+    assert!(refusal.contains("storage format 8, this release knows up to 7"), "{refusal}");
 
     let asked = if id == 1 { 2 } else { 1 };
     let token = site.json(asked, &["token", "create", "--role", "voter", "--json"]).await;

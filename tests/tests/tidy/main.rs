@@ -5,6 +5,7 @@ mod arrows;
 mod claims;
 mod documents;
 mod files;
+mod guard;
 mod links;
 mod rooms;
 mod workspace;

@@ -11,11 +11,15 @@ pub enum MethodsCommand {
     List(ListMethodsArgs),
     /// Remove a lost method of a user. This works for staff too.
     Remove(RemoveMethodsArgs),
+    /// Assign a passcode, with which a user registers their methods again. This works for staff too.
+    Passcode(PasscodeArgs),
+    /// Withdraw the unused passcode of a user.
+    WithdrawPasscode(ListMethodsArgs),
     /// Name the users who have security questions and nothing else, as CSV.
     Report(Output),
 }
 
-/// `methods list`.
+/// `methods list` and `methods withdraw-passcode`.
 #[derive(Debug, Clone, Args)]
 pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.
@@ -39,4 +43,17 @@ pub struct RemoveMethodsArgs {
     /// Remove all of the user's methods. Security questions and the private mail address stay.
     #[arg(long)]
     pub all: bool,
+}
+
+/// `methods passcode`.
+#[derive(Debug, Clone, Args)]
+pub struct PasscodeArgs {
+    /// Which node does the work, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The user: logon name, UPN or email address.
+    pub user: String,
+    /// For how many hours it is valid.
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=168))]
+    pub hours: u64,
 }

@@ -24,8 +24,7 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
     let authority = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
     let authority = authority.map(|(certificate, key)| bring(certificate, key)).transpose()?;
     let keyring = found(&config, RealmConfig::empty(), authority).await?;
-    let link =
-        setup::link(&keyring, config.site_url.as_str(), RealmConfig::empty().revision, SystemClock.now())?;
+    let link = setup::first_link(&keyring, config.site_url.as_str(), SystemClock.now())?;
     let start = config.data.start_command();
     answer(&format!("the realm is created, and this host is its node 1; start it with: {start}"))?;
     answer(&format!(

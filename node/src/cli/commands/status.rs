@@ -98,9 +98,10 @@ fn all_findings(told: &NodeStatus) -> Vec<Finding> {
     all
 }
 
-/// Policies that serve nobody, or that this node cannot apply.
+/// Policies that serve nobody or that this node cannot apply, and factors that prove too little.
 pub(super) fn of_policies(told: &NodeStatus) -> Vec<Finding> {
     let mut all: Vec<_> = told.idle_policies.iter().map(|policy| idle(policy)).collect();
+    all.extend(told.factors.iter().cloned());
     if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
         const WHAT: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
         all.push(Finding { severity: Severity::Bad, what: WHAT.to_owned(), remedy: why.clone() });

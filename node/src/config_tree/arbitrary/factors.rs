@@ -61,6 +61,10 @@ fn issuer(label: String, secret: Option<Sealed>, groups: &[RoleScope]) -> Issuer
     Issuer {
         groups: groups.iter().map(claimed).collect(),
         groups_claim: groups.first().map(|_| "groups".to_owned()),
+        assurance_claim: if groups.is_empty() { AssuranceClaim::Acr } else { AssuranceClaim::Acrs },
+        assurance_values: groups.first().map(|_| "c1".to_owned()).into_iter().collect(),
+        independent: secret.is_some(),
+        sign_in_only: false,
         name: "company".parse().unwrap(),
         label,
         url: "https://id.corp.example/realm".parse().unwrap(),

@@ -126,6 +126,13 @@ impl Credential {
     }
 }
 
+/// What a user does to their own credentials.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum CredentialChange {
+    Add(Credential),
+    Remove(CredentialId),
+}
+
 /// A credential's content under a newer data key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ResealedCredential {

@@ -2,6 +2,8 @@
 //!
 //! The text never enters the log: only its keyed hash does. Attempts are counted as for answers.
 
+use super::revocation::PasswordDate;
+use crate::types::document;
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
 use secrecy::{ExposeSecret, SecretString};
@@ -15,11 +17,20 @@ pub struct Passcode {
     pub secret: KeyedHash,
     /// When it expires.
     pub until: Timestamp,
+    /// The user's password when it was assigned. A new one ends it. Known from feature level 8 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub password: Option<PasswordDate>,
 }
 
 impl Passcode {
     /// The maximum lifetime of a passcode.
     pub const MOST_LIFE: Span = Span::hours(7 * 24);
+
+    /// Whether the user still has the password that they had at the assignment.
+    #[must_use]
+    pub fn survives(&self, present: PasswordDate) -> bool {
+        !self.password.is_some_and(|then| then.is_replaced_by(present))
+    }
 
     /// Whether `secret` matches and the passcode is still valid at `at`. Compares in constant time.
     #[must_use]
@@ -133,7 +144,7 @@ mod tests {
 
     #[test]
     fn it_is_taken_until_its_end_and_no_other_is() {
-        let passcode = Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10) };
+        let passcode = Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10), password: None };
         assert!(passcode.is(&KeyedHash([1; 32]), Timestamp(9)));
         assert!(!passcode.is(&KeyedHash([1; 32]), Timestamp(10)));
         assert!(!passcode.is(&KeyedHash([2; 32]), Timestamp(9)));

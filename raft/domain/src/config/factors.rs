@@ -15,6 +15,8 @@ pub use provider::*;
 pub use radius::*;
 pub use staff::*;
 
+use crate::config::RealmConfig;
+use crate::policy::ManagementPolicy;
 use crate::policy::workflow::{Factor, Identifier};
 use crate::types::address::SiteUrl;
 use crate::types::sealed::Sealed;
@@ -37,6 +39,18 @@ pub struct FactorSettings {
     pub issuers: Vec<Issuer>,
     #[serde(skip_serializing_if = "StaffSignIn::is_usual")]
     pub staff: StaffSignIn,
+}
+
+impl RealmConfig {
+    /// The issuers that serve as a factor although a sign-in there may take only the domain password.
+    pub fn unassured_issuers(&self) -> impl Iterator<Item = &Issuer> {
+        let settings = &self.general.factors;
+        settings.issuers.iter().filter(|issuer| issuer.lacks_assurance()).filter(|issuer| {
+            let of_policies = self.policies.iter().flat_map(ManagementPolicy::factors);
+            let mut used = of_policies.chain(&settings.staff.second_factors);
+            used.any(|factor| matches!(factor, Factor::Identity(name) if *name == issuer.name))
+        })
+    }
 }
 
 /// A secret among the settings, sealed under [`crate::types::sealed::Purpose::ServiceSecret`].

@@ -146,6 +146,7 @@ impl GeneralSettings {
             && self.history.is_usual()
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
+        let later = self.factors.issuers.iter().map(|issuer| issuer.needs()).fold(later, Ord::max);
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)
     }
 }

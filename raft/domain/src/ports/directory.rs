@@ -95,6 +95,9 @@ pub enum DirectoryReason {
         "the domain demands no change of this password: it never expires, or the account needs a smart card"
     )]
     NeverDemanded,
+    /// The account has *User cannot change password*. A demanded change would shut its user out.
+    #[error("the account may not change its password (User cannot change password)")]
+    CannotChange,
     /// The object is not there any more.
     #[error("the object is not there")]
     NotFound,
@@ -139,6 +142,7 @@ impl DirectoryReason {
             Self::WrongPassword => ErrorCode::WrongCredentials,
             Self::NoAnswer => ErrorCode::UnknownOutcome,
             Self::NotFound => ErrorCode::NotFound,
+            Self::CannotChange => ErrorCode::Forbidden,
             Self::ForeignValue => ErrorCode::ForeignValue,
             _ => ErrorCode::DirectoryRefused,
         }
@@ -369,8 +373,14 @@ pub trait Directory: Send + Sync {
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
     /// Sets `pwdLastSet` to 0: the password must be changed at next logon. Fails with
-    /// [`DirectoryReason::NeverDemanded`] if that would have no effect.
+    /// [`DirectoryReason::NeverDemanded`] if that would have no effect, and with [`DirectoryReason::CannotChange`] if the
+    /// user could not do it.
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError>;
+
+    /// Whether the user may change their own password. Always true in directories without rights.
+    async fn may_change_password(&self, _: &UserRef) -> Result<bool, DirectoryError> {
+        Ok(true)
+    }
 
     /// The rules that the domain or a PSO sets for this user.
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError>;

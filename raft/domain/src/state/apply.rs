@@ -19,6 +19,8 @@ mod offline;
 mod passcode;
 mod password;
 mod person;
+mod radius;
+mod revocation;
 mod session;
 mod ticket;
 mod webhook;
@@ -122,7 +124,26 @@ impl Change<'_> {
             Action::Sweep => self.sweep(),
             Action::PutLabel { key, value, condition } => self.put_label(key, value, condition),
             Action::RemoveLabel { key, condition } => self.remove_label(key, condition),
-            Action::AssignPasscode { subject, secret, life } => self.assign_passcode(subject, secret, life),
+            Action::AssignPasscode { subject, secret, life } => {
+                self.assign_passcode(subject, secret, life, None)
+            }
+            Action::IssuePasscode { subject, secret, life, password } => {
+                self.assign_passcode(subject, secret, life, Some(password))
+            }
+            Action::WithdrawPasscode(subject) => {
+                self.withdraw_passcode(subject);
+                Ok(Effect::Done)
+            }
+            Action::RevokeProofs { subject, by } => {
+                self.revoke_proofs(subject, by);
+                Ok(Effect::Done)
+            }
+            Action::FinishRun { run, until } => {
+                self.remember_end(run, until);
+                Ok(Effect::Done)
+            }
+            Action::StoreCookie { id, cookie } => self.store_cookie(id, cookie),
+            Action::NoteRadiusServer { address, fails_open } => self.note_radius_server(address, fails_open),
             Action::SpendPasscode { subject, secret } => self.spend_passcode(subject, secret),
             Action::RaiseLevel { from, to, asked } => self.raise_level(from, to, &asked),
             Action::QueueMail { id, subject, content, not_after } => {
@@ -142,8 +163,9 @@ impl Change<'_> {
             Action::NoteTokenUse(id) => self.note_token_use(id),
             Action::PutOffMail { id, trouble, prolonged } => self.put_off_mail(id, trouble, prolonged),
             Action::ReleaseMail(id) => self.release_mail(id),
-            Action::AddCredential { subject, credential } => self.add_credential(subject, credential),
-            Action::RemoveCredential { subject, id } => self.remove_credential(subject, id),
+            Action::AddCredential { subject, credential } => self.add_credential(subject, credential, None),
+            Action::RemoveCredential { subject, id } => self.remove_credential(subject, id, None),
+            Action::ChangeCredential { subject, by, change } => self.change_credential(subject, by, change),
             Action::UseCredential { subject, id, used } => self.use_credential(subject, id, used),
             Action::ResealCredentials(resealed) => self.reseal_credentials(resealed),
             Action::BeginExchange { subject, id, kind, life } => self.begin_exchange(subject, id, kind, life),

@@ -18,6 +18,7 @@ use crate::state::instance::Role;
 use crate::state::label::LabelKey;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
+use crate::types::address::HostPort;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
     ApiTokenId, BulkTaskId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision,
@@ -286,6 +287,15 @@ pub enum AuditEvent {
     PasswordChangeForced(TicketResult),
     /// A bulk task removed a user's profile, or tried to.
     Unregistered(TicketResult),
+    /// An unused passcode was withdrawn, or ended with the user's other proofs.
+    PasscodeWithdrawn,
+    /// An operator typed a new password that the user has or had before.
+    EarlierPasswordTyped,
+    /// A RADIUS server began or ceased to accept decoys.
+    RadiusServerChanged {
+        address: HostPort,
+        fails_open: bool,
+    },
 }
 
 /// What is done to many profiles.
@@ -337,6 +347,9 @@ impl AuditEvent {
             | Self::PasswordChangeForced(_)
             | Self::Unregistered(_)
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
+            Self::PasscodeWithdrawn | Self::EarlierPasswordTyped | Self::RadiusServerChanged { .. } => {
+                FeatureLevel::EIGHTH
+            }
             _ => FeatureLevel::START,
         }
     }

@@ -7,7 +7,8 @@ use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
-use crate::authentication::session::SessionId;
+use crate::authentication::revocation::Revocation;
+use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
 use crate::directory::ObjectGuid;
 use crate::mail::QueuedMail;
@@ -24,6 +25,7 @@ use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
+use crate::types::address::HostPort;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
@@ -100,6 +102,11 @@ pub enum CellKey {
     BulkTask(BulkTaskId),
     /// The list of a bulk task.
     BulkUsers(BulkTaskId),
+    /// The last revocation of a user.
+    Revocation(KeyedHash),
+    Cookie(CookieId),
+    /// A RADIUS server that accepts decoys.
+    FailingOpen(HostPort),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -166,6 +173,11 @@ pub enum Cell {
     OfflineResponse(KeptResponse),
     BulkTask(Document<BulkTask>),
     BulkUsers(Sealed),
+    /// A passcode with fields that the compact form lacks.
+    PasscodeDocument(Document<Passcode>),
+    Revocation(Revocation),
+    Cookie(StoredCookie),
+    FailingOpen(Timestamp),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -221,6 +233,9 @@ impl State {
             .chain(self.offline.answered.keys().map(|challenge| CellKey::AnsweredChallenge(*challenge)))
             .chain(self.offline.responses.keys().map(|run| CellKey::OfflineResponse(*run)))
             .chain(self.bulk_tasks.keys().flat_map(|id| [CellKey::BulkTask(*id), CellKey::BulkUsers(*id)]))
+            .chain(self.revocations.keys().map(|subject| CellKey::Revocation(*subject)))
+            .chain(self.cookies.keys().map(|id| CellKey::Cookie(*id)))
+            .chain(self.failing_open.keys().cloned().map(CellKey::FailingOpen))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -246,7 +261,7 @@ impl State {
             CellKey::Keys => self.keys.clone().map(Cell::Keys),
             CellKey::Certificate(id) => self.certificates.get(id).copied().map(Cell::Certificate),
             CellKey::Level => self.raised_level().map(Cell::Level),
-            CellKey::Passcode(subject) => self.passcodes.get(subject).cloned().map(Cell::Passcode),
+            CellKey::Passcode(subject) => self.passcodes.get(subject).cloned().map(passcode_cell),
             CellKey::Mail(id) => self.outbox.get(id).cloned().map(mail_cell),
             CellKey::MailCode(subject) => self.mail_codes.get(subject).cloned().map(Cell::MailCode),
             CellKey::TurnedOff(subject) => self.turned_off.get(subject).cloned().map(Cell::TurnedOff),
@@ -278,6 +293,9 @@ impl State {
             }
             CellKey::BulkTask(id) => self.bulk_tasks.get(id).cloned().map(Document).map(Cell::BulkTask),
             CellKey::BulkUsers(id) => self.bulk_users.get(id).cloned().map(Cell::BulkUsers),
+            CellKey::Revocation(subject) => self.revocations.get(subject).copied().map(Cell::Revocation),
+            CellKey::Cookie(id) => self.cookies.get(id).cloned().map(Cell::Cookie),
+            CellKey::FailingOpen(server) => self.failing_open.get(server).copied().map(Cell::FailingOpen),
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }
@@ -313,7 +331,10 @@ impl State {
             (CellKey::Keys, Cell::Keys(keys)) => self.keys = Some(keys),
             (CellKey::Certificate(id), Cell::Certificate(end)) => drop(self.certificates.insert(id, end)),
             (CellKey::Level, Cell::Level(level)) => self.level = level,
-            (CellKey::Passcode(subject), Cell::Passcode(passcode)) => {
+            (
+                CellKey::Passcode(subject),
+                Cell::Passcode(passcode) | Cell::PasscodeDocument(Document(passcode)),
+            ) => {
                 self.passcodes.insert(subject, passcode);
             }
             (CellKey::Mail(id), Cell::Mail(mail) | Cell::MailDocument(Document(mail))) => {
@@ -359,6 +380,13 @@ impl State {
             }
             (CellKey::BulkTask(id), Cell::BulkTask(Document(task))) => drop(self.bulk_tasks.insert(id, task)),
             (CellKey::BulkUsers(id), Cell::BulkUsers(users)) => drop(self.bulk_users.insert(id, users)),
+            (CellKey::Revocation(subject), Cell::Revocation(revocation)) => {
+                self.revocations.insert(subject, revocation);
+            }
+            (CellKey::Cookie(id), Cell::Cookie(cookie)) => drop(self.cookies.insert(id, cookie)),
+            (CellKey::FailingOpen(server), Cell::FailingOpen(since)) => {
+                self.failing_open.insert(server, since);
+            }
             (key, _) => return Err(MismatchedCell { key }),
         }
         Ok(())
@@ -368,4 +396,12 @@ impl State {
 /// Uses the compact form, which programs of every level read, unless the mail has results of attempts.
 fn mail_cell(mail: QueuedMail) -> Cell {
     if mail.tries.is_none() { Cell::Mail(mail) } else { Cell::MailDocument(Document(mail)) }
+}
+
+fn passcode_cell(passcode: Passcode) -> Cell {
+    if passcode.password.is_none() {
+        Cell::Passcode(passcode)
+    } else {
+        Cell::PasscodeDocument(Document(passcode))
+    }
 }

@@ -1,20 +1,25 @@
 //! What can be asked of the cluster. A command carries everything that its application needs: the actor, the time,
 //! new ids.
 
-use crate::authentication::credential::{Credential, CredentialUse, ResealedCredential};
+mod nodes;
+
+pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
+
+use crate::authentication::credential::{Credential, CredentialChange, CredentialUse, ResealedCredential};
 use crate::authentication::exchange::ExchangeKind;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::mail_code::NewMailCode;
 use crate::authentication::password_record::LongPassword;
-use crate::authentication::session::SessionId;
-use crate::config::{ConfigChange, RealmConfig};
+use crate::authentication::revocation::PasswordDate;
+use crate::authentication::session::{CookieId, SessionId, StoredCookie};
+use crate::config::ConfigChange;
 use crate::mail::{MailClaim, MailResult, MailTrouble};
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
 use crate::state::bulk_task::BulkStep;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
-use crate::state::instance::{KeyWrap, Role};
+use crate::state::instance::Role;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::ticket::{TicketKind, TicketResult};
@@ -26,7 +31,7 @@ use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
     ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash,
-    MailId, NodeId, PolicyId, RealmId, RequestId, Revision, TicketId, WebhookId,
+    MailId, NodeId, PolicyId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -329,6 +334,42 @@ pub enum Action {
         id: BulkTaskId,
         step: BulkStep,
     },
+    /// Ends a user's open runs, sessions of staff and passcode, since their password was set.
+    RevokeProofs {
+        subject: KeyedHash,
+        /// The run that set it, which continues.
+        by: Option<SessionId>,
+    },
+    /// Adds or removes a credential in a user's own run. That run continues, although a removal revokes proofs.
+    ChangeCredential {
+        subject: KeyedHash,
+        by: SessionId,
+        change: CredentialChange,
+    },
+    /// As [`Action::AssignPasscode`], for as long as the user keeps this password.
+    IssuePasscode {
+        subject: KeyedHash,
+        secret: KeyedHash,
+        life: Span,
+        password: PasswordDate,
+    },
+    /// Drops a user's passcode, if they have one.
+    WithdrawPasscode(KeyedHash),
+    /// As [`Action::EndSession`], for a run that has reached its end. Its steps have their own audit records.
+    FinishRun {
+        run: SessionId,
+        until: Timestamp,
+    },
+    /// Stores the value of a cookie; refused if it is too large, or if there are too many.
+    StoreCookie {
+        id: CookieId,
+        cookie: StoredCookie,
+    },
+    /// Records whether a RADIUS server has accepted or rejected a decoy.
+    NoteRadiusServer {
+        address: HostPort,
+        fails_open: bool,
+    },
 }
 
 impl Action {
@@ -368,7 +409,7 @@ impl Action {
     /// must not: the webhook would have to receive that record.
     #[must_use]
     pub fn leaves_a_record(&self) -> bool {
-        !matches!(self, Self::MoveWebhook { .. } | Self::NoteTokenUse(_))
+        !matches!(self, Self::MoveWebhook { .. } | Self::NoteTokenUse(_) | Self::StoreCookie { .. })
     }
 
     /// The lowest feature level that allows this action. Every action added after the first release must be listed
@@ -399,58 +440,14 @@ impl Action {
             | Self::Offline(_)
             | Self::BulkTask { .. }
             | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
+            Self::RevokeProofs { .. }
+            | Self::ChangeCredential { .. }
+            | Self::IssuePasscode { .. }
+            | Self::WithdrawPasscode(_)
+            | Self::FinishRun { .. }
+            | Self::StoreCookie { .. }
+            | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
             _ => FeatureLevel::START,
         }
     }
-}
-
-/// Replacement wraps for all remaining key holders.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct NewWraps {
-    /// The newest generation that the proposing node saw; refused if there is a newer one.
-    pub seen: u32,
-    /// The wraps, one for each such node.
-    pub wraps: Vec<(NodeId, KeyWrap)>,
-}
-
-/// A new realm.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CreateRealm {
-    pub realm: RealmId,
-    /// PEM certificate of the realm's authority.
-    pub authority: String,
-    /// The authority's private key (PKCS#8 DER), sealed under [`crate::types::sealed::Purpose::AuthorityKey`].
-    pub authority_key: Sealed,
-    /// The first node; its id is 1.
-    pub first: NewNode,
-    /// The realm key for the first node.
-    pub wrap: KeyWrap,
-    /// The initial configuration.
-    pub config: RealmConfig,
-}
-
-/// A node's description of itself.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct NewNode {
-    /// What the operator called it.
-    pub name: String,
-    /// `host:port` for peers.
-    pub cluster_address: String,
-    /// `https://host:port` for browsers and the API.
-    pub site_url: String,
-    /// Its X25519 public key.
-    pub wrap_key: [u8; 32],
-}
-
-/// A node that brings a join token.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AdmitNode {
-    /// Public part of the token.
-    pub token: JoinTokenId,
-    /// Keyed hash of the secret it brought.
-    pub secret: KeyedHash,
-    pub node: NewNode,
-    /// The realm key, wrapped for the node; `None` if its role holds no keys.
-    pub wrap: Option<KeyWrap>,
 }

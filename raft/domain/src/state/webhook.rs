@@ -99,9 +99,9 @@ pub enum WebhookFault {
         "twice a node ended before it could say what came of it; it is told again after a quarter of an hour"
     )]
     SetAside,
-    /// A syslog server did not answer the end of a batch with a TLS close of its own.
+    /// A syslog server closed too early, or not at all after the end of a batch.
     #[error(
-        "it hangs up early, or does not answer the end of TLS; see its log, and let it accept clients without a certificate"
+        "it hangs up early, or not after the end of TLS; see its log, and let it accept clients without a certificate"
     )]
     Unconfirmed,
 }

@@ -24,11 +24,13 @@ impl FeatureLevel {
     pub const START: Self = Self(1);
     /// The lowest level that a realm runs at: that of the first release, 94daba4.
     pub const SIXTH: Self = Self(6);
-    /// Adds sessions that end early, token records, results of failed mail attempts, refusals stored as codes, and
-    /// factors.
+    /// The level of release 13072faf. Adds sessions that end early, token records, results of failed mail attempts,
+    /// refusals stored as codes, and factors.
     pub const SEVENTH: Self = Self(7);
+    /// Adds revocations, stored cookies, what issuers must assure, and RADIUS servers that fail open.
+    pub const EIGHTH: Self = Self(8);
     /// The highest level that this program supports.
-    pub const CURRENT: Self = Self::SEVENTH;
+    pub const CURRENT: Self = Self::EIGHTH;
 
     /// The level after this one.
     #[must_use]

@@ -25,6 +25,8 @@ mod projection;
 #[cfg(test)]
 mod properties;
 #[cfg(test)]
+mod revocation;
+#[cfg(test)]
 mod standing;
 #[cfg(test)]
 mod webhooks;

@@ -43,7 +43,7 @@ type Work = BoxFuture<'static, Result<Verdict, Failure>>;
 
 impl Taken {
     /// A valid form whose work is one change under a ticket.
-    pub(super) fn right(work: Ticketed, verdict: fn(TicketEnd) -> Verdict) -> Self {
+    pub(super) fn right(work: Ticketed, verdict: impl FnOnce(TicketEnd) -> Verdict + Send + 'static) -> Self {
         Self::Right(Box::pin(async move { work.await.map(verdict) }))
     }
 }

@@ -80,6 +80,7 @@ impl ActivityHandler for ChangePassword {
             return Ok(Taken::Wrong(problems));
         }
         let user = context.known_user()?.clone();
+        new_password::may_choose(context, &user).await?;
         let rules = new_password::rules_for(context, &user).await?;
         let Some(accepted) =
             rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
@@ -87,9 +88,12 @@ impl ActivityHandler for ChangePassword {
             return Ok(Taken::Wrong(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
+        let reuse = accepted.reuse();
         let work = async move {
             accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
-        Ok(Taken::right(under_ticket(context, TicketKind::Change, work)?, new_password::verdict))
+        Ok(Taken::right(under_ticket(context, TicketKind::Change, work)?, |end| {
+            new_password::verdict(end, reuse)
+        }))
     }
 }

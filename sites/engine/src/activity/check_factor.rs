@@ -9,7 +9,7 @@ use crate::people::methods::{self, Turn, method};
 use crate::run::{Context, StepView, Verdict, Within};
 use crate::visitor::Form;
 use async_trait::async_trait;
-use passquorum_domain::policy::workflow::FactorAuthentication;
+use passquorum_domain::policy::workflow::{FactorAuthentication, Strength};
 
 #[async_trait]
 impl ActivityHandler for FactorAuthentication {
@@ -52,7 +52,7 @@ impl ActivityHandler for FactorAuthentication {
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
         let method = method(&self.factor, &context.config().general.factors)?;
         let turn = methods::submit(&*method, &context.claim(&self.factor), form).await?;
-        Ok(verdict(context, turn, Verdict::Passed).into())
+        Ok(verdict(context, turn, Strength::of(&self.factor), Verdict::Passed).into())
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -64,11 +64,10 @@ impl ActivityHandler for FactorAuthentication {
     }
 }
 
-/// What a turn of a dialogue means for the run. `done` applies at its end.
-pub(super) fn verdict(context: &Context<'_>, turn: Turn, done: Verdict) -> Verdict {
+/// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `done` applies.
+pub(super) fn verdict(context: &Context<'_>, turn: Turn, strength: Strength, done: Verdict) -> Verdict {
     match turn {
-        Turn::Done { by_credential: true } => Verdict::ByCredential(Box::new(done)),
-        Turn::Done { by_credential: false } => done,
+        Turn::Done => Verdict::WithFactor(strength, Box::new(done)),
         Turn::Wrong(problems) => Verdict::Again(problems),
         Turn::Next(pending) => Verdict::Stays(Within { pending, ..context.progress.clone().tried().within }),
     }

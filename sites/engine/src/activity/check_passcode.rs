@@ -1,13 +1,16 @@
-//! *Authenticate with passcode*: checks and spends a passcode that the helpdesk assigned.
+//! *Authenticate with passcode*: checks and spends a passcode that the helpdesk or an administrator assigned.
+//!
+//! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
 use super::around::Taken;
 use super::spend::spend;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, private_address};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::people::passcodes;
-use crate::run::{Context, StepView, Verdict};
+use crate::people::passcodes::{self, PasscodeSource};
+use crate::people::sign_in;
+use crate::run::{Context, StepView, Subject, Verdict, basis};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -15,6 +18,8 @@ use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::PasscodeAuthentication;
 use passquorum_domain::state::command::Action;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
 
 #[async_trait]
 impl ActivityHandler for PasscodeAuthentication {
@@ -53,9 +58,20 @@ impl ActivityHandler for PasscodeAuthentication {
             problems.add("passcode", Key("not-a-passcode").with("least", least).with("most", most));
             return Ok(Verdict::Again(problems).into());
         };
-        let secret = passcodes::secret(&context.app.ports, context.subject(), &typed)?;
+        let (source, secret) = hashed(context, &typed).await?;
         let by = |subject, secret| Action::SpendPasscode { subject, secret };
-        spend(context, "passcode", text::WRONG_PASSCODE, secret, by).await.map(Taken::from)
+        let verdict = spend(context, "passcode", text::WRONG_PASSCODE, secret, by).await?;
+        if matches!(verdict, Verdict::Passed) {
+            // The user may have got their role after the assignment.
+            if source == PasscodeSource::Helpdesk
+                && sign_in::has_role(&context.app.ports, context.config(), context.known_user()?).await?
+            {
+                return Err(Failure::new(ErrorCode::Forbidden).saying(Key("passcode-not-for-staff")));
+            }
+            basis::verify_proved(context).await?;
+            private_address::drop_after_passcode(context).await?;
+        }
+        Ok(verdict.into())
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -64,6 +80,26 @@ impl ActivityHandler for PasscodeAuthentication {
         let has_one = state.passcode(context.subject(), ports.now()).is_some();
         Ok((!has_one).then_some("The user has no passcode at present."))
     }
+}
+
+/// Who has assigned the typed passcode, and the hash to spend. One that a new password has ended gets a hash that matches nothing.
+async fn hashed(context: &Context<'_>, typed: &PasscodeText) -> Result<(PasscodeSource, KeyedHash), Failure> {
+    let (ports, subject) = (&context.app.ports, context.subject());
+    let (state, now) = (ports.current().await?, ports.now());
+    let held = state.passcode(subject, now);
+    let of_administrator = passcodes::secret(ports, PasscodeSource::Administrator, subject, typed)?;
+    let is_repeated =
+        matches!(state.answered(context.progress.spending(ports, of_administrator)?), Some(Ok(_)));
+    let (source, secret) = if is_repeated || held.is_some_and(|held| held.is(&of_administrator, now)) {
+        (PasscodeSource::Administrator, of_administrator)
+    } else {
+        (PasscodeSource::Helpdesk, passcodes::secret(ports, PasscodeSource::Helpdesk, subject, typed)?)
+    };
+    let has_ended = matches!(
+        (&context.progress.subject, held),
+        (Subject::User { basis: Some(basis), .. }, Some(held)) if !held.survives(basis.password)
+    );
+    Ok((source, if has_ended { KeyedHash(secret.0.map(|byte| !byte)) } else { secret }))
 }
 
 pub(super) fn form(texts: &Texts) -> StepForm {

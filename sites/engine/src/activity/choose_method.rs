@@ -74,15 +74,15 @@ impl ActivityHandler for AuthenticationMethods {
             let within = Within { method: None, pending: None, ..context.progress.within.clone() };
             return Ok(Verdict::Stays(within).into());
         }
-        let (verdict, by_credential) = match handler(&method.activity()).submit(context, form).await? {
-            Taken::Aside(verdict) => verdict.without_credential(),
+        let (verdict, strength) = match handler(&method.activity()).submit(context, form).await? {
+            Taken::Aside(verdict) => verdict.without_factor(),
             other => return Ok(other),
         };
         let verdict = match verdict {
             Verdict::Passed => passed(context, self, place).await?,
             other => other,
         };
-        Ok(if by_credential { Verdict::ByCredential(Box::new(verdict)) } else { verdict }.into())
+        Ok(Verdict::WithFactor(strength, Box::new(verdict)).into())
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {

@@ -1,17 +1,15 @@
 //! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
-//! shows all errors at once, field by field, and never shows answers again. A private mail address stays, unless the
-//! helpdesk let the user in. Then it may belong to an attacker who had taken the account over, and would let them in
-//! again.
+//! shows all errors at once, field by field, and never shows answers again. A private mail address stays.
 
 use super::around::Taken;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, confirm};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered};
-use crate::run::{Context, ProfileSlot, SlotKind, StepView, TicketEnd, Verdict, taking_away};
+use crate::run::{Context, ProfileSlot, SlotKind, StepView, TicketEnd, Verdict, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Choice, Field, Group, Legend, Paragraph, StepForm, Takes, Typing};
 use async_trait::async_trait;
@@ -60,6 +58,9 @@ impl ActivityHandler for EditProfile {
     }
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
+        if let Some(page) = confirm::page(context).await? {
+            return Ok(StepView::Drawn(page));
+        }
         let qa = &context.policy()?.qa;
         let mut slots = slots(qa, context.language());
         match form {
@@ -95,6 +96,10 @@ impl ActivityHandler for EditProfile {
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+        let permit = match confirm::permit(context, form).await? {
+            Ok(permit) => permit,
+            Err(verdict) => return Ok(verdict.into()),
+        };
         let qa = &context.policy()?.qa;
         let mut problems = Problems::default();
         let answers = answers_of(qa, context.language(), form, &mut problems);
@@ -118,14 +123,13 @@ impl ActivityHandler for EditProfile {
         let level = app.ports.consensus.local().level();
         let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
         let profile = kept_answers::put(app.hasher.run(register).await??, kept);
-        let present = profile_store::open(&app.ports, user.guid, &expected).private_address();
-        let (private_address, former) =
-            if context.doubts_private_address() { (None, present) } else { (present, None) };
+        let private_address = profile_store::open(&app.ports, user.guid, &expected).private_address();
         let profile = QaProfile { private_address, ..profile };
         let registered = Registered { profile, made_under: RequirementsDigest::of(qa) };
         let sealed = profile_store::seal(&*app.ports.vault, user.guid, registered, &expected)?;
-        let work = async move { directory.write_profile(&user, &expected, Some(&sealed)).await };
-        Ok(Taken::right(taking_away(context, former, TicketKind::WriteProfile, work)?, verdict))
+        let work =
+            async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
+        Ok(Taken::right(under_ticket(context, TicketKind::WriteProfile, work)?, verdict))
     }
 
     fn shows_again(&self, field: &str) -> bool {

@@ -3,7 +3,7 @@
 use super::Sample;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use crate::locale::{Key, Message, Texts, text};
 use crate::people::passwords::UserRules;
 use crate::people::passwords::wording::{self, Reader};
 use crate::run::{Context, StepView, TicketEnd, Verdict};
@@ -15,6 +15,7 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
 use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_rules::requirement::Requirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
@@ -36,6 +37,14 @@ pub(super) async fn rules_for(context: &Context<'_>, user: &UserRef) -> Result<U
     // Read both concurrently: the user waits for them, and then for the change itself.
     let known = tokio::try_join!(directory.read(user), directory.password_rules(user))?;
     Ok(UserRules::of(context.config(), Some(context.policy()?), &*directory, known).await?)
+}
+
+/// Fails for an account with *User cannot change password*.
+pub(super) async fn may_choose(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
+    if context.directory(user).await?.may_change_password(user).await? {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::Forbidden).saying(Key("password-is-managed")))
 }
 
 /// Whether the rules may differ between the users of one management policy.
@@ -109,11 +118,12 @@ fn with_lines(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> StepFor
 }
 
 /// The verdict for the directory's answer. If the domain's policy refuses the password, the user may try another.
-pub(super) fn verdict(end: TicketEnd) -> Verdict {
+/// `reuse` is the refusal by the realm's own rule on history.
+pub(super) fn verdict(end: TicketEnd, reuse: Option<Message>) -> Verdict {
     match end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {
             let mut problems = Problems::default();
-            problems.add("new", text::DOMAIN_REFUSES_PASSWORD);
+            problems.add("new", reuse.unwrap_or_else(|| text::DOMAIN_REFUSES_PASSWORD.into()));
             Verdict::Refused(problems)
         }
         end => end.verdict(),

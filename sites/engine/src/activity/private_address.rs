@@ -7,17 +7,18 @@
 //! a new code.
 
 use super::around::{self, Taken};
-use super::edit_profile;
 use super::mail_code::{self, Proof};
 use super::{ActivityHandler, Sample};
+use super::{confirm, edit_profile};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
+use crate::people::guard::{ChangePermit, Clearance};
 use crate::people::notify;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::run::{Context, StepView, Verdict, Within, taking_away};
+use crate::run::{Context, StepView, Verdict, Within, aside, taking_away};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -26,7 +27,7 @@ use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::profile::{HeldProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{MailCodeAuthentication, RegisterPrivateAddress};
-use passquorum_domain::ports::Directory;
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
@@ -73,12 +74,16 @@ impl ActivityHandler for RegisterPrivateAddress {
     }
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
+        if let Some(mut page) = confirm::page(context).await? {
+            if may_keep(context, self).await? {
+                page.buttons.push(Button::new(KEEP, context.texts().text("confirm-skip")));
+            }
+            return Ok(StepView::Drawn(page));
+        }
         if let Some(address) = &context.progress.within.address {
             return Ok(view(self, None, address.as_str(), true));
         }
-        let user = context.known_user()?;
-        let held = context.directory(user).await?.read_profile(user).await?;
-        let present = profile_store::open(&context.app.ports, user.guid, &held).private_address();
+        let present = present_address(context).await?;
         let typed = form.and_then(|form| form.text(ADDRESS)).unwrap_or("");
         Ok(view(self, present.map(|address| address.masked()), typed, false))
     }
@@ -93,10 +98,17 @@ impl ActivityHandler for RegisterPrivateAddress {
         if let Some(around) = &self.around {
             around::before_page(context, around).await?;
         }
+        if form.text(KEEP).is_some() && may_keep(context, self).await? {
+            return Ok(nothing());
+        }
+        let permit = match confirm::permit(context, form).await? {
+            Ok(permit) => permit,
+            Err(verdict) => return Ok(verdict.into()),
+        };
         match &context.progress.within.address {
-            None => choose(context, self, form).await,
+            None => choose(context, self, permit, form).await,
             Some(_) if form.text(OTHER).is_some() => Ok(Taken::Aside(Verdict::Stays(Within::default()))),
-            Some(address) => confirm(context, address, form).await,
+            Some(address) => take_code(context, permit, address, form).await,
         }
     }
 
@@ -142,23 +154,17 @@ pub(super) fn code_form(to: String, code: (u8, u64), texts: &Texts) -> StepForm 
     mail_code::with_code(KIND, Key("private-sent-to"), to, code, texts, [another, other])
 }
 
-/// Handles the first page: the user types an address, keeps the present one or removes it.
+/// Handles the first page: the user types an address or removes the present one.
 async fn choose(
     context: &Context<'_>,
     settings: &RegisterPrivateAddress,
+    permit: ChangePermit,
     form: &Form,
 ) -> Result<Taken, Failure> {
-    let keeps = form.text(KEEP).is_some();
-    if keeps && !settings.required {
-        return Ok(nothing());
-    }
     let profile = Present::read(context).await?;
     let has_one = profile.registered.profile.private_address.is_some();
-    if keeps && has_one {
-        return Ok(nothing());
-    }
     if form.text(REMOVE).is_some() && has_one && !settings.required {
-        return profile.written_with(context, None);
+        return profile.written_with(context, permit, None);
     }
     let record = profile.directory.read(&profile.user).await?;
     let mut problems = Problems::default();
@@ -167,6 +173,30 @@ async fn choose(
         Some(address) => send(context, &record, address).await,
         None => Ok(Taken::Wrong(problems)),
     }
+}
+
+async fn present_address(context: &Context<'_>) -> Result<Option<MailAddress>, Failure> {
+    let user = context.known_user()?;
+    let held = match context.directory(user).await?.read_profile(user).await {
+        Err(error) if error.reason == DirectoryReason::ForeignValue => return Ok(None),
+        held => held?,
+    };
+    Ok(profile_store::open(&context.app.ports, user.guid, &held).private_address())
+}
+
+/// Whether the user may continue without a change.
+async fn may_keep(context: &Context<'_>, settings: &RegisterPrivateAddress) -> Result<bool, Failure> {
+    Ok(!settings.required || present_address(context).await?.is_some())
+}
+
+/// Removes the address of a user who has just used a passcode: an attacker who had taken the account over may have registered it.
+pub(super) async fn drop_after_passcode(context: &Context<'_>) -> Result<(), Failure> {
+    let Some(former) = present_address(context).await? else { return Ok(()) };
+    let Clearance::Granted(permit) = context.clearance_by_passcode().await? else {
+        return Err(Failure::new(ErrorCode::Forbidden));
+    };
+    let work = Present::read(context).await?.write(context, permit, None)?;
+    aside(context, former, TicketKind::WritePrivateAddress, work).await
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
@@ -202,7 +232,12 @@ async fn send(context: &Context<'_>, record: &UserRecord, address: MailAddress) 
 }
 
 /// Takes the code that went to the address, or sends another one there.
-async fn confirm(context: &Context<'_>, address: &MailAddress, form: &Form) -> Result<Taken, Failure> {
+async fn take_code(
+    context: &Context<'_>,
+    permit: ChangePermit,
+    address: &MailAddress,
+    form: &Form,
+) -> Result<Taken, Failure> {
     // Read the profile first, so that a failure does not cost the user a code.
     let profile = Present::read(context).await?;
     if form.text(mail_code::SEND).is_some() {
@@ -215,7 +250,7 @@ async fn confirm(context: &Context<'_>, address: &MailAddress, form: &Form) -> R
         Verdict::Passed if profile.registered.profile.private_address.as_ref() == Some(address) => {
             Ok(nothing())
         }
-        Verdict::Passed => profile.written_with(context, Some(address.clone())),
+        Verdict::Passed => profile.written_with(context, permit, Some(address.clone())),
         other => Ok(Taken::Aside(other)),
     }
 }
@@ -250,11 +285,30 @@ impl Present {
         Ok(Self { directory, user, held, registered })
     }
 
-    /// Prepares the work that replaces the profile's address with this one, or removes it.
-    fn written_with(self, context: &Context<'_>, address: Option<MailAddress>) -> Result<Taken, Failure> {
+    /// The step that replaces the profile's address with this one, or removes it.
+    fn written_with(
+        self,
+        context: &Context<'_>,
+        permit: ChangePermit,
+        address: Option<MailAddress>,
+    ) -> Result<Taken, Failure> {
+        let former =
+            self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
+        let work = self.write(context, permit, address)?;
+        Ok(Taken::right(
+            taking_away(context, former, TicketKind::WritePrivateAddress, work)?,
+            edit_profile::verdict,
+        ))
+    }
+
+    fn write(
+        self,
+        context: &Context<'_>,
+        permit: ChangePermit,
+        address: Option<MailAddress>,
+    ) -> Result<impl Future<Output = Result<(), DirectoryError>> + use<>, Failure> {
         let Self { directory, user, held, registered: Registered { profile, made_under } } = self;
         let ports = &context.app.ports;
-        let former = profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
         // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
         // sealed profile.
         let profile = kept_answers::sealed_anew(&*ports.vault, user.guid, profile)?;
@@ -265,8 +319,6 @@ impl Present {
             let registered = Registered { profile, made_under };
             Some(profile_store::seal(&*ports.vault, user.guid, registered, &held)?)
         };
-        let work = async move { directory.write_profile(&user, &held, next.as_ref()).await };
-        let work = taking_away(context, former, TicketKind::WritePrivateAddress, work)?;
-        Ok(Taken::right(work, edit_profile::verdict))
+        Ok(async move { profile_store::write(&permit, &*directory, &user, &held, next.as_ref()).await })
     }
 }

@@ -1,34 +1,30 @@
 //! *Register methods*: one page shows what the user has registered. From there they add, replace or remove one method at a
 //! time, and return to it.
-//!
-//! Invariant: a user who has a credential changes nothing here before they have shown one in this run, or a passcode of the
-//! helpdesk. Otherwise a stolen password would be enough to add the thief's app.
 
 mod overview;
 
 use super::around::Taken;
 use super::check_factor::verdict;
+use super::confirm::{self, BACK};
 use super::{ActivityHandler, Sample, handler};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
+use crate::people::guard::{ChangePermit, Clearance};
 use crate::people::methods::credentials::{self, Listed};
-use crate::people::methods::{self, Claim, Dialogue, Turn, credential_of};
+use crate::people::methods::{self, Turn};
 use crate::people::notify::method_mails::{self, Owner};
 use crate::run::{Context, Detour, StepView, Verdict, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
 use overview::{Overview, Pressed};
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
-    Activity, EditProfile, Factor, RegisterMethods, RegisterPrivateAddress, Registrable,
+    Activity, EditProfile, Factor, RegisterMethods, RegisterPrivateAddress, Registrable, Strength,
 };
-use passquorum_domain::state::audit::Actor;
-
-/// The button that leads back to the overview.
-const BACK: &str = "back";
 
 const OFFERED: &[Named] = &[
     explained("passkey", "Passkeys", "They need the address of the sites, on the page Factors."),
@@ -76,21 +72,28 @@ impl ActivityHandler for RegisterMethods {
     }
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        let texts = context.texts();
-        let mut page = match page(context).await? {
-            Page::Overview(ways) => {
-                let overview = Overview::read(context, self).await?;
-                return Ok(StepView::Drawn(overview.form(&ways, &context.config().general.factors, &texts)));
+        let (texts, factors) = (context.texts(), &context.config().general.factors);
+        let (detour, ways) = match (context.clearance().await?, registering(context)) {
+            (Clearance::Confirm(ways), _) => (confirm::factor_page(context, &ways).await?, Some(ways)),
+            (Clearance::Granted(_), None) => (None, None),
+            (Clearance::Granted(permit), Some(Registration::Credential(kind))) => {
+                let page = methods::enrolment(kind, factors, permit)?.form(&context.claim(&kind)).await?;
+                (Some(page.filled_from(form)), None)
             }
-            Page::Dialogue(dialogue, claim) => dialogue.form(&claim).await?.filled_from(form),
-            Page::Activity(activity) => super::form(handler(&activity).show(context, form).await?, &texts),
+            (Clearance::Granted(_), Some(Registration::Activity(activity))) => {
+                (Some(super::form(handler(&activity).show(context, form).await?, &texts)), None)
+            }
+        };
+        let Some(mut page) = detour else {
+            let overview = Overview::read(context, self).await?;
+            return Ok(StepView::Drawn(overview.form(ways.as_deref(), factors, &texts)));
         };
         page.buttons.push(Button::new(BACK, texts.text("methods-back")));
         Ok(StepView::Drawn(StepForm { kind: methods::REGISTRATION.to_owned(), ..page }))
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Drawn(Overview::empty(self).form(&[], sample.factors, sample.texts)))
+        Some(StepView::Drawn(Overview::empty(self).form(None, sample.factors, sample.texts)))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
@@ -99,16 +102,19 @@ impl ActivityHandler for RegisterMethods {
             // The next dialogue gets other keys and codes.
             return Ok(Verdict::ActedWithin(overview).into());
         }
-        match page(context).await? {
-            Page::Overview(ways) => press(context, self, &ways, form).await.map(Taken::from),
-            Page::Dialogue(dialogue, claim) => {
-                let turn = methods::submit(&*dialogue, &claim, form).await?;
-                if matches!(turn, Turn::Done { by_credential: false }) {
-                    return Ok(wrong(Key("methods-confirm-other")).into());
-                }
-                Ok(verdict(context, turn, Verdict::ActedWithin(overview)).into())
+        let permit = match context.clearance().await? {
+            Clearance::Granted(permit) => permit,
+            Clearance::Confirm(ways) => {
+                return unconfirmed(context, self, &ways, form).await.map(Taken::from);
             }
-            Page::Activity(activity) => {
+        };
+        match registering(context) {
+            None => press(context, self, permit, form).await.map(Taken::from),
+            Some(Registration::Credential(kind)) => {
+                let turn = enrol(context, kind, permit, form).await?;
+                Ok(verdict(context, turn, Strength::of_kind(kind), Verdict::ActedWithin(overview)).into())
+            }
+            Some(Registration::Activity(activity)) => {
                 let detour = context.progress.within.detour.clone();
                 let back = move |verdict| match verdict {
                     Verdict::Acted | Verdict::Needless => Verdict::ActedWithin(overview),
@@ -129,73 +135,84 @@ impl ActivityHandler for RegisterMethods {
     }
 }
 
-enum Page<'c> {
-    /// With the factors of which the user has to show one first, if any.
-    Overview(Vec<Factor>),
-    Dialogue(Box<dyn Dialogue + 'c>, Box<Claim<'c>>),
-    /// The page of the activity that registers a part of the profile.
+/// What the user is registering.
+enum Registration {
+    Credential(CredentialKind),
+    /// A part of the profile, by the activity for it.
     Activity(Activity),
 }
 
-/// The present page. Every request asks again whether a proof is due: the user may have registered elsewhere meanwhile.
-async fn page<'c>(context: &'c Context<'_>) -> Result<Page<'c>, Failure> {
-    let (settings, ways) = (&context.config().general.factors, ways_to_confirm(context).await?);
-    Ok(match &context.progress.within.detour {
-        Some(Detour::Confirm(factor)) => {
-            Page::Dialogue(methods::method(factor, settings)?, Box::new(context.claim(factor)))
+fn registering(context: &Context<'_>) -> Option<Registration> {
+    let Some(Detour::Register(what)) = context.progress.within.detour else { return None };
+    Some(match what.credential() {
+        Some(kind) => Registration::Credential(kind),
+        None if what == Registrable::Questions => {
+            Registration::Activity(Activity::EditProfile(EditProfile::default()))
         }
-        Some(Detour::Register(what)) if ways.is_empty() => match what.credential() {
-            Some(kind) => Page::Dialogue(methods::enrolment(kind, settings)?, Box::new(context.claim(&kind))),
-            None if *what == Registrable::Questions => {
-                Page::Activity(Activity::EditProfile(EditProfile::default()))
-            }
-            None => Page::Activity(Activity::RegisterPrivateAddress(RegisterPrivateAddress::default())),
-        },
-        _ => Page::Overview(ways),
+        None => Registration::Activity(Activity::RegisterPrivateAddress(RegisterPrivateAddress::default())),
     })
 }
 
-/// The factors of which the user has to show one before any change. Empty if they need not.
-async fn ways_to_confirm(context: &Context<'_>) -> Result<Vec<Factor>, Failure> {
-    if context.progress.by_credential || context.came_with_passcode() {
-        return Ok(Vec::new());
+async fn enrol(
+    context: &Context<'_>,
+    kind: CredentialKind,
+    permit: ChangePermit,
+    form: &Form,
+) -> Result<Turn, Failure> {
+    let dialogue = methods::enrolment(kind, &context.config().general.factors, permit)?;
+    methods::submit(&*dialogue, &context.claim(&kind), form).await
+}
+
+/// Handles a form of a user who has not confirmed. They may still finish, since that changes nothing.
+async fn unconfirmed(
+    context: &Context<'_>,
+    settings: &RegisterMethods,
+    ways: &[Factor],
+    form: &Form,
+) -> Result<Verdict, Failure> {
+    if context.progress.within.detour.is_some() || overview::has_button(form) {
+        return confirm::submit(context, ways, form).await;
     }
-    let (state, settings) = (context.app.ports.current().await?, &context.config().general.factors);
-    // A repeated form finds the credential that it has added.
-    let new = context.claim(&"").new_credential()?;
-    let present = || state.credentials(context.subject()).filter(|one| one.is_usable() && one.id != new);
-    let has = |factor: &Factor| present().any(|one| Some(one.kind) == credential_of(factor, settings));
-    Ok(settings.available().into_iter().filter(has).collect())
+    Ok(finish(&Overview::read(context, settings).await?, settings))
 }
 
 /// Handles a button of the overview.
 async fn press(
     context: &Context<'_>,
     settings: &RegisterMethods,
-    ways: &[Factor],
+    permit: ChangePermit,
     form: &Form,
 ) -> Result<Verdict, Failure> {
     let overview = Overview::read(context, settings).await?;
     let go = |detour| Verdict::Stays(Within { detour, ..context.progress.within.afresh() });
-    Ok(match overview.pressed(ways, form) {
-        Pressed::Go(detour) => go(Some(detour)),
+    Ok(match overview.pressed(form) {
+        // The codes count before they are shown: a user may print them and leave the page in any way.
+        Pressed::Add(what @ Registrable::RecoveryCodes) => {
+            let turn = enrol(context, CredentialKind::RecoveryCodes, permit, &Form::default()).await?;
+            verdict(context, turn, Strength::Strong, go(Some(Detour::Register(what))))
+        }
+        Pressed::Add(what) => go(Some(Detour::Register(what))),
         Pressed::Remove(listed) => {
-            remove(context, listed).await?;
+            remove(context, &permit, listed).await?;
             go(None)
         }
         Pressed::Gone => go(None),
-        Pressed::Continue if overview.is_enough() => Verdict::Acted,
-        Pressed::Continue => wrong(Key("methods-least").with("count", settings.least)),
+        Pressed::Continue => finish(&overview, settings),
     })
 }
 
-async fn remove(context: &Context<'_>, listed: &Listed) -> Result<(), Failure> {
-    let (ports, subject) = (&context.app.ports, context.subject());
+fn finish(overview: &Overview<'_>, settings: &RegisterMethods) -> Verdict {
+    if overview.is_enough() {
+        Verdict::Acted
+    } else {
+        wrong(Key("methods-least").with("count", settings.least))
+    }
+}
+
+async fn remove(context: &Context<'_>, permit: &ChangePermit, listed: &Listed) -> Result<(), Failure> {
     let (policy, language) = (context.policy().ok(), context.progress.language.as_ref());
-    let owner = Owner { user: context.known_user()?, subject, policy, language };
-    method_mails::remove_and_tell(ports, Actor::User(subject), &owner, listed, &context.note())
-        .await
-        .map(drop)
+    let owner = Owner { user: context.known_user()?, subject: context.subject(), policy, language };
+    method_mails::remove_and_tell(&context.app.ports, permit, &owner, listed, &context.note()).await.map(drop)
 }
 
 fn wrong(message: impl Into<crate::locale::Message>) -> Verdict {

@@ -11,7 +11,6 @@ use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
-use crate::people;
 use crate::people::offline::{self, Asked, Asker, CHALLENGE, COMPUTER, Prepared};
 use crate::people::sign_in;
 use crate::run::{Context, StepView, Verdict, under_ticket};
@@ -119,6 +118,7 @@ impl ActivityHandler for ResetPassword {
             return Ok(Taken::Wrong(problems));
         };
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
+        let reuse = accepted.reuse();
         let work = async move {
             accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
             Ok(offline::commit(pending, &ports).await)
@@ -127,7 +127,7 @@ impl ActivityHandler for ResetPassword {
         Ok(Taken::Right(Box::pin(async move {
             Ok(match ticketed.await?.apart() {
                 (_, Some(Err(failure))) => Verdict::Failed(failure),
-                (end, _) => new_password::verdict(end),
+                (end, _) => new_password::verdict(end, reuse),
             })
         })))
     }
@@ -192,13 +192,10 @@ fn for_computer(settings: &ResetPassword, context: &Context<'_>, page: StepView,
 
 async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     let config = context.config();
-    if !config.is_delegated(context.policy()?.id) {
-        return Ok(());
+    if config.is_delegated(context.policy()?.id)
+        && sign_in::has_role(&context.app.ports, config, user).await?
+    {
+        return Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF));
     }
-    match people::matches_of(&context.app.ports, config, user).await? {
-        Some(ways) if sign_in::is_staff(config, &ways).await? => {
-            Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF))
-        }
-        _ => Ok(()),
-    }
+    new_password::may_choose(context, user).await
 }

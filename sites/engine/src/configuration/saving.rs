@@ -1,14 +1,16 @@
 //! Warnings that do not prevent saving a configuration: groups and OUs that do not exist in the directory, a profile
-//! attribute that is too small, policies that serve no user, passkeys that stop working, and parts that were already
-//! unusable.
+//! attribute that is too small, policies that serve no user, passkeys that stop working, issuers that may take only
+//! the domain password, and parts that were already unusable.
 
 use crate::ports::Ports;
 use futures::future::join_all;
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::config::factors::Issuer;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::projections;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -31,6 +33,9 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
         ))
     }));
     told.extend(useless_passkeys(ports, present, next).await);
+    let is_new = |issuer: &&Issuer| present.unassured_issuers().all(|known| known != *issuer);
+    let unassured = next.unassured_issuers().filter(is_new).map(projections::factors::unassured);
+    told.extend(unassured.map(|finding| format!("{} {}", finding.what, finding.remedy)));
     let known: BTreeSet<_> = present.named_objects().iter().map(identity).collect();
     let objects = next.named_objects();
     let added: Vec<_> = objects.iter().filter(|object| !known.contains(&identity(object))).collect();

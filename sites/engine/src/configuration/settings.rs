@@ -323,7 +323,7 @@ pub const ALL: &[Described] = &[
         "Issuer",
         "Identity providers",
         "factors.toml, [[issuers]]",
-        &[factors::ISSUER, &[factors::GROUPS_CLAIM, factors::CLAIMED_GROUPS]],
+        &[factors::ISSUER, factors::ASSURANCE, &[factors::GROUPS_CLAIM, factors::CLAIMED_GROUPS]],
     ),
     described(
         "StaffSignIn",

@@ -1,7 +1,8 @@
 //! Who may set a realm up in the browser, before it has administrators.
 //!
-//! Invariants: a link is valid only at the revision of the configuration for which it was made, and its use makes the next revision. So
-//! it lets one browser in, once, over all nodes. That browser may change the configuration only until a newer link is made or a group has
+//! Invariants: a link is valid only at the revision of the configuration for which it was made, until a newer link is made. Its use
+//! makes the next revision, so it lets one browser in, once, over all nodes.
+//! That browser may change the configuration only until a newer link is made or a group has
 //! a role on the Admin site. The address of a visitor counts for nothing: behind a load balancer anyone may seem to come from the node's own host.
 
 use crate::failure::Failure;
@@ -29,19 +30,37 @@ pub fn is_open(config: &RealmConfig) -> bool {
     config.administrators.is_empty()
 }
 
-fn proof(vault: &dyn Vault, revision: Revision, until: Timestamp) -> Result<KeyedHash, VaultError> {
-    vault.keyed_hash(Purpose::Session, format!("set-up link at {revision} until {}", until.0).as_bytes())
+/// `made` is the number of the audit record about the link. The link of `init` has none.
+fn proof(
+    vault: &dyn Vault,
+    revision: Revision,
+    made: Option<u64>,
+    until: Timestamp,
+) -> Result<KeyedHash, VaultError> {
+    let made = made.map(|seq| format!(" of record {seq}")).unwrap_or_default();
+    vault
+        .keyed_hash(Purpose::Session, format!("set-up link at {revision} until {}{made}", until.0).as_bytes())
 }
 
-/// A link for the present revision of the configuration.
-pub fn link(
+/// The audit record about the newest link.
+fn last_made(state: &State) -> Option<u64> {
+    state.audit().rev().find(|record| record.event == AuditEvent::SetupLinkMade).map(|record| record.seq)
+}
+
+/// The link of a new realm.
+pub fn first_link(vault: &dyn Vault, site_url: &str, now: Timestamp) -> Result<String, VaultError> {
+    link(vault, site_url, RealmConfig::empty().revision, None, now)
+}
+
+fn link(
     vault: &dyn Vault,
     site_url: &str,
     revision: Revision,
+    made: Option<u64>,
     now: Timestamp,
 ) -> Result<String, VaultError> {
     let until = now.plus(LINK_LIFE);
-    let key = [until.0.to_be_bytes().as_slice(), &proof(vault, revision, until)?.0].concat();
+    let key = [until.0.to_be_bytes().as_slice(), &proof(vault, revision, made, until)?.0].concat();
     Ok(format!("{}{PATH}?key={}", site_url.trim_end_matches('/'), URL_SAFE_NO_PAD.encode(key)))
 }
 
@@ -54,20 +73,23 @@ pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, Failure
         return Err(Failure::new(ErrorCode::NotFound).because(why));
     }
     ports.commit(actor, Action::Record { event: AuditEvent::SetupLinkMade, subject: None }).await?;
-    let state = ports.consensus.local();
+    let state = ports.current().await?;
     let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
-    Ok(link(&*ports.vault, site, config.revision, ports.now())?)
+    Ok(link(&*ports.vault, site, config.revision, last_made(&state), ports.now())?)
 }
 
-/// Whether the key of a link is valid for this configuration.
-pub fn admits(ports: &Ports, config: &RealmConfig, key: &str) -> bool {
+/// Whether the key of a link is valid in this state.
+pub fn admits(ports: &Ports, state: &State, key: &str) -> bool {
+    let (Some(config), made) = (state.config(), last_made(state)) else { return false };
+    // The record about a newer link may have left the audit window.
+    let is_known = made.is_some() || state.audit().next().is_none_or(|oldest| oldest.seq == 1);
     let is_proved = || {
         let key = URL_SAFE_NO_PAD.decode(key).ok()?;
         let (until, given) = key.split_first_chunk()?;
         let (until, given) = (Timestamp(u64::from_be_bytes(*until)), KeyedHash(given.try_into().ok()?));
-        Some(ports.now() < until && proof(&*ports.vault, config.revision, until).ok()?.matches(&given))
+        Some(ports.now() < until && proof(&*ports.vault, config.revision, made, until).ok()?.matches(&given))
     };
-    is_open(config) && is_proved() == Some(true)
+    is_open(config) && is_known && is_proved() == Some(true)
 }
 
 /// The value of the cookie for the browser that has used a link. `state` is the one that admitted it.

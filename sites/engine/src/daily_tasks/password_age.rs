@@ -1,10 +1,11 @@
 //! Makes users change passwords that are older than their password policy allows. The domain then demands a new one at
-//! the next logon, wherever that is. Accounts whose password never expires, and the realm's access accounts, are left alone.
+//! the next logon, wherever that is. Accounts whose password never expires, those that may not change it, and the
+//! realm's access accounts, are left alone.
 
 use crate::failure::Failure;
 use crate::people::{self, passwords::age};
 use crate::ports::Ports;
-use crate::run::{TicketEnd, TicketedChange, carry_out};
+use crate::run::{TicketedChange, carry_out};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ListedUser, UserRef};
 use passquorum_domain::ports::{Listing, fresh_uuid};
@@ -35,7 +36,7 @@ pub(super) async fn expire(
     while let Some(page) = pages.next().await? {
         candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
     }
-    let (mut counted, mut in_shadow) = (TaskCount::default(), 0_u64);
+    let (mut counted, mut in_shadow, mut left_out) = (TaskCount::default(), 0_u64, 0_u64);
     for user in candidates {
         if !leads() || ports.local_config().is_none_or(|now| now.revision != config.revision) {
             return Err(Failure::new(ErrorCode::ConditionFailed));
@@ -43,6 +44,7 @@ pub(super) async fn expire(
         match expire_one(ports, &config, &user).await {
             Ok(Age::Allowed) => {}
             Ok(Age::TooOldInShadow) => in_shadow += 1,
+            Ok(Age::CannotChange) => left_out += 1,
             Ok(Age::Expired) => counted.people += 1,
             Err(failure) if failure.code == ErrorCode::DirectoryUnreachable => return Err(failure),
             Err(failure) => {
@@ -57,12 +59,19 @@ pub(super) async fn expire(
             "password policies in shadow mode would make users change their passwords"
         );
     }
+    if left_out > 0 {
+        tracing::warn!(
+            users = left_out,
+            "left out accounts whose password is too old, since they have User cannot change password"
+        );
+    }
     Ok(counted)
 }
 
 enum Age {
     Allowed,
     TooOldInShadow,
+    CannotChange,
     Expired,
 }
 
@@ -77,6 +86,9 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
     if !ends.enforced.is_some_and(is_over) {
         return Ok(if ends.shadow.is_some_and(is_over) { Age::TooOldInShadow } else { Age::Allowed });
     }
+    if !matched.directory.may_change_password(&matched.record.user).await? {
+        return Ok(Age::CannotChange);
+    }
     let change = TicketedChange {
         actor: Actor::Realm,
         subject: people::subject(ports, user.guid)?,
@@ -84,12 +96,9 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
         kind: TicketKind::MustChange,
         note: format!("{}: the password is older than its password policy allows", matched.record.account),
         notice: None,
+        run: None,
     };
     let (directory, user) = (Arc::clone(&matched.directory), matched.record.user.clone());
-    match carry_out(ports, change, async move { directory.set_must_change(&user).await }).await? {
-        TicketEnd::Done(()) => Ok(Age::Expired),
-        TicketEnd::Refused(error) => Err(error.into()),
-        TicketEnd::NotOpened(failure) => Err(failure),
-        TicketEnd::Unknown => Err(Failure::new(ErrorCode::UnknownOutcome)),
-    }
+    carry_out(ports, change, async move { directory.set_must_change(&user).await }).await?.done()?;
+    Ok(Age::Expired)
 }

@@ -172,6 +172,10 @@ async fn judged(
         return Ok(Seen::Nothing);
     }
     let by_policy = if person.can_age { age::ends(ports, &config, matched).await?.enforced } else { None };
+    let by_policy = match by_policy {
+        Some(_) if !matched.directory.may_change_password(&matched.record.user).await? => None,
+        end => end,
+    };
     let ends = person.at.min(by_policy.unwrap_or(NEVER));
     let template = match task {
         DailyTask::PasswordExpiry(_) if ends > ports.now() && plan.reminds_of(rule, ends) => {

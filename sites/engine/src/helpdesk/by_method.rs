@@ -127,7 +127,7 @@ pub(super) async fn step(desk: &Desk, form: &Form, user: PersonStatus, sealed: &
     };
     let next = CallerRun { position: dialogue.position.after(&turn), ..dialogue };
     let problems = match turn {
-        Turn::Done { .. } => {
+        Turn::Done => {
             let how = factor.to_string();
             return verified(desk, form, user, Way::Method(factor), Some(&how)).await;
         }

@@ -8,6 +8,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
+use crate::people::guard::ChangePermit;
 use crate::people::offline::spelling::Spelled;
 use crate::ports::app::App;
 use crate::visitor::Form;
@@ -119,6 +120,10 @@ impl Desk {
         let user = self.seen(form).await?;
         user.may(task, within)?;
         Ok(user)
+    }
+
+    pub(super) fn permit(&self) -> Result<ChangePermit, Failure> {
+        ChangePermit::of_staff(&self.staff.actor())
     }
 
     /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.

@@ -9,7 +9,7 @@ use super::reset::{self, NewPassword};
 use super::tasks::{self, Help};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::Message;
+use crate::locale::{Key, Message};
 use crate::visitor::Form;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -20,7 +20,7 @@ pub enum Errand {
     LiftLock,
     AssignPasscode(Wanted),
     EnforceUpdate,
-    ResetPassword(NewPassword),
+    ResetPassword(Box<NewPassword>),
     ForceChange,
     UnlockAccount,
     EnableAccount,
@@ -40,7 +40,7 @@ impl Errand {
             HelpdeskTask::EnforceUpdate => Self::EnforceUpdate,
             HelpdeskTask::ResetPassword => {
                 let new = NewPassword::read(desk, form, user, problems).await?;
-                return Ok(new.map(Self::ResetPassword));
+                return Ok(new.map(Box::new).map(Self::ResetPassword));
             }
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
@@ -55,7 +55,7 @@ impl Errand {
             Self::LiftLock => tasks::lift_lock(help).await,
             Self::AssignPasscode(wanted) => passcode::assign(help, wanted, shown).await,
             Self::EnforceUpdate => tasks::enforce_update(help).await,
-            Self::ResetPassword(new) => reset::reset(help, new, shown).await,
+            Self::ResetPassword(new) => reset::reset(help, *new, shown).await,
             Self::ForceChange => tasks::force_change(help).await,
             Self::UnlockAccount => tasks::unlock_account(help).await,
             Self::EnableAccount => tasks::enable_account(help).await,
@@ -84,6 +84,12 @@ pub async fn act(desk: &Desk, form: &Form, task: HelpdeskTask) -> Outcome {
         }
         Err(failure) => return Err(failure),
     };
-    let said = Said { notice: Some(notice), shown, code, ..Said::default() };
-    Ok((desk.seen_again(form, user).await, said))
+    let had_passcode = user.passcode.is_some();
+    let user = desk.seen_again(form, user).await;
+    let notice = if had_passcode && user.passcode.is_none() {
+        Key("passcode-ended-too").with("done", notice)
+    } else {
+        notice
+    };
+    Ok((user, Said { notice: Some(notice), shown, code, ..Said::default() }))
 }

@@ -25,6 +25,6 @@ pub(super) async fn remove(help: &Help<'_>, id: Option<CredentialId>) -> Result<
     let owner =
         Owner { user: &user.record.user, subject: user.subject, policy: Some(&user.policy), language: None };
     let (ports, note) = (&desk.app.ports, desk.note(user));
-    let is_removed = method_mails::remove_and_tell(ports, desk.staff.actor(), &owner, listed, &note).await?;
+    let is_removed = method_mails::remove_and_tell(ports, &desk.permit()?, &owner, listed, &note).await?;
     Ok(if is_removed { Key("lost-method-removed") } else { gone }.into())
 }

@@ -1,18 +1,17 @@
 //! Assigns a passcode to a user. The operator sees it once, and it is stored nowhere in clear. A new passcode replaces the one before. A
-//! repeated form creates none.
+//! repeated form creates none. An operator can withdraw one that went to the wrong caller.
 
-use super::desk::Shown;
+use super::desk::{Desk, Outcome, Said, Shown};
 use super::person_status::PersonStatus;
 use super::tasks::Help;
 use crate::failure::Failure;
 use crate::locale::text;
 use crate::locale::{Key, Message};
 use crate::people::notify;
-use crate::people::passcodes;
+use crate::people::passcodes::{self, NewPasscode, PasscodeSource};
 use crate::visitor::Form;
 use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
 use passquorum_domain::mail::MailTemplate;
-use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use zeroize::Zeroizing;
@@ -66,18 +65,28 @@ pub(crate) async fn assign(
 ) -> Result<Message, Failure> {
     let Help { desk, user, .. } = help;
     let (ports, actor, subject) = (&desk.app.ports, desk.staff.actor(), user.subject);
-    let (passcode, secret) = passcodes::fresh(ports, subject, length)?;
+    let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
     let until = ports.now().plus(life);
-    help.commit_once(Action::AssignPasscode { subject, secret, life }).await?;
+    help.commit_once(passcode.assignment(ports, &user.record, life)).await?;
     let unsure = |failure| Failure::new(ErrorCode::UnknownOutcome).because(failure);
     let (state, now) = (ports.current().await.map_err(unsure)?, ports.now());
-    let holds = state.passcode(subject, now).is_some_and(|held| held.is(&secret, now));
+    let holds = state.passcode(subject, now).is_some_and(|held| held.is(&passcode.secret, now));
     // A repeated form has changed nothing, and the passcode of the first one is no longer known.
     if !holds {
         return Err(Failure::new(ErrorCode::TicketUsed));
     }
     let what = ("Helpdesk: assign passcode", MailTemplate::PasscodeAssigned);
     notify::helped(ports, actor, &user.policy, (&user.record, subject), what).await;
-    shown.passcode = Some(Given { text: passcode.grouped(), until });
+    shown.passcode = Some(Given { text: passcode.text.grouped(), until });
     Ok(Key("passcode-assigned").with("until", text::utc(until)))
+}
+
+/// Needs no verified caller: the operator may have just found out that the caller was not the user.
+pub async fn withdraw(desk: &Desk, form: &Form) -> Outcome {
+    let user = desk.seen(form).await?;
+    user.refuse_own_account()?;
+    let had_one =
+        passcodes::withdraw(&desk.app.ports, &desk.staff.actor(), user.subject, &desk.note(&user)).await?;
+    let notice = if had_one { Key("passcode-withdrawn") } else { Key("passcode-none") };
+    Ok((desk.seen_again(form, user).await, Said::good(notice)))
 }

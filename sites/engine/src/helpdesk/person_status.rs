@@ -9,6 +9,7 @@ use crate::locale::audit_text;
 use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
 use crate::people::methods::credentials::{self, Listed};
+use crate::people::passcodes;
 use crate::people::passwords::UserRules;
 use crate::people::passwords::wording::Reader;
 use crate::people::sign_in::{self, Member};
@@ -17,6 +18,7 @@ use crate::profiles::profile_store::{self, Stored};
 use crate::profiles::user_methods;
 use crate::visitor::step_form::RuleText;
 use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
@@ -67,6 +69,8 @@ pub struct PersonStatus {
     /// Whether the user may use the Admin or the Helpdesk site. Operators cannot reset the passwords of staff, so that none can act as
     /// another.
     pub is_staff: bool,
+    /// Whether it is the operator's own account. A thief of their password must not help themselves.
+    pub is_own: bool,
     /// The logon name of the operator, in the form of `name`.
     pub operator: String,
     /// Whether the operator may help the users of all policies.
@@ -194,7 +198,9 @@ async fn status_of(
     let guid = record.user.guid;
     let held = directory.read_profile(&record.user).await?;
     let stored = profile_store::open(ports, guid, &held);
-    let is_staff = sign_in::is_staff(config, matches).await?;
+    // An issuer's claim may make an operator of a user whom the directory does not show as staff.
+    let is_own = subject == desk.staff.subject;
+    let is_staff = is_own || sign_in::is_staff(config, matches).await?;
     let target = AttemptTarget::User(subject);
     let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
     let history = state
@@ -218,8 +224,10 @@ async fn status_of(
         locked,
         is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
         failures: state.counter(target).map_or(0, |counter| counter.failures),
-        passcode: state.passcode(subject, now).map(|passcode| passcode.until),
+        passcode: passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now)
+            .map(|passcode| passcode.until),
         is_staff,
+        is_own,
         operator: logon_name(config, &operator.first.record),
         helps_all,
         caller: caller::caller(desk, policy, subject, is_staff, asked(stored))?,
@@ -272,10 +280,15 @@ impl PersonStatus {
         if !self.policy.helpdesk.permits(task, within) {
             return forbidden(Key("policy-forbids"));
         }
+        self.refuse_own_account()?;
         if self.is_staff && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
             return forbidden(Key("staff-not-helped"));
         }
         Ok(())
+    }
+
+    pub(super) fn refuse_own_account(&self) -> Result<(), Failure> {
+        if self.is_own { forbidden(Key("own-account")) } else { Ok(()) }
     }
 
     /// Whether the page offers the task: it is allowed and would change something.

@@ -18,7 +18,7 @@ use crate::ports::app::App;
 use crate::self_service::refusal::Refusal;
 use crate::visitor::Form;
 use crate::visitor::Visitor;
-use crate::visitor::session::{KeptRun, STAFF_SESSION, SealedCookie, Staff, has_ended};
+use crate::visitor::session::{KeptRun, STAFF_SESSION, SealedCookie, Staff};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::audit::Site;
@@ -82,10 +82,10 @@ struct Seen {
     proof: Option<String>,
 }
 
-/// A request to show the answers that a caller should know.
+/// A request about a user that needs no further input.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct AnswersAsked {
+pub struct PersonRequest {
     session: String,
     person: Seen,
 }
@@ -229,10 +229,23 @@ pub async fn find(app: &App, visitor: &Visitor, asked: Search) -> Result<Person,
 }
 
 /// Returns the answers that a caller should know.
-pub async fn show_answers(app: &App, visitor: &Visitor, asked: AnswersAsked) -> Result<OutcomeJson, Refusal> {
-    let AnswersAsked { session, person } = asked;
+pub async fn show_answers(
+    app: &App,
+    visitor: &Visitor,
+    asked: PersonRequest,
+) -> Result<OutcomeJson, Refusal> {
+    let PersonRequest { session, person } = asked;
     let (desk, form) = about(app, visitor, &session, person, Form::default())?;
     tell(&desk, verify::show_answers(&desk, &form).await)
+}
+
+pub async fn withdraw_passcode(
+    app: &App,
+    visitor: &Visitor,
+    asked: PersonRequest,
+) -> Result<OutcomeJson, Refusal> {
+    let (desk, form) = about(app, visitor, &asked.session, asked.person, Form::default())?;
+    tell(&desk, passcode::withdraw(&desk, &form).await)
 }
 
 /// Checks what a caller said.
@@ -272,8 +285,10 @@ pub async fn run(
 
 /// Opens the session of an operator.
 fn desk(app: &App, visitor: &Visitor, session: &str, proof: Option<String>) -> Result<Desk, Refusal> {
-    let opened = SealedCookie::Operator.open(&app.ports, visitor.browser(), session);
-    let Some(Session { staff, language }) = opened.filter(|_| !has_ended(&app.ports, session)) else {
+    let opened: Option<Session> = SealedCookie::Operator.open(&app.ports, visitor.browser(), session);
+    let Some(Session { staff, language }) =
+        opened.filter(|opened| !opened.staff.has_ended(&app.ports, session))
+    else {
         let over = "The session has ended or belongs to another token. Sign in again.";
         let failure = Failure::new(ErrorCode::SessionExpired).saying(over);
         return Err(Refusal::of(&failure, visitor.request(), &Texts::english(), app.ports.now()));

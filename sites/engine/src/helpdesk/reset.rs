@@ -1,9 +1,11 @@
 //! *Reset password*: the operator types a new password, or one is generated and shown once. The policy's rules and the domain's history
 //! apply as they do for the user. Passwords of staff cannot be reset here.
+//!
+//! A refusal for the history tells an operator that they have guessed a password of the user. So it is audited, and limited.
 
 use super::desk::{Desk, Shown};
 use super::person_status::PersonStatus;
-use super::tasks::{Help, Known, done};
+use super::tasks::{Help, Known};
 use crate::activity::new_password;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -18,10 +20,17 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::helpdesk::MustChange;
 use passquorum_domain::ports::{DirectoryReason, ResetOptions};
-use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
+use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Span;
 use zeroize::Zeroizing;
+
+/// How many typed passwords for one user the history or the domain may refuse within [`GUESS_WINDOW`], over all operators.
+const MAX_GUESSES: usize = 3;
+const GUESS_WINDOW: Span = Span::hours(1);
 
 /// A password that meets the rules.
 pub struct NewPassword {
@@ -102,7 +111,14 @@ pub(crate) async fn reset(
     NewPassword { new, accepted, is_made, must_change, offline }: NewPassword,
     shown: &mut Shown,
 ) -> Result<Message, Failure> {
-    let notice = if must_change { Key("reset-done-must-change") } else { Key("reset-done") }.into();
+    let (directory, who) = help.directory().await?;
+    let (must_change, notice) = match must_change {
+        false => (false, Key("reset-done")),
+        true if directory.may_change_password(&who).await? => (true, Key("reset-done-must-change")),
+        // The user could not log on any more.
+        true => (false, Key("reset-done-cannot-change")),
+    };
+    let notice = notice.into();
     let spelled = |response| Spelled::of(response, &help.desk.texts);
     let pending = match offline {
         Some(Prepared::Repeated(response)) => {
@@ -114,7 +130,10 @@ pub(crate) async fn reset(
     };
     // Unlocking the account is a task of its own.
     let options = ResetOptions { unlock: false, must_change };
-    let (directory, who) = help.directory().await?;
+    if !is_made {
+        limit_guesses(help).await?;
+    }
+    let reuse = accepted.reuse();
     let made = is_made.then(|| Zeroizing::new(new.expose().to_owned()));
     let known = Known {
         kind: TicketKind::Reset,
@@ -129,15 +148,46 @@ pub(crate) async fn reset(
     let (end, response) = help.under_ticket(known, work).await?.apart();
     match &end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::PasswordPolicy => {
-            return Err(Failure::new(ErrorCode::PasswordPolicy).saying(text::DOMAIN_REFUSES_PASSWORD));
+            if reuse.is_some() {
+                record_reuse(help).await?;
+            }
+            let why = reuse.unwrap_or_else(|| text::DOMAIN_REFUSES_PASSWORD.into());
+            return Err(Failure::new(ErrorCode::PasswordPolicy).saying(why));
         }
         TicketEnd::Unknown if is_made => {
             shown.password = made;
             return Err(Failure::new(ErrorCode::UnknownOutcome).saying(Key("reset-unknown")));
         }
-        _ => done(end)?,
+        _ => end.done()?,
     }
     shown.password = made;
     shown.response = response.transpose()?.flatten().map(spelled);
     Ok(notice)
+}
+
+/// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
+async fn limit_guesses(Help { desk, user, .. }: &Help<'_>) -> Result<(), Failure> {
+    let (state, now) = (desk.app.ports.current().await?, desk.app.ports.now());
+    let is_refused = |record: &&AuditRecord| {
+        let AuditEvent::TicketClosed(id, TicketResult::Failed { code }) = &record.event else { return false };
+        matches!(record.actor, Actor::Helpdesk(_))
+            && code == ErrorCode::PasswordPolicy.as_str()
+            && state.ticket(*id).is_some_and(|ticket| ticket.kind == TicketKind::Reset)
+    };
+    let recent = state.audit_of(user.subject).filter(|record| now.since(record.at) < GUESS_WINDOW);
+    if recent.filter(is_refused).count() < MAX_GUESSES {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::PasswordPolicy).saying(Key("reset-too-many-guesses")))
+}
+
+/// Below feature level 8 the audit has only the failed reset.
+async fn record_reuse(Help { desk, user, .. }: &Help<'_>) -> Result<(), Failure> {
+    let ports = &desk.app.ports;
+    if !ports.is_at(FeatureLevel::EIGHTH) {
+        return Ok(());
+    }
+    ports
+        .record(desk.staff.actor(), AuditEvent::EarlierPasswordTyped, Some(user.subject), &desk.note(user))
+        .await
 }

@@ -66,7 +66,7 @@ pub(crate) async fn unlock_account(help: &Help<'_>) -> Result<Message, Failure> 
         mail: MailTemplate::HelpdeskUnlocked,
     };
     let (directory, who) = help.directory().await?;
-    done(help.under_ticket(known, async move { directory.unlock(&who).await }).await?)?;
+    help.under_ticket(known, async move { directory.unlock(&who).await }).await?.done()?;
     let was_locked = help.user.record.status.locked;
     Ok(if was_locked { Key("account-unlocked") } else { Key("account-was-not-locked") }.into())
 }
@@ -78,7 +78,7 @@ pub(crate) async fn enable_account(help: &Help<'_>) -> Result<Message, Failure> 
         mail: MailTemplate::HelpdeskEnabled,
     };
     let (directory, who) = help.directory().await?;
-    done(help.under_ticket(known, async move { directory.enable(&who).await }).await?)?;
+    help.under_ticket(known, async move { directory.enable(&who).await }).await?.done()?;
     Ok(Key("account-enabled").into())
 }
 
@@ -94,7 +94,10 @@ pub(crate) async fn force_change(help: &Help<'_>) -> Result<Message, Failure> {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::NeverDemanded => {
             Err(Failure::from(error).saying(Key("change-never-demanded")))
         }
-        end => done(end).map(|()| Key("change-forced").into()),
+        TicketEnd::Refused(error) if error.reason == DirectoryReason::CannotChange => {
+            Err(Failure::from(error).saying(Key("change-not-possible")))
+        }
+        end => end.done().map(|()| Key("change-forced").into()),
     }
 }
 
@@ -114,8 +117,9 @@ pub(crate) async fn enforce_update(help: &Help<'_>) -> Result<Message, Failure> 
     };
     let registered = Registered { profile, made_under: RequirementsDigest::OUTDATED };
     let sealed = profile_store::seal(&*ports.vault, who.guid, registered, &held)?;
-    let work = async move { directory.write_profile(&who, &held, Some(&sealed)).await };
-    done(help.under_ticket(known, work).await?)?;
+    let permit = help.desk.permit()?;
+    let work = async move { profile_store::write(&permit, &*directory, &who, &held, Some(&sealed)).await };
+    help.under_ticket(known, work).await?.done()?;
     Ok(Key("update-enforced").into())
 }
 
@@ -159,7 +163,7 @@ impl Help<'_> {
     /// A change under the ticket of the form that sends no mail.
     pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, Failure> {
         let (actor, subject) = (self.desk.staff.actor(), self.user.subject);
-        Ok(TicketedChange { actor, subject, ticket: self.ticket()?, kind, note, notice: None })
+        Ok(TicketedChange { actor, subject, ticket: self.ticket()?, kind, note, notice: None, run: None })
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed
@@ -194,14 +198,4 @@ fn came_to_nothing(ticket: &Ticket) -> bool {
         return false;
     };
     ticket.kind != TicketKind::HelpdeskWorkflow || first::did_nothing(code)
-}
-
-/// Turns the end of a ticket into the failure that the operator sees.
-pub(crate) fn done(end: TicketEnd) -> Result<(), Failure> {
-    match end {
-        TicketEnd::Done(()) => Ok(()),
-        TicketEnd::Refused(error) => Err(error.into()),
-        TicketEnd::Unknown => Err(Failure::new(ErrorCode::UnknownOutcome)),
-        TicketEnd::NotOpened(failure) => Err(failure),
-    }
 }

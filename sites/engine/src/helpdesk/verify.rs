@@ -36,6 +36,7 @@ const COMPARING: Span = Span::minutes(10);
 /// Takes a form that verifies a caller, in the way that its fields show.
 pub async fn verify(desk: &Desk, form: &Form) -> Outcome {
     let user = desk.seen(form).await?;
+    user.refuse_own_account()?;
     if let Some(sealed) = form.text(by_method::RUN) {
         by_method::step(desk, form, user, sealed).await
     } else if let Some(method) = form.text(by_method::METHOD) {

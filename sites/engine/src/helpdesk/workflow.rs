@@ -112,7 +112,7 @@ pub async fn run(desk: &Desk, form: &Arc<Form>) -> Outcome {
     let entered = first::entered(desk, &workflow, form, &mut problems);
     let code = if problems.is_empty() { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
     let mut errands = Vec::new();
-    for task in workflow.tasks.iter() {
+    for task in order_of(&workflow) {
         let errand = Errand::read(task, (desk, form, &user), &mut problems).await?;
         errands.extend(errand.map(|errand| (task, errand)));
     }
@@ -155,6 +155,22 @@ pub async fn run(desk: &Desk, form: &Arc<Form>) -> Outcome {
     let code = run.stopped.as_ref().map(|failure| failure.code);
     let said = Said { run: Some(run), shown, code, ..Said::default() };
     Ok((desk.seen_again(form, user).await, said))
+}
+
+/// The tasks in their order, except that a passcode is assigned after those that would end it.
+fn order_of(workflow: &HelpdeskWorkflow) -> Vec<HelpdeskTask> {
+    use HelpdeskTask::{AssignPasscode, ForceChange, RemoveMethod, ResetPassword};
+    let mut tasks: Vec<_> = workflow.tasks.iter().collect();
+    let passcode = tasks.iter().position(|task| *task == AssignPasscode);
+    let last = tasks.iter().rposition(|task| matches!(task, ResetPassword | ForceChange | RemoveMethod));
+    if let Some(between) = passcode
+        .zip(last)
+        .and_then(|(passcode, last)| tasks.get_mut(passcode..=last))
+        .filter(|between| !between.is_empty())
+    {
+        between.rotate_left(1);
+    }
+    tasks
 }
 
 /// If the first form's script or command refuses, the operator stays at the form and reads the reason.

@@ -118,6 +118,16 @@ pub fn event(event: &AuditEvent) -> String {
             format!("Passcode assigned, valid until {}", crate::locale::text::utc(*until))
         }
         AuditEvent::PasscodeSpent => "Passcode used".to_owned(),
+        AuditEvent::PasscodeWithdrawn => "Passcode withdrawn".to_owned(),
+        AuditEvent::EarlierPasswordTyped => {
+            "Operator typed a present or earlier password of the user".to_owned()
+        }
+        AuditEvent::RadiusServerChanged { address, fails_open: true } => {
+            format!("RADIUS server {address} accepted a user who does not exist")
+        }
+        AuditEvent::RadiusServerChanged { address, fails_open: false } => {
+            format!("RADIUS server {address} rejects unknown users again")
+        }
         AuditEvent::MailQueued(_) => "Mail queued".to_owned(),
         AuditEvent::MailClosed(_, MailResult::Sent) => "Mail sent".to_owned(),
         AuditEvent::MailClosed(_, MailResult::Refused { code }) => {

@@ -25,6 +25,7 @@ pub use claim::{Claim, Position};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts};
+use crate::people::guard::ChangePermit;
 use crate::people::openid::At;
 use crate::visitor::Form;
 use crate::visitor::step_form::StepForm;
@@ -36,7 +37,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 
 /// The `kind` of the forms of all methods.
-const KIND: &str = "AuthenticateWithFactor";
+pub(crate) const KIND: &str = "AuthenticateWithFactor";
 /// The `kind` of the forms that register a credential.
 pub(crate) const REGISTRATION: &str = "RegisterMethods";
 
@@ -65,10 +66,7 @@ pub trait Method: Dialogue {
 /// The result of a form. After any result but `Done` the caller moves the claim on with [`Position::after`].
 pub enum Turn {
     /// The claim is proved, or the credential is registered.
-    Done {
-        /// Whether the user has shown a credential that they registered. Only such a proof allows them to change others.
-        by_credential: bool,
-    },
+    Done,
     /// The same page is shown again.
     Wrong(Problems),
     /// Another page follows, about this exchange. `None` leads back to the first page.
@@ -104,14 +102,14 @@ pub fn method<'s>(factor: &Factor, settings: &'s FactorSettings) -> Result<Box<d
 pub(crate) fn enrolment(
     kind: CredentialKind,
     settings: &FactorSettings,
+    permit: ChangePermit,
 ) -> Result<Box<dyn Dialogue + '_>, Failure> {
     let enrolment: Option<Box<dyn Dialogue>> = match kind {
-        CredentialKind::App => Some(Box::new(app::NewApp)),
-        CredentialKind::Passkey => {
-            passkey::Passkeys::of(settings).map(|passkeys| Box::new(passkey::NewPasskey(passkeys)) as _)
-        }
-        CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::NewCodes)),
-        CredentialKind::Phone => phone::NewPhone::of(settings).map(|phone| Box::new(phone) as _),
+        CredentialKind::App => Some(Box::new(app::NewApp(permit))),
+        CredentialKind::Passkey => passkey::Passkeys::of(settings)
+            .map(|passkeys| Box::new(passkey::NewPasskey(passkeys, permit)) as _),
+        CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::NewCodes(permit))),
+        CredentialKind::Phone => phone::NewPhone::of(settings, permit).map(|phone| Box::new(phone) as _),
     };
     enrolment.ok_or_else(gone)
 }

@@ -54,6 +54,8 @@ pub(super) enum Refused {
     NotFresh,
     /// The issuer's answer fails a check, or the issuer refuses this realm.
     Unusable,
+    /// The sign-in was weaker than the settings require. Known from feature level 8 on.
+    Weak,
 }
 
 impl Refused {
@@ -64,6 +66,7 @@ impl Refused {
             OpenIdError::Away(..) | OpenIdError::Status(..) => Self::Away,
             OpenIdError::Clocks(_) | OpenIdError::Expired(_) => Self::Clocks,
             OpenIdError::NotFresh(_) => Self::NotFresh,
+            OpenIdError::NotAssured(..) => Self::Weak,
             _ => Self::Unusable,
         }
     }
@@ -76,6 +79,7 @@ impl Refused {
             Self::Clocks => Key("identity-clocks"),
             Self::NotFresh => Key("identity-not-fresh"),
             Self::Unusable => Key("identity-unusable"),
+            Self::Weak => Key("identity-weak"),
         }
     }
 }

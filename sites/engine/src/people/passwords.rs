@@ -23,6 +23,7 @@ use passquorum_domain::policy::password_policy::{InForce, PasswordPolicy};
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::types::language::Language;
 use passquorum_rules::facts::{Attribute, Facts, Owner};
+use passquorum_rules::requirement::Requirement;
 use passquorum_rules::rule::{self, Rule};
 use passquorum_rules::scope::Choice;
 use passquorum_rules::words::WordLists;
@@ -145,7 +146,8 @@ impl UserRules {
     }
 
     /// Adds a problem for each rule that the password breaks. Returns nothing unless the whole form is free of
-    /// problems. `present` is the password that the user has proved to know.
+    /// problems. `present` is the password that the user has proved to know. The rule on history is left to
+    /// [`Accepted::set_by`].
     pub async fn judge(
         &self,
         app: &App,
@@ -165,9 +167,12 @@ impl UserRules {
             ..Facts::of(&self.owner, &self.lists)
         };
         let broken = self.deciding().filter(|one| !one.requirement.is_met(new.expose(), &facts));
-        for message in wording::refusals(&self.enforced, broken, language) {
+        let (history, others): (Vec<_>, Vec<_>) =
+            broken.partition(|one| matches!(one.requirement, Requirement::NotUsedBefore(_)));
+        for message in wording::refusals(&self.enforced, others.into_iter(), language) {
             problems.add("new", message);
         }
+        accepted.reuse = wording::refusals(&self.enforced, history.into_iter(), language).into_iter().next();
         if let Some(shadow) = &self.shadow {
             let broken = shadow.bare_rules().filter(|rule| !rule.accepts(new.expose(), &facts));
             accepted.would_break(shadow, &broken.map(Rule::name).collect::<Vec<_>>());

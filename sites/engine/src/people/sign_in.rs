@@ -12,7 +12,8 @@ mod running;
 
 pub use password::{credentials, sign_in, sign_in_from};
 pub use pending::{Answer, FactorPage, Pending, SigningIn};
-pub use roles::{Member, is_kept_out, is_staff};
+pub(crate) use roles::second_factors;
+pub use roles::{Member, has_role, is_staff, requirement};
 pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
 
 use crate::failure::Failure;
@@ -103,7 +104,9 @@ async fn session_of(
         (None, roles::operators_need_factor(config))
     };
     let (subject, password_set) = (people::subject(ports, matches.guid())?, password_set(matches));
-    let staff = Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof) };
+    let revocation = ports.consensus.local().revocation(subject).mark;
+    let staff =
+        Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof), revocation };
     let lacks_factor = needs_factor && !staff.has_second_factor();
     Ok((staff, lacks_factor))
 }

@@ -5,12 +5,13 @@
 //! someone writes back is recognised as [`Stored::Rewritten`] and not used. A directory that reports no versions cannot show this.
 
 use crate::failure::Failure;
+use crate::people::guard::ChangePermit;
 use crate::ports::Ports;
-use passquorum_domain::directory::ObjectGuid;
+use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest, Stamp};
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::ports::Vault;
+use passquorum_domain::ports::{Directory, DirectoryError, Vault};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use serde::{Deserialize, Serialize};
@@ -93,6 +94,17 @@ pub fn seal(
     let clear = Zeroizing::new(serde_json::to_vec(&inside).map_err(Failure::internal)?);
     let Sealed(sealed) = vault.seal(Purpose::Profile, &context(guid), &clear)?;
     Ok(ProfileValue { sealed: Blob::from([&[FORMAT], sealed.as_bytes()].concat()), digest: Some(digest) })
+}
+
+/// Replaces or clears the value in `held`, unless it has changed since it was read.
+pub(crate) async fn write(
+    _: &ChangePermit,
+    directory: &dyn Directory,
+    user: &UserRef,
+    held: &HeldProfile,
+    new: Option<&ProfileValue>,
+) -> Result<(), DirectoryError> {
+    directory.write_profile(user, held, new).await
 }
 
 /// Whether a value is sealed under another generation of the realm's data key.

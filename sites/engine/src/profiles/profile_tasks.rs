@@ -16,6 +16,7 @@ pub use unregister::{Selection, unregister};
 
 use crate::failure::Failure;
 use crate::people;
+use crate::people::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Registered};
 use futures::{StreamExt as _, stream};
@@ -110,8 +111,9 @@ struct Write {
 }
 
 impl Write {
-    async fn carry_out(self) -> Result<Outcome, Stopped> {
-        match self.directory.write_profile(&self.user, &self.held, self.next.as_ref()).await {
+    async fn carry_out(self, permit: &ChangePermit) -> Result<Outcome, Stopped> {
+        match profile_store::write(permit, &*self.directory, &self.user, &self.held, self.next.as_ref()).await
+        {
             Ok(()) => Ok(Outcome::Changed),
             Err(error) => about(&self.name, error),
         }
@@ -172,6 +174,10 @@ impl Listener {
 }
 
 impl Desk {
+    fn permit(&self) -> Result<ChangePermit, Failure> {
+        ChangePermit::of_staff(&self.actor)
+    }
+
     async fn begin(&self, task: ProfileTask, note: &str) -> Result<(), Stopped> {
         if !self.dry_run {
             self.ports.record(self.actor.clone(), AuditEvent::ProfilesBegun(task), None, note).await?;
@@ -225,7 +231,9 @@ impl Desk {
             let people: Vec<ObjectGuid> = writes.iter().map(|write| write.user.guid).collect();
             self.note(task, &people).await?;
         }
-        let mut outcomes = stream::iter(writes).map(Write::carry_out).buffered(CONCURRENT_USERS);
+        let permit = self.permit()?;
+        let mut outcomes =
+            stream::iter(writes).map(|write| write.carry_out(&permit)).buffered(CONCURRENT_USERS);
         while let Some(outcome) = outcomes.next().await {
             listener.count(outcome?);
         }

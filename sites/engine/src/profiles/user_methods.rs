@@ -1,22 +1,28 @@
-//! A user's credentials beside their profile: whether they make the user registered, and how administrators list and remove them.
+//! A user's credentials beside their profile: whether they make the user registered, and how administrators list and remove them, or
+//! assign a passcode.
 //!
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
 use crate::failure::Failure;
+use crate::people::guard::ChangePermit;
 use crate::people::methods::credentials::{self, Listed};
+use crate::people::notify;
 use crate::people::notify::method_mails::{self, Owner};
+use crate::people::passcodes::{self, NewPasscode, PasscodeSource};
 use crate::people::{self, DirectoryMatches, Person};
 use crate::ports::Ports;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
+use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
+use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Registrable, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
 
 /// Whether a user has a credential that can still prove who they are.
@@ -133,7 +139,62 @@ pub async fn remove(
     let policy = people::likely(&config, &matches).await?;
     let owner = Owner { user: &matches.first.record.user, subject, policy, language: None };
     for listed in &credentials {
-        method_mails::remove_and_tell(ports, actor.clone(), &owner, listed, &name).await?;
+        method_mails::remove_and_tell(ports, &ChangePermit::of_staff(actor)?, &owner, listed, &name).await?;
+    }
+    Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
+}
+
+/// A passcode that was just assigned.
+#[derive(Serialize)]
+pub struct UserPasscode {
+    user: String,
+    passcode: String,
+    until: Timestamp,
+}
+
+/// Assigns a passcode that works for staff too. Fails if the user could use it nowhere.
+pub async fn assign_passcode(
+    ports: &Ports,
+    actor: &Actor,
+    name: &LoginName,
+    life: Span,
+) -> Result<UserPasscode, Failure> {
+    let config = ports.current_config().await?;
+    let UserCredentials { matches, name, subject, .. } = find(ports, &config, name).await?;
+    let unusable = |why: &'static str| Err(Failure::bad_input(why));
+    let Some((policy, matched)) = people::serving(&config, &matches).await? else {
+        return unusable(
+            "No policy serves this user. Add them to one that has the workflow I Have a Passcode.",
+        );
+    };
+    if !policy.takes_passcodes() {
+        return unusable(
+            "No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.",
+        );
+    }
+    if config.is_delegated(policy.id) && people::sign_in::is_staff(&config, &matches).await? {
+        return unusable(
+            "Staff cannot register in a policy that has administrators of its own. Let another policy serve this user.",
+        );
+    }
+    let passcode = NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::USUAL)?;
+    let (until, action) = (ports.now().plus(life), passcode.assignment(ports, &matched.record, life));
+    ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
+    let what = ("Administrator: assign passcode", MailTemplate::PasscodeAssigned);
+    notify::helped(ports, actor.clone(), policy, (&matched.record, subject), what).await;
+    Ok(UserPasscode { user: name, passcode: passcode.text.grouped().to_string(), until })
+}
+
+/// Withdraws a passcode, and returns the credentials that the user has. Fails if they have no passcode.
+pub async fn withdraw_passcode(
+    ports: &Ports,
+    actor: &Actor,
+    name: &LoginName,
+) -> Result<UserMethods, Failure> {
+    let UserCredentials { name, subject, credentials, .. } =
+        find(ports, &*ports.current_config().await?, name).await?;
+    if !passcodes::withdraw(ports, actor, subject, &name).await? {
+        return Err(Failure::new(ErrorCode::NotFound).saying("This user has no passcode."));
     }
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }

@@ -1,16 +1,20 @@
-//! Ends a run early: its user leaves the task, or walks away from an open page.
+//! Ends a run: it has reached its last page, its user leaves the task, or they walk away from an open page.
 //!
-//! After a proof, the next person at the browser could continue the run from an open page. So when the user leaves such a run, the realm
+//! After a proof, the next person at the browser could continue the run from an open page. So when the user finishes or leaves such a run, the realm
 //! remembers that it has ended, for every copy of its cookie. Without that it expires soon after its last step.
 
-use super::{Progress, Stage};
+use super::{Ending, Progress, Stage};
 use crate::failure::Failure;
 use crate::locale::Key;
+use crate::ports::Ports;
 use crate::ports::app::App;
+use crate::visitor::Form;
 use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 /// How long a page may stay open that only needs a password or a button.
@@ -73,4 +77,46 @@ pub async fn end(app: &App, progress: &Progress) -> Result<(), Failure> {
     let (site, until) = (Site::SelfService, progress.expires.plus(CLOCK_DIFFERENCE));
     let end = Action::EndSession { session, site, subject: Some(subject), until };
     app.ports.commit(actor, end).await.map(drop)
+}
+
+/// Ends every earlier copy of a run that this form has finished. A failure is only logged, since the user's task is done.
+pub(crate) async fn finish(ports: &Ports, progress: &Progress, form: &Form, ending: Ending) {
+    let commit = async {
+        let (run, subject) = (progress.finish_id(ports)?, progress.subject.hash());
+        let until = progress.expires.plus(CLOCK_DIFFERENCE);
+        let action = if ports.is_at(FeatureLevel::EIGHTH) {
+            Action::FinishRun { run, until }
+        } else {
+            Action::EndSession { session: run, site: Site::SelfService, subject: Some(subject), until }
+        };
+        ports.commit_as(progress.finishing(ports, form, ending)?, Actor::User(subject), action, None).await
+    };
+    if ports.is_at(FeatureLevel::SEVENTH)
+        && let Err(failure) = commit.await
+    {
+        tracing::warn!(%failure, "could not end a finished task; a copy of its cookie stays valid for some minutes");
+    }
+}
+
+/// The finished run, if this very form has finished it before. Its answer may have been lost.
+pub(crate) fn finished_by(
+    app: &App,
+    state: &State,
+    progress: &Progress,
+    form: &Form,
+) -> Result<Option<Progress>, Failure> {
+    if !state.has_ended(progress.finish_id(&app.ports)?) {
+        return Ok(None);
+    }
+    for ending in [Ending::Done, Ending::Needless, Ending::Unknown] {
+        if state.answered(progress.finishing(&app.ports, form, ending)?).is_some() {
+            let mut finished = Progress { ending: Some(ending), ..progress.clone() };
+            if ending != Ending::Unknown {
+                finished.position = Stage::in_state(app, state, &finished, None)?.activities().len();
+                finished.left_out.extend(progress.position.saturating_add(1)..finished.position);
+            }
+            return Ok(Some(finished));
+        }
+    }
+    Ok(None)
 }

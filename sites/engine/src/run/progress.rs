@@ -1,5 +1,6 @@
 //! The progress of one run of a workflow. The browser carries it in a sealed cookie.
 
+use super::ProofBasis;
 use super::step::Ending;
 use super::values::Values;
 use crate::failure::Failure;
@@ -9,11 +10,12 @@ use crate::people::offline::Asked;
 use crate::ports::Ports;
 use crate::ports::attempt::AttemptNames;
 use crate::visitor::session::KeptRun;
-use crate::visitor::session::{BrowserId, PADDED, SealedCookie};
+use crate::visitor::session::{BrowserId, MAX_CLEAR, SealedCookie, length_hiding};
+use crate::visitor::{Form, csrf};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::MailAddress;
-use passquorum_domain::policy::workflow::{Factor, Registrable, WorkflowKind};
+use passquorum_domain::policy::workflow::{Factor, Registrable, Strength, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{
     ExchangeId, KeyedHash, PolicyId, RequestId, Revision, TicketId, WorkflowId,
@@ -35,6 +37,9 @@ pub enum Subject {
         user: UserRef,
         /// The key of the user's counters and tickets.
         hash: KeyedHash,
+        /// None if a node of the previous release wrote the cookie.
+        #[serde(default)]
+        basis: Option<ProofBasis>,
     },
     /// A name without a user whom a policy serves. Its run looks like any other, but never passes a proof.
     Nobody {
@@ -86,9 +91,12 @@ pub struct Progress {
     /// Whether the user must choose new security questions before any other change.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub update: bool,
-    /// Whether the user has shown a credential that they registered.
+    /// Whether the user has shown or registered a factor.
     #[serde(default, rename = "shown", skip_serializing_if = "std::ops::Not::not")]
-    pub by_credential: bool,
+    pub by_factor: bool,
+    /// Whether one of these was a passkey.
+    #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
+    pub by_passkey: bool,
     /// The place in the present activity, if that has more than one page.
     #[serde(default, skip_serializing_if = "Within::is_start")]
     pub within: Within,
@@ -181,7 +189,41 @@ impl Progress {
 
     /// Seals the progress for this browser. `until` is the latest time for the next step.
     pub fn keep(&self, ports: &Ports, browser: BrowserId, until: Timestamp) -> Result<KeptRun, Failure> {
-        SealedCookie::Progress.seal(ports, browser, until, self).map(KeptRun)
+        SealedCookie::Progress.seal_hiding(ports, browser, until, self, &self.subject).map(KeptRun)
+    }
+
+    /// The strength of the best method that the user has shown.
+    pub(crate) fn strength(&self) -> Strength {
+        match (self.by_passkey, self.by_factor) {
+            (true, _) => Strength::PhishingResistant,
+            (false, true) => Strength::Strong,
+            (false, false) => Strength::Basic,
+        }
+    }
+
+    /// The progress after the user has shown a method of this strength.
+    pub(crate) fn having_shown(&self, strength: Strength) -> Self {
+        let best = self.strength().max(strength);
+        Self {
+            by_factor: best >= Strength::Strong,
+            by_passkey: best == Strength::PhishingResistant,
+            ..self.clone()
+        }
+    }
+
+    /// The id under which the realm remembers that the run is finished. Under [`Self::session`], nodes of the previous release would
+    /// refuse its last page too.
+    pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, Failure> {
+        Ok(SessionId(KeyedHash(self.draw(ports, "finish", 0)?)))
+    }
+
+    /// The id of the request by which this form ends the run in this way. The cluster remembers it until the run expires.
+    pub(super) fn finishing(&self, ports: &Ports, form: &Form, ending: Ending) -> Result<RequestId, Failure> {
+        let fields: Vec<_> = form.iter().filter(|(name, _)| *name != csrf::FIELD).collect();
+        let named = ("passquorum run finishes", self.run, self.tickets, ending, fields);
+        let data = Zeroizing::new(serde_json::to_vec(&named).map_err(Failure::internal)?);
+        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
+        Ok(RequestId::internal(self.expires, as_uuid(hash)?))
     }
 
     /// The id under which the realm remembers that the run has ended.
@@ -225,12 +267,12 @@ impl Progress {
         self
     }
 
-    /// Adds the errors of the last form. Returns none if the cookie has no room for them.
-    pub fn with_wrong(&self, wrong: Wrong) -> Option<Self> {
+    /// Adds the errors of the last form. Returns none if the cookie has no room for them. One that `may_grow` has more.
+    pub fn with_wrong(&self, wrong: Wrong, may_grow: bool) -> Option<Self> {
         let mut told = self.clone();
         told.within.wrong = Some(wrong);
-        let json = serde_json::to_vec(&(told.expires, &told)).ok()?;
-        (json.len() <= PADDED).then_some(told)
+        let room = if may_grow { MAX_CLEAR } else { SealedCookie::Progress.padded() };
+        (length_hiding(&(told.expires, &told), &told.subject).ok()? <= room).then_some(told)
     }
 
     /// The progress after a ticket was used. The next try gets another one.
@@ -282,6 +324,8 @@ fn as_uuid(hash: [u8; 32]) -> Result<Uuid, Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::visitor::session::MAX_HIDDEN;
+    use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
     use passquorum_domain::directory::{ComputerName, ObjectGuid};
     use passquorum_domain::types::ids::ConnectionId;
 
@@ -291,19 +335,23 @@ mod tests {
         let values = Values::default().with([("a".parse().unwrap(), value)].into()).unwrap();
         let progress = Progress { values, ..longest() };
         let json = serde_json::to_vec(&(progress.expires, &progress)).unwrap();
-        assert!(json.len() <= PADDED, "{} bytes", json.len());
+        let subject = serde_json::to_vec(&progress.subject).unwrap().len();
+        assert!(subject <= MAX_HIDDEN, "{subject} bytes");
+        assert!(json.len() - subject + MAX_HIDDEN <= MAX_CLEAR, "{} bytes", json.len());
         let (_, read): (Timestamp, Progress) = serde_json::from_slice(&json).unwrap();
         assert_eq!(read, progress);
     }
 
     #[test]
     fn what_was_wrong_is_carried_where_there_is_room_and_each_form_has_a_name_of_its_own() {
-        let progress = Progress { within: Within::default(), ..longest() };
-        let wrong = |length| {
+        let (name, typed) = ("Forgot My Password".to_owned(), "alice".to_owned());
+        let progress = Progress { within: Within::default(), name, typed, offline: None, ..longest() };
+        let wrong = |length, may_grow| {
             let entered = vec![("question-0".to_owned(), "x".repeat(length))];
-            progress.with_wrong(Wrong { entered, ..Wrong::default() })
+            progress.with_wrong(Wrong { entered, ..Wrong::default() }, may_grow)
         };
-        assert!(wrong(300).is_some() && wrong(PADDED).is_none());
+        assert!(wrong(50, false).is_some() && wrong(1_000, false).is_none());
+        assert!(wrong(1_000, true).is_some() && wrong(3_000, true).is_none());
         let next = progress.clone().tried();
         assert_ne!(next.marker(), progress.marker());
         assert!(!next.is_not_in(&progress.marker()) && !next.is_not_in(""));
@@ -332,6 +380,11 @@ mod tests {
                     dc: "x".repeat(253),
                 },
                 hash: KeyedHash([255; 32]),
+                basis: Some(ProofBasis {
+                    revocation: RevocationMark(u64::MAX),
+                    password: PasswordDate { set: Some(Timestamp(u64::MAX)) },
+                    is_disabled: false,
+                }),
             },
             typed: "\u{1f511}".repeat(64),
             position: 12,
@@ -339,7 +392,8 @@ mod tests {
             ending: None,
             language: Some("zho-12345678-1234567".parse().unwrap()),
             update: true,
-            by_credential: true,
+            by_factor: true,
+            by_passkey: true,
             // No activity has more at a time.
             within: Within {
                 method: None,

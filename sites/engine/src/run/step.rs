@@ -7,7 +7,7 @@ use crate::locale::Message;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_domain::policy::qa::Question;
-use passquorum_domain::policy::workflow::{AuthenticationMethod, FormControl, NotificationEvent};
+use passquorum_domain::policy::workflow::{AuthenticationMethod, FormControl, NotificationEvent, Strength};
 use serde::{Deserialize, Serialize};
 
 /// The content of a step's page, as the activities create it. Nodes of the previous release draw their pages from it, so its
@@ -162,16 +162,16 @@ pub enum Verdict {
     Finished(Ending),
     /// A change may have been made, and the same activity continues with another page and another ticket.
     ActedWithin(Within),
-    /// The user has shown one of their credentials, and then this verdict applies.
-    ByCredential(Box<Self>),
+    /// The user has shown a method of this strength, and then this verdict applies.
+    WithFactor(Strength, Box<Self>),
 }
 
 impl Verdict {
-    /// The verdict itself, and whether the user has shown a credential.
-    pub(crate) fn without_credential(self) -> (Self, bool) {
+    /// The verdict itself, and the strength of what the user has shown.
+    pub(crate) fn without_factor(self) -> (Self, Strength) {
         match self {
-            Self::ByCredential(verdict) => (verdict.without_credential().0, true),
-            other => (other, false),
+            Self::WithFactor(strength, verdict) => (verdict.without_factor().0, strength),
+            other => (other, Strength::Basic),
         }
     }
 }

@@ -5,10 +5,12 @@ use super::{Context, Ending, Verdict};
 use crate::failure::Failure;
 use crate::locale::text;
 use crate::people::notify::Notice;
+use crate::people::revocation;
 use crate::ports::Ports;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, OptionFuture, join};
+use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::mail::MailAddress;
-use passquorum_domain::ports::{DirectoryError, ExtensionError, Retry};
+use passquorum_domain::ports::{DirectoryError, ExtensionError, Retry, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -71,6 +73,16 @@ impl<T> TicketEnd<T> {
 }
 
 impl TicketEnd {
+    /// Fails unless the work is known to be done.
+    pub fn done(self) -> Result<(), Failure> {
+        match self {
+            Self::Done(()) => Ok(()),
+            Self::Refused(error) => Err(error.into()),
+            Self::Unknown => Err(Failure::new(ErrorCode::UnknownOutcome)),
+            Self::NotOpened(failure) => Err(failure),
+        }
+    }
+
     /// The result of a step whose user cannot correct a refusal of the directory.
     pub fn verdict(self) -> Verdict {
         match self {
@@ -93,6 +105,8 @@ pub struct TicketedChange {
     pub note: String,
     /// The mails about the outcome.
     pub notice: Option<Notice>,
+    /// The user's own run, which outlives a password that it sets.
+    pub run: Option<SessionId>,
 }
 
 /// Work with its ticket. The ticket is opened when the future is first polled.
@@ -117,6 +131,19 @@ pub fn taking_away<T: Send + 'static, E: Undone>(
     let notice = context.notice(kind).map(|notice| notice.also_to(former));
     let change = TicketedChange { notice, ..ticketed_change(context, kind, Use::Change)? };
     Ok(ticketed(context, change, work))
+}
+
+/// Removes a private mail address beside a step's own work. It has a new ticket each time, so the step can be sent again after a failure.
+pub async fn aside(
+    context: &Context<'_>,
+    former: MailAddress,
+    kind: TicketKind,
+    work: impl Future<Output = Result<(), DirectoryError>> + Send + 'static,
+) -> Result<(), Failure> {
+    let ticket = TicketId(fresh_uuid(&*context.app.ports.entropy));
+    let notice = context.notice(kind).map(|notice| notice.also_to(Some(former)));
+    let change = TicketedChange { ticket, notice, ..ticketed_change(context, kind, Use::Change)? };
+    ticketed(context, change, work).await?.done()
 }
 
 /// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
@@ -146,6 +173,7 @@ fn ticketed_change(context: &Context<'_>, kind: TicketKind, for_use: Use) -> Res
         kind,
         note: context.note(),
         notice: None,
+        run: Some(context.progress.session(&context.app.ports)?),
     })
 }
 
@@ -168,7 +196,7 @@ async fn open_and_do<T, E: Undone>(
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
 ) -> Result<TicketEnd<T, E>, Failure> {
-    let TicketedChange { actor, subject, ticket, kind, note, notice } = change;
+    let TicketedChange { actor, subject, ticket, kind, note, notice, run } = change;
     let letter = match notice {
         Some(notice) => notice.look_up(&ports).await,
         None => None,
@@ -192,7 +220,10 @@ async fn open_and_do<T, E: Undone>(
         let ports = ports.clone();
         tokio::spawn(async move { letter.tell(&ports, outcome).await });
     }
-    close(&ports, actor, ticket, outcome).await;
+    let may_have_set = matches!(kind, TicketKind::Reset | TicketKind::Change)
+        && matches!(outcome, Ok(()) | Err(ErrorCode::UnknownOutcome));
+    let revoke = OptionFuture::from(may_have_set.then(|| revocation::revoke(&ports, &actor, subject, run)));
+    join(revoke, close(&ports, actor.clone(), ticket, outcome)).await;
     Ok(match result {
         Ok(answer) => TicketEnd::Done(answer),
         Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketEnd::Unknown,

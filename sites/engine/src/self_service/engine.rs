@@ -12,11 +12,11 @@ use crate::locale::text;
 use crate::people::{self, Person, offline};
 use crate::ports::app::App;
 use crate::ports::limits::{self, Origin};
-use crate::run::{self, Plan, Progress, Stage, Subject, Values, Within, plan};
+use crate::run::{self, Plan, Progress, ProofBasis, Stage, Subject, Values, Within, plan};
 use crate::visitor::Form;
 use crate::visitor::Visitor;
 use crate::visitor::csrf;
-use crate::visitor::session::KeptRun;
+use crate::visitor::session::{KeptRun, SealedCookie, stored};
 use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
@@ -90,12 +90,12 @@ impl Engine {
             }
             Ask::Former => Err(Failure::new(ErrorCode::BadInput)),
             Ask::ShowIn { language, run } => {
-                let progress = self.read(visitor, &run)?;
+                let progress = self.read(visitor, &run).await?;
                 self.show(visitor, &progress, Some(language), None).await.map(Answer::Shown)
             }
             Ask::End { run } => {
                 // A run that cannot be read has expired already.
-                if let Ok(progress) = self.read(visitor, &run) {
+                if let Ok(progress) = self.read(visitor, &run).await {
                     run::end(&self.0, &progress).await?;
                 }
                 Ok(Answer::Ended)
@@ -113,15 +113,25 @@ impl Engine {
         csrf::check(&self.0.ports, visitor.browser(), form.text(csrf::FIELD))
     }
 
-    fn read(&self, visitor: &Visitor, run: &KeptRun) -> Result<Progress, Failure> {
-        Progress::read(&self.0.ports, visitor.browser(), run)
+    async fn read(&self, visitor: &Visitor, run: &KeptRun) -> Result<Progress, Failure> {
+        let whole = stored::fetch(&self.0.ports, &run.0).await?.map(KeptRun);
+        Progress::read(&self.0.ports, visitor.browser(), whole.as_ref().unwrap_or(run))
     }
 
     /// Seals the run for the browser until the next step.
-    fn keep(&self, visitor: &Visitor, stage: &Stage, progress: &Progress) -> Result<KeptRun, Failure> {
+    async fn keep(
+        &self,
+        visitor: &Visitor,
+        stage: Option<&Stage>,
+        progress: &Progress,
+    ) -> Result<KeptRun, Failure> {
         let ports = &self.0.ports;
-        let until = if visitor.is_program() { progress.expires } else { stage.awaits(progress, ports.now()) };
-        progress.keep(ports, visitor.browser(), until)
+        if visitor.is_program() {
+            return progress.keep(ports, visitor.browser(), progress.expires);
+        }
+        let until = stage.map_or(progress.expires, |stage| stage.awaits(progress, ports.now()));
+        let KeptRun(whole) = progress.keep(ports, visitor.browser(), until)?;
+        Ok(KeptRun(stored::shorten(ports, SealedCookie::Progress, whole, progress.expires).await))
     }
 
     async fn begin(&self, visitor: &Visitor, task: Wanted, form: &Form) -> Result<Answer, Failure> {
@@ -141,7 +151,7 @@ impl Engine {
         let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
         progress.language = language_of(form, LANGUAGE);
         progress.offline = offline;
-        Ok(Answer::Begun(progress.keep(&self.0.ports, visitor.browser(), progress.expires)?))
+        Ok(Answer::Begun(self.keep(visitor, None, &progress).await?))
     }
 
     async fn show(
@@ -191,7 +201,7 @@ impl Engine {
         form: &Form,
     ) -> Result<Answer, Failure> {
         self.check(visitor, form)?;
-        let mut progress = self.read(visitor, run)?;
+        let mut progress = self.read(visitor, run).await?;
         // A mail has the language of the page that caused it.
         progress.language = language_of(form, LANGUAGE).or(progress.language);
         // These errors belong to the form before.
@@ -209,10 +219,19 @@ impl Engine {
             return Ok(Answer::Elsewhere);
         }
         let language = language_of(form, PAGE_LANGUAGE);
-        let stage = Stage::of(&self.0, progress, language.clone()).await?;
+        let state = self.0.ports.current().await?;
+        if let Some(finished) = run::finished_by(&self.0, &state, progress, form)? {
+            return Ok(Answer::Moved(self.keep(visitor, None, &finished).await?));
+        }
+        let stage = Stage::in_state(&self.0, &state, progress, language.clone())?;
         let taking = steps::submit(&self.0, &stage, progress, visitor, form);
         Ok(match self.guarded(&stage, progress, taking).await? {
-            Moved::On(next) => Answer::Moved(self.keep(visitor, &stage, &next)?),
+            Moved::On(next) => {
+                if let Some(ending) = next.ending {
+                    run::finish(&self.0.ports, progress, form, ending).await;
+                }
+                Answer::Moved(self.keep(visitor, Some(&stage), &next).await?)
+            }
             Moved::Again(next, problems) => {
                 // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
                 let is_known = self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
@@ -220,19 +239,21 @@ impl Engine {
                 let told = if is_known && !visitor.is_program() {
                     let entered = stage.present(&next).map(|activity| activity::shown_again(activity, form));
                     let problems = problems.clone().said_in(&self.texts_in(language.as_ref()));
-                    next.with_wrong(Wrong { problems, entered: entered.unwrap_or_default() })
+                    // A long cookie is stored, and a stranger must not write to the log with each form.
+                    let may_grow = stage.has_proved(&next) && self.0.ports.is_at(FeatureLevel::EIGHTH);
+                    next.with_wrong(Wrong { problems, entered: entered.unwrap_or_default() }, may_grow)
                 } else {
                     None
                 };
                 if let Some(told) = told {
-                    return Ok(Answer::Moved(self.keep(visitor, &stage, &told)?));
+                    return Ok(Answer::Moved(self.keep(visitor, Some(&stage), &told).await?));
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
-                let run = self.keep(visitor, &stage, &next)?;
+                let run = self.keep(visitor, Some(&stage), &next).await?;
                 Answer::Again { run, problems, shown: self.show(visitor, &next, language, Some(form)).await }
             }
             Moved::Failed(next, failure) => {
-                Answer::Failed { run: self.keep(visitor, &stage, &next)?, failure }
+                Answer::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
             }
         })
     }
@@ -294,7 +315,7 @@ async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Re
         &config.general.logon.name(typed, *domain).map_err(|_| Failure::bad_input(text::NAME_INVALID))?;
     let now = ports.now();
     admit(app, &state, config, origin)?;
-    let (policy, workflow, subject) = match served(app, config, task, name, asked).await? {
+    let (policy, workflow, subject) = match served(app, &state, config, task, name, asked).await? {
         Ok(served) => served,
         Err(why) => {
             not_served(app, origin, name, why).await?;
@@ -324,7 +345,8 @@ async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Re
         ending: None,
         language: None,
         update: false,
-        by_credential: false,
+        by_factor: false,
+        by_passkey: false,
         within: Within::default(),
         left_out: Vec::new(),
         values: Values::default(),
@@ -348,6 +370,8 @@ pub(super) fn admit(app: &App, state: &State, config: &RealmConfig, origin: Orig
 enum NotServed {
     NoSuchUser,
     Ambiguous,
+    /// Wrong passwords would lock it in the domain, and the realm would lose its directory.
+    AccessAccount,
     OutsideEveryScope,
     TaskNotOffered,
 }
@@ -356,6 +380,7 @@ type Served<'c> = (&'c ManagementPolicy, &'c Workflow, Subject);
 
 async fn served<'c>(
     app: &App,
+    state: &State,
     config: &'c RealmConfig,
     task: Wanted,
     name: &LoginName,
@@ -368,6 +393,9 @@ async fn served<'c>(
         None => people::find_near(&app.ports, config, name, asked.near.as_ref()).await,
     };
     let matches = match found.map_err(|error| people::cannot_ask(error, config, name))? {
+        Person::One(matches) if matches.is_access_account(config) => {
+            return Ok(Err(NotServed::AccessAccount));
+        }
         Person::One(matches) => matches,
         Person::Nobody => return Ok(Err(NotServed::NoSuchUser)),
         Person::Several => return Ok(Err(NotServed::Ambiguous)),
@@ -377,7 +405,8 @@ async fn served<'c>(
     };
     let Some(workflow) = task.of(policy) else { return Ok(Err(NotServed::TaskNotOffered)) };
     let hash = people::subject(&app.ports, matches.guid())?;
-    Ok(Ok((policy, workflow, Subject::User { user: matched.record.user.clone(), hash })))
+    let basis = Some(ProofBasis::new(state.revocation(hash).mark, &matched.record));
+    Ok(Ok((policy, workflow, Subject::User { user: matched.record.user.clone(), hash, basis })))
 }
 
 async fn not_served(app: &App, origin: Origin, name: &LoginName, why: NotServed) -> Result<(), Failure> {

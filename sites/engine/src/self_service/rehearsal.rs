@@ -5,7 +5,9 @@ use crate::activity;
 use crate::failure::Failure;
 use crate::ports::app::App;
 use crate::ports::script_runs::Run;
-use crate::run::{Context, Progress, Stage, StepView, Subject, Values, Within, onwards, plan, update};
+use crate::run::{
+    Context, Progress, Stage, StepView, Subject, UserState, Values, Within, onwards, plan, update,
+};
 use crate::visitor::Visitor;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
@@ -64,14 +66,15 @@ pub async fn rehearse(app: &App, trial: Trial<'_>) -> Result<Vec<Tried>, Failure
         kind: trial.workflow.kind,
         name: trial.workflow.name.clone(),
         plan: None,
-        subject: Subject::User { user: trial.user.clone(), hash: trial.subject },
+        subject: Subject::User { user: trial.user.clone(), hash: trial.subject, basis: None },
         typed: trial.typed,
         position: 0,
         tickets: 0,
         ending: None,
         language: None,
         update: false,
-        by_credential: false,
+        by_factor: false,
+        by_passkey: false,
         within: Within::default(),
         left_out: Vec::new(),
         values: Values::default(),
@@ -79,12 +82,13 @@ pub async fn rehearse(app: &App, trial: Trial<'_>) -> Result<Vec<Tried>, Failure
     };
     let names = trial.workflow.names.clone();
     let mut stage = Stage {
+        has_set_password: false,
         config: trial.config,
         activities,
         names,
         notices: None,
         language: trial.language,
-        locked: None,
+        user: UserState::default(),
     };
     let mut tried = Vec::new();
     let mut reached = trial.begins;

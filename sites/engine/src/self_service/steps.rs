@@ -4,7 +4,7 @@ use crate::activity;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::ports::app::App;
-use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, update};
+use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, basis, update};
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::policy::workflow::{Activity, EditProfile};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -28,6 +28,7 @@ pub(crate) async fn show(
     form: Option<&Form>,
 ) -> Result<StepView, Failure> {
     let context = Context::new(app, stage, progress, visitor);
+    basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     activity::show(&context, present(stage, progress)?, form).await
 }
 
@@ -39,6 +40,7 @@ pub(crate) async fn submit(
     form: &Form,
 ) -> Result<Moved, Failure> {
     let context = Context::new(app, stage, progress, visitor);
+    basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     let verdict = match activity::submit(&context, present(stage, progress)?, form).await {
         Ok(verdict) => verdict,
         Err(failure) => {
@@ -51,10 +53,10 @@ pub(crate) async fn submit(
             };
         }
     };
-    let (verdict, by_credential) = verdict.without_credential();
-    let mut next = Progress { by_credential: progress.by_credential || by_credential, ..progress.clone() };
-    Ok(match verdict {
-        Verdict::ByCredential(_) => return Err(Failure::internal("a verdict is still wrapped")),
+    let (verdict, strength) = verdict.without_factor();
+    let mut next = progress.having_shown(strength);
+    let mut moved = match verdict {
+        Verdict::WithFactor(..) => return Err(Failure::internal("a verdict is still wrapped")),
         Verdict::ActedWithin(within) => Moved::On(Progress { within, ..next.with_next_ticket() }),
         Verdict::Passed => {
             next.update |= update::is_due(&context).await;
@@ -84,7 +86,11 @@ pub(crate) async fn submit(
             next.ending = Some(ending);
             Moved::On(next)
         }
-    })
+    };
+    if let Moved::On(next) = &mut moved {
+        basis::follow(&context, next).await;
+    }
+    Ok(moved)
 }
 
 /// The progress after a passed step. Skips activities that this user does not need.

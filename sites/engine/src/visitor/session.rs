@@ -1,12 +1,12 @@
-//! The cookies of a browser: its random id, and sealed values that are bound to this id. The server stores no session, so any node can
-//! serve any step.
+//! The cookies of a browser: its random id, and sealed values that are bound to this id. Any node can open them, so any node can
+//! serve any step. Values that are too long for a cookie are [`stored`].
 //!
-//! Invariants: a sealed value opens only with the browser id for which it was sealed, and only before it expires; all sealed values of
-//! one kind have the same length, so that the size reveals nothing.
+//! Invariants: a sealed value opens only with the browser id for which it was sealed, and only before it expires; the size of a value
+//! that a stranger gets does not depend on the user.
 
 mod staff;
+pub mod stored;
 
-pub use staff::has_ended;
 pub use staff::{GroupMark, STAFF_SESSION, SignInProof, Staff, Way};
 
 use crate::failure::Failure;
@@ -23,8 +23,10 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-/// The length of the largest cookie before encryption. Sealed and in base64 it stays below the 4,096 bytes that browsers accept.
-pub const PADDED: usize = 2_910;
+/// The maximum length of a value before encryption. Sealed and in base64 it stays below the 4,096 bytes that browsers accept.
+pub(crate) const MAX_CLEAR: usize = 3_020;
+/// The maximum length of the part of a value that depends on the user.
+pub(crate) const MAX_HIDDEN: usize = 620;
 
 /// A browser's random id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -108,15 +110,14 @@ impl SealedCookie {
         }
     }
 
-    /// The padded length before encryption. Small values stay small, since a browser sends all cookies with each request.
-    fn padded(self) -> usize {
+    /// The minimum length before encryption. Cookies stay small, since a browser sends all of them with each request, and proxies
+    /// limit the size of headers.
+    pub(crate) fn padded(self) -> usize {
         match self {
-            Self::Progress => PADDED,
-            Self::Admin | Self::Helpdesk | Self::Typed | Self::Operator => 2_800,
-            Self::SignIn => 2_200,
-            Self::Setup => 140,
-            Self::Verified => 600,
-            Self::Shown | Self::Asking | Self::Found => 1_100,
+            Self::Progress => 1_280,
+            Self::Typed | Self::Operator => 2_800,
+            Self::Asking | Self::Found => 1_100,
+            Self::Admin | Self::Helpdesk | Self::SignIn | Self::Verified | Self::Shown | Self::Setup => 0,
         }
     }
 
@@ -132,11 +133,34 @@ impl SealedCookie {
         expires: Timestamp,
         value: &T,
     ) -> Result<String, Failure> {
-        let mut clear = serde_json::to_vec(&(expires, value)).map_err(Failure::internal)?;
-        if clear.len() > self.padded() {
+        self.seal_padded(ports, browser, &(expires, value), self.padded())
+    }
+
+    /// The same for a stranger. `hidden` is the part of the value that depends on the user: its length does not show.
+    pub(crate) fn seal_hiding(
+        self,
+        ports: &Ports,
+        browser: BrowserId,
+        expires: Timestamp,
+        value: &impl Serialize,
+        hidden: &impl Serialize,
+    ) -> Result<String, Failure> {
+        let length = length_hiding(&(expires, value), hidden)?.max(self.padded());
+        self.seal_padded(ports, browser, &(expires, value), length)
+    }
+
+    fn seal_padded(
+        self,
+        ports: &Ports,
+        browser: BrowserId,
+        value: &impl Serialize,
+        length: usize,
+    ) -> Result<String, Failure> {
+        let mut clear = serde_json::to_vec(value).map_err(Failure::internal)?;
+        clear.resize(length.max(clear.len()), b' ');
+        if clear.len() > MAX_CLEAR {
             return Err(Failure::internal("a session value is larger than a cookie can hold"));
         }
-        clear.resize(self.padded(), b' ');
         let Sealed(sealed) = ports.vault.seal(Purpose::Session, &self.context(browser), &clear)?;
         Ok(URL_SAFE_NO_PAD.encode(sealed.as_bytes()))
     }
@@ -159,6 +183,13 @@ impl SealedCookie {
     fn unseal(self, ports: &Ports, browser: BrowserId, held: &str) -> Option<Zeroizing<Vec<u8>>> {
         ports.vault.open(Purpose::Session, &self.context(browser), &sealed(held)?).ok()
     }
+}
+
+/// The length of a value in JSON, if its `hidden` part were as long as it can be.
+pub(crate) fn length_hiding(value: &impl Serialize, hidden: &impl Serialize) -> Result<usize, Failure> {
+    let whole = serde_json::to_vec(value).map_err(Failure::internal)?.len();
+    let hidden = serde_json::to_vec(hidden).map_err(Failure::internal)?.len();
+    Ok(whole.saturating_sub(hidden).saturating_add(MAX_HIDDEN))
 }
 
 /// The sealed progress of a run, which only nodes with the realm key can open.

@@ -4,7 +4,7 @@ use super::PART;
 use crate::admin::edit::Desk;
 use crate::extract::Checked;
 use crate::page_error::PageError;
-use crate::staff::not_permitted;
+use crate::staff::{fresh, not_permitted};
 use crate::view::{Page, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
@@ -129,12 +129,16 @@ pub(in crate::admin) async fn show(
     let only = if only_problems { "only=problems&" } else { "" };
     let from = |first: usize| format!("{}?{only}from={first}", address(id));
     let summary = Summary::of(ports, (id, task));
+    let may_approve = summary.status == BulkStatus::AwaitsApproval
+        && desk.rights.are_full()
+        && task.requested.by != desk.staff.actor();
+    if may_approve && let Some(sign_in) = fresh::before_form(&desk.app, &desk.visit, &desk.staff) {
+        return Ok(sign_in);
+    }
     render(&TaskPage {
         page: desk.page("Bulk task")?,
         part: PART,
-        may_approve: summary.status == BulkStatus::AwaitsApproval
-            && desk.rights.are_full()
-            && task.requested.by != desk.staff.actor(),
+        may_approve,
         may_stop: may_stop(&desk, task),
         summary,
         only_problems,

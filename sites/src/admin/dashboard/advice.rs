@@ -1,6 +1,7 @@
 //! What an administrator should do next. The cluster's own findings, such as a controller that does not enforce, stand beside it.
 
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::projections;
 use passquorum_domain::state::State;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -25,6 +26,9 @@ pub(super) fn of(
     let mut add = |what: String, remedy, link| found.push(Advice { what, remedy, link });
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
         add("A bulk task awaits approval.".to_owned(), "Look at the task", "/admin/breach");
+    }
+    for finding in projections::factors::findings(state) {
+        add(finding.what, "Look at the factors", "/admin/factors");
     }
     if let Some(trouble) =
         state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)

@@ -7,9 +7,10 @@ use crate::admin::inputs::{Input, Section};
 use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, Issuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER,
+    ASSURANCE, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER,
 };
 use passquorum_sites_engine::configuration::settings::fields_of;
 use serde_json::json;
@@ -17,6 +18,9 @@ use serde_json::json;
 const AT: &str = "issuer";
 const RETURN: &str =
     "At the provider, allow each address of the sites with /openid/return at its end as a redirect URI.";
+const STRENGTH: &str = "If the domain password alone signs a user in there, a thief of that password passes this factor too. \
+    Require a strong sign-in, or state why none is needed.";
+const UNASSURED: &str = "enter the values that show a strong sign-in, or tick one of the two boxes below";
 /// Stands between a value of the claim and its group. Both may contain `=`.
 const ARROW: &str = "->";
 
@@ -74,6 +78,7 @@ impl PartForm for IssuerForm {
         groups.extend(config.connections.iter().map(|connection| self.groups(connection)));
         let sections = vec![
             Section::new("OpenID Connect", RETURN, client),
+            Section::new("Strength of the sign-in", STRENGTH, described::inputs(AT, ASSURANCE, issuer)),
             Section::new("Roles of staff", "This applies only if staff sign in at this provider.", groups),
         ];
         if self.place.is_none() {
@@ -86,7 +91,11 @@ impl PartForm for IssuerForm {
 
     fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings) {
         let fields = &mut reading.fields;
-        let read = described::read(fields, AT, &[ISSUER, &[GROUPS_CLAIM]].concat(), &self.issuer);
+        let read = described::read(fields, AT, &[ISSUER, ASSURANCE, &[GROUPS_CLAIM]].concat(), &self.issuer);
+        // Below feature level 8 the realm cannot store any of the three.
+        if self.place.is_none() && read.lacks_assurance() && reading.level >= FeatureLevel::EIGHTH {
+            fields.refuse(&format!("{AT}.assurance_values"), UNASSURED);
+        }
         let groups = config.connections.iter().flat_map(|connection| {
             fields.read_lines(&groups_of(connection.id), |line| claimed_group(line, connection.id))
         });

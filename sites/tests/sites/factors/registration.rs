@@ -13,7 +13,7 @@ use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::totp;
-use passquorum_sites_engine::people::passcodes;
+use passquorum_sites_engine::people::passcodes::{self, PasscodeSource};
 
 const CONFIRM: &str = "Before you change anything, confirm that it is you";
 
@@ -82,8 +82,13 @@ async fn a_recovery_code_or_a_passcode_opens_the_overview_after_a_device_is_lost
     add_app(&world, &mut alice, 0).await;
     let codes = add_codes(&mut alice).await;
     let subject = world.consensus.state().all_credentials().next().unwrap().0;
-    let secret =
-        passcodes::secret(&world.ports(), subject, &PasscodeText::parse("12345678").unwrap()).unwrap();
+    let secret = passcodes::secret(
+        &world.ports(),
+        PasscodeSource::Helpdesk,
+        subject,
+        &PasscodeText::parse("12345678").unwrap(),
+    )
+    .unwrap();
     world.consensus.apply(Action::AssignPasscode { subject, secret, life: Span::hours(1) }).unwrap();
     for (proof, field) in [
         (
@@ -102,16 +107,15 @@ async fn a_recovery_code_or_a_passcode_opens_the_overview_after_a_device_is_lost
 #[tokio::test]
 async fn new_recovery_codes_replace_the_old_ones_and_a_repeated_form_revives_none() {
     let (world, mut alice) = asking(Factor::RecoveryCode).await;
+    let repeated = alice.clone();
     let page = press(&mut alice, "add-recovery-codes").await;
     let old: Vec<_> = shown(&page).lines().collect();
-    assert!(!lets_in(&world, old[0]).await, "the user has not kept them yet");
-    let repeated = alice.clone();
-    alice.post(STEP, &[]).await;
-    assert!(lets_in(&world, old[0]).await);
-    let page = repeated.clone().post(STEP, &[]).await;
+    assert!(lets_in(&world, old[0]).await, "codes that were shown count, whatever is pressed next");
+    assert_eq!(shown(&press(&mut repeated.clone(), "add-recovery-codes").await), shown(&page));
+    let page = press(&mut alice, "back").await;
     assert!(page.html.contains("Codes left: 9") && !page.html.contains(CONFIRM), "{}", page.html);
     let new = add_codes(&mut alice).await;
-    repeated.clone().post(STEP, &[]).await;
+    press(&mut repeated.clone(), "add-recovery-codes").await;
     assert_eq!(
         (credentials(&world), lets_in(&world, old[1]).await, lets_in(&world, &new[0]).await),
         (1, false, true)

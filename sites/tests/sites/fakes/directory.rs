@@ -53,6 +53,7 @@ pub(crate) struct FakeUser {
     pub(crate) employee: Option<String>,
     /// Whether the domain refuses even the right password, as it does for members of Protected Users.
     pub(crate) is_restricted: bool,
+    pub(crate) may_change_password: bool,
 }
 
 impl FakeUser {
@@ -215,6 +216,7 @@ impl Directory for FakeDirectory {
             LoginName::Value { attribute, value, .. } => match attribute.as_str() {
                 "mail" => user.record.mail.as_ref().is_some_and(|own| same(own, value)),
                 "employeeID" => user.employee.as_ref().is_some_and(|own| same(own, value)),
+                "objectSid" => *value == format!("S-1-5-21-1-2-3-{}", user.record.user.guid.0[0]),
                 _ => false,
             },
         };
@@ -407,9 +409,16 @@ impl Directory for FakeDirectory {
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
         self.change("must change", user, |user| {
+            if !user.may_change_password {
+                return Err(DirectoryReason::CannotChange);
+            }
             user.record.status.must_change_password = true;
             Ok(())
         })
+    }
+
+    async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        self.get("read rights", user).map(|user| user.may_change_password)
     }
 
     async fn password_rules(&self, _: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {

@@ -51,6 +51,7 @@ pub(super) fn user(
         password_expires: None,
         employee: None,
         is_restricted: false,
+        may_change_password: true,
     }
 }
 

@@ -14,7 +14,7 @@ use tokio::time::timeout;
 pub(super) const SECRET: &[u8] = b"shared-secret";
 
 #[derive(Default)]
-pub(super) struct Played {
+pub(crate) struct Played {
     state: Arc<Mutex<Script>>,
     arrived: Notify,
 }
@@ -23,7 +23,11 @@ pub(super) struct Played {
 pub(super) struct Script {
     /// The addresses of RADIUS servers that do not answer.
     pub(super) silent: Vec<&'static str>,
-    /// The server and the bytes of each datagram.
+    /// Whether the RADIUS servers accept everything.
+    pub(super) fails_open: bool,
+    /// The names of the decoys that followed an Accept.
+    pub(super) decoys: Vec<String>,
+    /// The server and the bytes of each other datagram.
     pub(super) datagrams: Vec<(String, Vec<u8>)>,
     /// The path and the body of each HTTP request.
     pub(super) requests: Vec<(String, Value)>,
@@ -109,11 +113,17 @@ impl Datagrams for Socket {
     /// The answer depends on the password alone, so that any name could pass.
     async fn send(&mut self, request: &[u8]) -> Result<(), ServiceError> {
         let mut script = self.state.lock().unwrap();
-        script.datagrams.push((self.server.clone(), request.to_vec()));
         let pad = Md5::digest([SECRET, &request[4..20]].concat());
         let clear = attribute(request, 2).unwrap().iter().zip(pad).map(|(hidden, pad)| hidden ^ pad);
         let password: Vec<u8> = clear.take_while(|byte| *byte != 0).collect();
-        let (code, body): (u8, &[u8]) = match (&password[..], attribute(request, 24)) {
+        let (name, state) = (String::from_utf8_lossy(attribute(request, 1).unwrap()), attribute(request, 24));
+        if name.starts_with("unknown-") && state.is_none() && password.iter().all(u8::is_ascii_digit) {
+            script.decoys.push(name.into_owned());
+        } else {
+            script.datagrams.push((self.server.clone(), request.to_vec()));
+        }
+        let (code, body): (u8, &[u8]) = match (&password[..], state) {
+            _ if script.fails_open => (2, b""),
             (b"at-once", None) | (b"424242", Some(b"S1")) => (2, b""),
             ([b'p', b'i', b'n', ..], _) => (11, b"\x12\x0a<b>Code?\x18\x04S1"),
             _ => (3, b"\x12\x0eNo such user"),

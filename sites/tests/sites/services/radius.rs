@@ -94,3 +94,21 @@ async fn unknown_names_get_the_same_pages_under_a_decoy_name_and_never_pass() {
         assert!(names.len() == 1 && names[0].starts_with(b"unknown-"), "{names:?}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_server_that_accepts_a_decoy_proves_nobody_until_it_rejects_one() {
+    let (world, played) = world("radius");
+    let findings = || passquorum_domain::projections::factors::findings(&world.consensus.state());
+    begin(&world, "alice").await.post(STEP, &WRONG).await;
+    assert_eq!(played.script().decoys, [""; 0], "only an Accept is tested");
+    played.script().fails_open = true;
+    says(&begin(&world, "alice").await.post(STEP, &WRONG).await, FAILED);
+    assert_eq!(servers(&played), [FIRST, FIRST], "the user's name goes to no second server");
+    assert!(findings()[0].what.contains(FIRST), "{:?}", findings());
+    played.script().fails_open = false;
+    let mut browser = begin(&world, "alice").await;
+    assert_eq!(browser.post(STEP, &[("passcode", "at-once")]).await.heading(), PASSED);
+    assert!(findings().is_empty());
+    let decoys = played.script().decoys.clone();
+    assert!(decoys.len() == 2 && decoys[0] != decoys[1], "{decoys:?}");
+}

@@ -18,11 +18,11 @@ use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
 
-pub(super) const FACTOR: &str = "/admin/sign-in/factor";
-pub(super) const PASSWORD: &str = "Rita-0ld-Secret";
+pub(crate) const FACTOR: &str = "/admin/sign-in/factor";
+pub(crate) const PASSWORD: &str = "Rita-0ld-Secret";
 pub(super) const SESSION: &str = "__Host-pq-admin";
 
-pub(super) fn configure(world: &World, change: impl FnOnce(&mut FactorSettings)) {
+pub(crate) fn configure(world: &World, change: impl FnOnce(&mut FactorSettings)) {
     let mut general = world.consensus.state().config().unwrap().general.clone();
     change(&mut general.factors);
     world.consensus.configure(ConfigChange::SetGeneral(general));
@@ -36,13 +36,13 @@ pub(crate) fn demand(world: &World, role: StaffRole) {
     });
 }
 
-pub(super) fn group(name: &str) -> RoleScope {
+pub(crate) fn group(name: &str) -> RoleScope {
     let group = DistinguishedName::parse(&format!("CN={name},DC=example,DC=com")).unwrap();
     RoleScope { connection: CONNECTION, group }
 }
 
 /// The notes of the audit's records of this event, in one text.
-pub(super) fn notes(world: &World, event: AuditEvent) -> String {
+pub(crate) fn notes(world: &World, event: AuditEvent) -> String {
     let state = world.consensus.state();
     let sealed =
         state.audit().filter(|record| record.event == event).filter_map(|record| record.detail.as_ref());
@@ -50,7 +50,7 @@ pub(super) fn notes(world: &World, event: AuditEvent) -> String {
     sealed.map(|sealed| String::from_utf8(open(sealed)).unwrap() + "\n").collect()
 }
 
-pub(super) async fn is_in(browser: &mut Browser) -> bool {
+pub(crate) async fn is_in(browser: &mut Browser) -> bool {
     look(browser, "/admin/").await.status == StatusCode::OK
 }
 

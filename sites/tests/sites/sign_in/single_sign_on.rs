@@ -25,6 +25,10 @@ fn federated() -> World {
         |name: &str| ClaimedGroup { value: name.into(), connection: CONNECTION, group: group(name).group };
     configure(&world, |factors| {
         factors.issuers = vec![Issuer {
+            assurance_claim: Default::default(),
+            assurance_values: Vec::new(),
+            independent: false,
+            sign_in_only: false,
             name: "corp".parse().unwrap(),
             label: "Corp <ID>".into(),
             url: "https://id.example.com".parse().unwrap(),

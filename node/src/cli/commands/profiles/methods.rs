@@ -1,7 +1,7 @@
-//! `methods`: lists and removes the credentials of a user, and prints the report of users who have only security questions.
+//! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the report of users who have only security questions.
 
 use super::progress::Lines;
-use crate::cli::args::{ListMethodsArgs, MethodsCommand, Output, RemoveMethodsArgs};
+use crate::cli::args::{ListMethodsArgs, MethodsCommand, Output, PasscodeArgs, RemoveMethodsArgs};
 use crate::cli::client::Client;
 use crate::cli::commands::{Failure, answer, data_dir, day, plain, tell};
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -18,8 +18,30 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             let body = json!({ "name": user, "id": id, "all": all });
             of_user(&output, "/api/v1/methods/remove", &body, "removed").await
         }
+        MethodsCommand::Passcode(args) => passcode(&args).await,
+        MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
+            let (body, what) = (json!({ "name": user }), "registered; the passcode is withdrawn");
+            of_user(&output, "/api/v1/methods/withdraw-passcode", &body, what).await
+        }
         MethodsCommand::Report(output) => report(&output).await,
     }
+}
+
+async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), Failure> {
+    #[derive(Deserialize)]
+    struct Assigned {
+        user: String,
+        passcode: String,
+    }
+    let body = json!({ "name": user, "hours": hours });
+    let told: Value =
+        Client::of(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
+    if output.json {
+        return answer(&told.to_string());
+    }
+    let Assigned { user, passcode } = serde_json::from_value(told)?;
+    tell(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
+    answer(&plain(&passcode))
 }
 
 #[derive(Deserialize)]

@@ -37,6 +37,10 @@ pub enum FactorFault {
     Provider(ProviderFault),
     #[error(transparent)]
     Staff(StaffFault),
+    #[error(
+        "{0} only signs staff in; to use it as a factor, require a strong sign-in there on the page Factors"
+    )]
+    SignInOnly(Factor),
 }
 
 impl FactorSettings {
@@ -53,6 +57,11 @@ impl FactorSettings {
         }
         if matches!(factor, Factor::Passkey | Factor::Identity(_)) && self.sites.is_empty() {
             return Some(FactorFault::NoSite(factor.clone()));
+        }
+        if let Factor::Identity(name) = factor
+            && self.issuer(name).is_some_and(|issuer| issuer.sign_in_only)
+        {
+            return Some(FactorFault::SignInOnly(factor.clone()));
         }
         let domain = self.relying_party().filter(|_| *factor == Factor::Passkey)?;
         let is_inside = |host: String| host == domain || host.ends_with(&format!(".{domain}"));

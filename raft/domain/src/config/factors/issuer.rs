@@ -5,6 +5,7 @@ use crate::config::Fault;
 use crate::config::checker::Checker;
 use crate::directory::DistinguishedName;
 use crate::policy::workflow::Identifier;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
 use crate::types::sealed::Sealed;
 use crate::webhook::WebhookUrl;
@@ -39,6 +40,47 @@ pub struct Issuer {
     /// The groups that the values of that claim stand for.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub groups: Vec<ClaimedGroup>,
+    /// The claim that says how the user signed in.
+    #[serde(default, skip_serializing_if = "AssuranceClaim::is_usual")]
+    pub assurance_claim: AssuranceClaim,
+    /// An ID token must have one of these values in that claim. Nothing is required without any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub assurance_values: Vec<String>,
+    /// The administrator's statement that the domain password alone signs nobody in there.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub independent: bool,
+    /// It signs staff in, and is no factor.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub sign_in_only: bool,
+}
+
+/// A claim in which an issuer says how strong a sign-in was.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AssuranceClaim {
+    /// The authentication context class (OpenID Connect Core, 2).
+    #[default]
+    Acr,
+    /// The authentication methods (RFC 8176).
+    Amr,
+    /// The authentication contexts of Entra ID.
+    Acrs,
+}
+
+impl AssuranceClaim {
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Acr => "acr",
+            Self::Amr => "amr",
+            Self::Acrs => "acrs",
+        }
+    }
+
+    #[must_use]
+    pub fn is_usual(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// A value of the groups claim, and the group whose roles it gives.
@@ -56,6 +98,20 @@ impl Issuer {
     pub fn context(&self) -> Vec<u8> {
         format!("issuer {} {}", self.url, self.client).into_bytes()
     }
+
+    /// Whether it can serve as a factor although a sign-in there may take only the domain password.
+    #[must_use]
+    pub fn lacks_assurance(&self) -> bool {
+        self.assurance_values.is_empty() && !self.independent && !self.sign_in_only
+    }
+
+    pub(in crate::config) fn needs(&self) -> FeatureLevel {
+        if self.lacks_assurance() && self.assurance_claim.is_usual() {
+            FeatureLevel::SEVENTH
+        } else {
+            FeatureLevel::EIGHTH
+        }
+    }
 }
 
 impl Checker {
@@ -71,6 +127,10 @@ impl Checker {
         self.attribute(&format!("{at}.attribute"), &issuer.attribute);
         if let Some(claim) = &issuer.groups_claim {
             self.text(&format!("{at}.groups_claim"), claim, 1..=255);
+        }
+        self.few(format!("{at}.assurance_values"), issuer.assurance_values.len(), 0);
+        for value in &issuer.assurance_values {
+            self.text(&format!("{at}.assurance_values"), value, 1..=128);
         }
         self.at_most_100(&format!("{at}.groups"), issuer.groups.len());
         for (index, group) in issuer.groups.iter().enumerate() {

@@ -93,7 +93,10 @@ impl StaffSignIn {
 impl Checker {
     pub(super) fn staff_sign_in(&mut self, at: &str, staff: &StaffSignIn) {
         for name in &staff.issuers {
-            self.factor(&format!("{at}.issuers"), &Factor::Identity(name.clone()));
+            let fault = self.factors.lacks(&Factor::Identity(name.clone()));
+            if let Some(fault) = fault.filter(|fault| !matches!(fault, FactorFault::SignInOnly(_))) {
+                self.add(format!("{at}.issuers"), Fault::Factor(fault));
+            }
         }
         self.few(format!("{at}.second_factors"), staff.second_factors.len(), 0);
         staff.second_factors.iter().for_each(|factor| self.factor(&format!("{at}.second_factors"), factor));

@@ -193,11 +193,7 @@ impl AuthenticationMethod {
 
     #[must_use]
     pub fn strength(&self) -> Strength {
-        match self.factor() {
-            None => Strength::Basic,
-            Some(Factor::Passkey) => Strength::PhishingResistant,
-            Some(_) => Strength::Strong,
-        }
+        self.factor().map_or(Strength::Basic, Strength::of)
     }
 }
 

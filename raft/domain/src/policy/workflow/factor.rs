@@ -91,6 +91,18 @@ pub enum Strength {
     PhishingResistant,
 }
 
+impl Strength {
+    #[must_use]
+    pub fn of(factor: &Factor) -> Self {
+        if *factor == Factor::Passkey { Self::PhishingResistant } else { Self::Strong }
+    }
+
+    #[must_use]
+    pub fn of_kind(kind: CredentialKind) -> Self {
+        if kind == CredentialKind::Passkey { Self::PhishingResistant } else { Self::Strong }
+    }
+}
+
 /// How many different methods a user has to pass. A passkey counts as strong too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]

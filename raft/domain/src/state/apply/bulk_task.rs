@@ -110,7 +110,11 @@ impl Change<'_> {
             }
             Some(LockChange::Unlock) | None => {}
         }
-        if measures.end_methods || measures.unregister {
+        let ends_methods = measures.end_methods || measures.unregister;
+        if ends_methods || matches!(measures.lock, Some(LockChange::Lock(_))) {
+            self.revoke_proofs(subject, None);
+        }
+        if ends_methods {
             self.end_methods(subject);
         }
     }
@@ -126,7 +130,7 @@ impl Change<'_> {
         let ids: Vec<_> = self.state.credentials(subject).map(|credential| credential.id).collect();
         for id in ids {
             // Cannot fail: the credential was just listed.
-            let _ = self.remove_credential(subject, id);
+            let _ = self.remove_credential(subject, id, None);
         }
         if self.state.passcodes.remove(&subject).is_some() {
             self.touch(CellKey::Passcode(subject));

@@ -1,8 +1,11 @@
 //! Credentials: registered, used, removed, and sealed again after a key rotation.
 
 use super::Change;
-use crate::authentication::credential::{Credential, CredentialKind, CredentialUse, ResealedCredential};
+use crate::authentication::credential::{
+    Credential, CredentialChange, CredentialKind, CredentialUse, ResealedCredential,
+};
 use crate::authentication::lockout::AttemptTarget;
+use crate::authentication::session::SessionId;
 use crate::planted::{self, Plant};
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{Effect, Outcome, Rejection};
@@ -24,17 +27,40 @@ impl State {
 }
 
 impl Change<'_> {
+    pub(super) fn change_credential(
+        &mut self,
+        subject: KeyedHash,
+        by: SessionId,
+        change: CredentialChange,
+    ) -> Outcome {
+        match change {
+            CredentialChange::Add(credential) => self.add_credential(subject, credential, Some(by)),
+            CredentialChange::Remove(id) => {
+                self.refuse_imposed_lock(subject)?;
+                self.remove_credential(subject, id, Some(by))
+            }
+        }
+    }
+
+    /// A run may have passed its proofs before an administrator locked the user.
+    fn refuse_imposed_lock(&self, subject: KeyedHash) -> Result<(), Rejection> {
+        let counter = self.state.counter(AttemptTarget::User(subject));
+        let until = counter.and_then(|counter| counter.imposed_lock(self.at));
+        until.map_or(Ok(()), |until| Err(Rejection::Locked { until }))
+    }
+
     /// Adds a credential. One that is there already stays as it is, so a repetition revives no used code.
-    pub(super) fn add_credential(&mut self, subject: KeyedHash, credential: Credential) -> Outcome {
+    pub(super) fn add_credential(
+        &mut self,
+        subject: KeyedHash,
+        credential: Credential,
+        by: Option<SessionId>,
+    ) -> Outcome {
         let Credential { id, kind, .. } = credential;
         if self.state.credentials.contains_key(&(subject, id)) {
             return Ok(Effect::Done);
         }
-        // A run may have passed its proofs before an administrator locked the user.
-        let counter = self.state.counter(AttemptTarget::User(subject));
-        if let Some(until) = counter.and_then(|counter| counter.imposed_lock(self.at)) {
-            return Err(Rejection::Locked { until });
-        }
+        self.refuse_imposed_lock(subject)?;
         let alike = self.state.credentials(subject).filter(|present| present.kind == kind);
         let alike: Vec<_> = alike.map(|present| present.id).collect();
         if credential.content.0.as_bytes().len() > Credential::LARGEST
@@ -44,17 +70,23 @@ impl Change<'_> {
             return Err(Rejection::TooLarge);
         }
         for replaced in alike.into_iter().filter(|_| kind.is_single()) {
-            self.remove_credential(subject, replaced)?;
+            self.remove_credential(subject, replaced, by)?;
         }
         self.put_credential(subject, credential);
         self.audit(AuditEvent::CredentialAdded(kind), Some(subject));
         Ok(Effect::Done)
     }
 
-    pub(super) fn remove_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Outcome {
+    pub(super) fn remove_credential(
+        &mut self,
+        subject: KeyedHash,
+        id: CredentialId,
+        by: Option<SessionId>,
+    ) -> Outcome {
         let removed = self.state.credentials.remove(&(subject, id)).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::Credential(subject, id));
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
+        self.revoke_proofs(subject, by);
         Ok(Effect::Done)
     }
 

@@ -1,7 +1,8 @@
-//! Passcodes: assigned by the helpdesk, used once.
+//! Passcodes: assigned by the helpdesk, and used once or withdrawn.
 
 use super::Change;
 use crate::authentication::passcode::Passcode;
+use crate::authentication::revocation::PasswordDate;
 use crate::planted::{self, Plant};
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{Effect, Outcome, Rejection};
@@ -19,9 +20,15 @@ impl State {
 
 impl Change<'_> {
     /// Assigns a passcode, which replaces any earlier one of the user.
-    pub(super) fn assign_passcode(&mut self, subject: KeyedHash, secret: KeyedHash, life: Span) -> Outcome {
+    pub(super) fn assign_passcode(
+        &mut self,
+        subject: KeyedHash,
+        secret: KeyedHash,
+        life: Span,
+        password: Option<PasswordDate>,
+    ) -> Outcome {
         let until = self.at.plus(life.min(Passcode::MOST_LIFE));
-        self.state.passcodes.insert(subject, Passcode { secret, until });
+        self.state.passcodes.insert(subject, Passcode { secret, until, password });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(Effect::Done)
@@ -39,6 +46,14 @@ impl Change<'_> {
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeSpent, Some(subject));
         Ok(Effect::Done)
+    }
+
+    pub(super) fn withdraw_passcode(&mut self, subject: KeyedHash) {
+        if self.state.passcode(subject, self.at).is_some() {
+            self.state.passcodes.remove(&subject);
+            self.touch(CellKey::Passcode(subject));
+            self.audit(AuditEvent::PasscodeWithdrawn, Some(subject));
+        }
     }
 
     pub(super) fn forget_passcodes(&mut self) {

@@ -1,9 +1,9 @@
-//! Sessions that end early.
+//! Sessions that have ended, and stored cookies.
 
 use super::Change;
-use crate::authentication::session::SessionId;
+use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::state::audit::{AuditEvent, Site};
-use crate::state::outcome::{Effect, Outcome};
+use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::{CellKey, State};
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
@@ -13,6 +13,11 @@ impl State {
     #[must_use]
     pub fn has_ended(&self, session: SessionId) -> bool {
         self.ended.contains_key(&session)
+    }
+
+    #[must_use]
+    pub fn stored_cookie(&self, id: CookieId) -> Option<&StoredCookie> {
+        self.cookies.get(&id)
     }
 }
 
@@ -27,10 +32,34 @@ impl Change<'_> {
         if self.state.ended.contains_key(&session) {
             return Ok(Effect::Done);
         }
-        self.state.ended.insert(session, until.min(self.at.plus(SessionId::LONGEST)));
-        self.touch(CellKey::EndedSession(session));
+        self.remember_end(session, until);
         self.audit(AuditEvent::SessionEnded(site), subject);
         Ok(Effect::Done)
+    }
+
+    pub(super) fn remember_end(&mut self, session: SessionId, until: Timestamp) {
+        self.state.ended.insert(session, until.min(self.at.plus(SessionId::LONGEST)));
+        self.touch(CellKey::EndedSession(session));
+    }
+
+    pub(super) fn store_cookie(&mut self, id: CookieId, cookie: StoredCookie) -> Outcome {
+        if cookie.content.0.as_bytes().len() > StoredCookie::MAX_SIZE
+            || self.state.cookies.len() >= StoredCookie::MAX_COUNT
+        {
+            return Err(Rejection::TooLarge);
+        }
+        let until = cookie.until.min(self.at.plus(SessionId::LONGEST));
+        self.state.cookies.insert(id, StoredCookie { until, ..cookie });
+        self.touch(CellKey::Cookie(id));
+        Ok(Effect::Done)
+    }
+
+    pub(super) fn forget_cookies(&mut self) {
+        let over = self.state.cookies.iter().filter(|(_, cookie)| self.at >= cookie.until);
+        for id in over.map(|(id, _)| *id).collect::<Vec<_>>() {
+            self.state.cookies.remove(&id);
+            self.touch(CellKey::Cookie(id));
+        }
     }
 
     /// Forgets ended sessions that would have expired by now.

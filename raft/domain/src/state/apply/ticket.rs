@@ -30,6 +30,8 @@ impl State {
             || self.mail_codes.values().any(|code| code.is_past(at))
             || self.exchanges.values().any(|exchange| at >= exchange.until)
             || self.ended.values().any(|until| at >= *until)
+            || self.cookies.values().any(|cookie| at >= cookie.until)
+            || self.revocations.values().any(|revocation| revocation.is_past(at))
             || self.offline.responses.values().any(|kept| at >= kept.until)
             || self.bulk_tasks.values().any(|task| task.is_past(at))
             || self.has_needless_passwords()
@@ -137,6 +139,8 @@ impl Change<'_> {
         self.forget_passcodes();
         self.forget_mail_codes();
         self.forget_sessions();
+        self.forget_cookies();
+        self.forget_revocations();
         self.forget_exchanges();
         self.forget_passwords();
         self.forget_responses();

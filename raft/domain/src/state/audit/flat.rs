@@ -122,6 +122,9 @@ impl AuditEvent {
             Self::NotificationsChosen => "profile.notifications",
             Self::PasscodeAssigned { .. } => "passcode.assign",
             Self::PasscodeSpent => "passcode.use",
+            Self::PasscodeWithdrawn => "passcode.withdraw",
+            Self::EarlierPasswordTyped => "password.reuse",
+            Self::RadiusServerChanged { .. } => "service.radius-decoy",
             Self::MailCodeSent { .. } => "mail-code.send",
             Self::MailCodeSpent => "mail-code.use",
             Self::CallerVerified { .. } => "caller.verify",
@@ -211,6 +214,8 @@ impl AuditEvent {
             | Self::ProfilesEnded { failed: 1.., .. }
             | Self::ExchangeFailed(_)
             | Self::PasswordWouldBeRefused(_)
+            | Self::EarlierPasswordTyped
+            | Self::RadiusServerChanged { fails_open: true, .. }
             | Self::ChallengeRefused
             | Self::ConfigRefused(..)
             | Self::DrillEnded { ok: false, .. }

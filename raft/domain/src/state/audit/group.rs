@@ -30,6 +30,8 @@ impl AuditEvent {
             | Self::Unregistered(_)
             | Self::PasscodeAssigned { .. }
             | Self::PasscodeSpent
+            | Self::PasscodeWithdrawn
+            | Self::EarlierPasswordTyped
             | Self::MailCodeSent { .. }
             | Self::MailCodeSpent
             | Self::CallerVerified { .. }
@@ -88,6 +90,7 @@ impl AuditEvent {
             | Self::OfflineKeyRetired(_)
             | Self::LevelRaised(_)
             | Self::ControllerChanged { .. }
+            | Self::RadiusServerChanged { .. }
             | Self::DrillBegun { .. }
             | Self::DrillEnded { .. } => EventGroup::Nodes,
             Self::Refused(_)

@@ -4,12 +4,10 @@
 use crate::activity::handler;
 use crate::failure::Failure;
 use crate::people::methods::{credential_of, credentials};
-use crate::people::{self, sign_in};
+use crate::people::sign_in;
 use crate::run::Context;
 use passquorum_domain::config::factors::Channel;
-use passquorum_domain::policy::workflow::{
-    AuthenticationMethod, AuthenticationMethods, Factor, Requirement, Strength,
-};
+use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor, Strength};
 
 /// A method with its place among the offered ones.
 pub(super) type Offer<'m> = (u8, &'m AuthenticationMethod);
@@ -37,7 +35,9 @@ impl<'m> Remaining<'m> {
         methods: &'m AuthenticationMethods,
         passed: u16,
     ) -> Result<Self, Failure> {
-        let needs = requirement(context, methods).await?;
+        let needs =
+            sign_in::requirement(&context.app.ports, context.config(), context.known_user()?, methods)
+                .await?;
         let mut counting = all(&methods.offered);
         if methods.questions_fade && has_factor(context, methods).await? {
             counting.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
@@ -75,20 +75,6 @@ fn strengths<'o, 'm: 'o>(
     };
     let (by_phone, others): (Vec<_>, Vec<_>) = offers.map(|(_, method)| *method).partition(is_by_phone);
     by_phone.into_iter().take(1).chain(others).map(AuthenticationMethod::strength).collect()
-}
-
-/// The stricter requirement applies unless the directory shows that the user is not privileged.
-async fn requirement(context: &Context<'_>, methods: &AuthenticationMethods) -> Result<Requirement, Failure> {
-    let Some(privileged) = &methods.privileged else { return Ok(methods.needs) };
-    let config = context.config();
-    let is_privileged = match people::matches_of(&context.app.ports, config, context.known_user()?).await? {
-        Some(matches) => {
-            sign_in::is_kept_out(&privileged.groups, &matches).await?
-                || sign_in::is_staff(config, &matches).await?
-        }
-        None => true,
-    };
-    Ok(if is_privileged { methods.needs.and(privileged.needs) } else { methods.needs })
 }
 
 /// Whether the user has registered a credential for one of the offered factors.

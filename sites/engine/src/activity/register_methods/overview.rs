@@ -1,11 +1,12 @@
 //! The first page of *Register methods*: what the user has, with a button for each thing that they can do.
 
+use crate::activity::confirm;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
+use crate::people::methods::REGISTRATION;
 use crate::people::methods::credentials::{self, Listed};
-use crate::people::methods::{self, REGISTRATION};
 use crate::profiles::profile_store;
-use crate::run::{Context, Detour};
+use crate::run::Context;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Group, Legend, Paragraph, StepForm, Takes};
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -20,7 +21,7 @@ pub(super) struct Overview<'s> {
 }
 
 pub(super) enum Pressed<'o> {
-    Go(Detour),
+    Add(Registrable),
     Remove(&'o Listed),
     /// A button that the page no longer has.
     Gone,
@@ -62,41 +63,28 @@ impl<'s> Overview<'s> {
         what.credential().is_none_or(|kind| kind.is_single() || self.of(what).count() < kind.most())
     }
 
-    /// While there are `ways` to confirm, only their buttons count.
-    pub(super) fn pressed(&self, ways: &[Factor], form: &Form) -> Pressed<'_> {
+    pub(super) fn pressed(&self, form: &Form) -> Pressed<'_> {
         let is_pressed = |name: String| form.text(&name).is_some();
-        let offered = self.settings.offered.iter().copied().filter(|_| ways.is_empty());
+        let mut offered = self.settings.offered.iter().copied();
         let mut removable = offered.clone().flat_map(|what| self.of(what));
-        let is_button =
-            |(name, _): (&str, &str)| ["add-", "remove-", "confirm-"].iter().any(|one| name.starts_with(one));
-        if let Some(factor) = ways.iter().find(|factor| is_pressed(format!("confirm-{factor}"))) {
-            Pressed::Go(Detour::Confirm(factor.clone()))
-        } else if let Some(what) = offered.clone().find(|what| is_pressed(add(*what)) && self.has_room(*what))
-        {
-            Pressed::Go(Detour::Register(what))
+        if let Some(what) = offered.find(|what| is_pressed(add(*what)) && self.has_room(*what)) {
+            Pressed::Add(what)
         } else if let Some(listed) = removable.find(|listed| is_pressed(remove(listed))) {
             Pressed::Remove(listed)
-        } else if form.iter().any(is_button) {
+        } else if has_button(form) {
             Pressed::Gone
         } else {
             Pressed::Continue
         }
     }
 
-    pub(super) fn form(&self, ways: &[Factor], factors: &FactorSettings, texts: &Texts) -> StepForm {
+    /// While the user has to confirm in one of some `ways`, the page offers those and no change.
+    pub(super) fn form(&self, ways: Option<&[Factor]>, factors: &FactorSettings, texts: &Texts) -> StepForm {
         let mut form = StepForm::new(REGISTRATION, texts.text("methods-own-title"), texts)
             .saying(Paragraph::soft([texts.text("methods-own-lead")]))
             .ending_with([Button::new("", texts.text("methods-done"))]);
-        if !ways.is_empty() {
-            let way = |factor: &Factor| {
-                let label = methods::method(factor, factors).ok()?.label(texts);
-                Some(Field::button(format!("confirm-{factor}"), label, String::new()))
-            };
-            let legend = Some(Legend::Heading(texts.text("methods-confirm")));
-            form.groups.push(Group { legend, fields: ways.iter().filter_map(way).collect() });
-        }
-        form.groups
-            .extend(self.settings.offered.iter().map(|what| self.group(*what, ways.is_empty(), texts)));
+        form.groups.extend(ways.map(|ways| confirm::choice(ways, factors, texts)));
+        form.groups.extend(self.settings.offered.iter().map(|what| self.group(*what, ways.is_none(), texts)));
         form
     }
 
@@ -125,6 +113,11 @@ impl<'s> Overview<'s> {
         }
         Group { legend: Some(Legend::Heading(texts.text(title.0))), fields }
     }
+}
+
+/// Whether a form was sent by any other button than *Done*.
+pub(super) fn has_button(form: &Form) -> bool {
+    form.iter().any(|(name, _)| ["add-", "remove-", "confirm-"].iter().any(|one| name.starts_with(one)))
 }
 
 /// The heading of a group, and its button.

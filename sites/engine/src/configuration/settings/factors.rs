@@ -212,6 +212,33 @@ pub const ISSUER: &[Setting] = &[
     AUTHORITIES,
 ];
 
+pub const ASSURANCE: &[Setting] = &[
+    setting(
+        "assurance_claim",
+        "Claim that shows a strong sign-in",
+        "",
+        Entry::Choice(&[named("acr", "acr"), named("amr", "amr"), named("acrs", "acrs (Entra ID)")]),
+    ),
+    setting(
+        "assurance_values",
+        "Required values of that claim",
+        "The ID token must have one of them, such as mfa in amr or c1 in acrs.",
+        Entry::Lines,
+    ),
+    setting(
+        "independent",
+        "This provider is independent of the domain password",
+        "That password alone signs no user in there.",
+        Entry::Check,
+    ),
+    setting(
+        "sign_in_only",
+        "Use it only for the sign-in of staff",
+        "Then it is no factor, and no second factor of staff.",
+        Entry::Check,
+    ),
+];
+
 pub const CLIENT_SECRET: Setting = setting(
     "secret",
     "Client secret",

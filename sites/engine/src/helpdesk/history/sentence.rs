@@ -99,6 +99,8 @@ fn other(entry: &Entry, event: Option<&AuditEvent>, who: &Message) -> Option<Mes
         ("attempt.unlock", _) => Key("did-lift-lock"),
         ("passcode.assign", _) => Key("did-assign-passcode"),
         ("passcode.use", _) => Key("did-use-passcode"),
+        ("passcode.withdraw", _) => Key("did-withdraw-passcode"),
+        ("password.reuse", _) => Key("did-type-earlier-password"),
         ("mail-code.send", _) => Key("did-ask-for-code"),
         ("mail-code.use", _) => Key("did-use-code"),
         ("caller.verify", _) => Key("did-verify"),

@@ -120,7 +120,7 @@ fn classify(event: &'static str) -> (Class, u32, &'static str) {
         ("method", "remove") => (AccountChange, 11, "MFA Factor Disable"),
         ("account" | "attempt", "unlock") => (AccountChange, 12, "Unlock"),
         ("account" | "password", _)
-        | ("passcode", "assign")
+        | ("passcode", "assign" | "withdraw")
         | ("profile", "write" | "outdate" | "address" | "remove") => (AccountChange, OTHER, event),
         ("session", "sign-in") | ("attempt", _) => (Authentication, 1, "Logon"),
         ("session", "end") => (Authentication, 2, "Logoff"),

@@ -4,6 +4,7 @@ use super::credentials::{self, New};
 use super::{Claim, Dialogue, KIND, Method, REGISTRATION, Turn};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
+use crate::people::guard::ChangePermit;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Takes, Typing};
 use async_trait::async_trait;
@@ -55,7 +56,7 @@ impl Dialogue for AppCode {
     }
 }
 
-pub(super) struct NewApp;
+pub(super) struct NewApp(pub(super) ChangePermit);
 
 #[async_trait]
 impl Dialogue for NewApp {
@@ -81,7 +82,7 @@ impl Dialogue for NewApp {
             return Ok(Turn::wrong(CODE, Key("new-app-wrong")));
         };
         let new = New::of(CredentialKind::App, credentials::typed_name(form), key);
-        credentials::add(claim, New { counter: step, drift, ..new }).await
+        credentials::add(claim, &self.0, New { counter: step, drift, ..new }).await
     }
 }
 

@@ -128,12 +128,12 @@ impl<'a> Claim<'a> {
     }
 
     /// Commits that an attempt was right.
-    pub async fn passed(&self, counted: &Counted, by_credential: bool) -> Turn {
+    pub async fn passed(&self, counted: &Counted) -> Turn {
         // The proof is used up, so the user could not try again. An attempt that stays counted does no harm.
         if let Err(failure) = counted.decide(&self.app.ports, true).await {
             tracing::warn!(%failure, "could not take back an attempt that was right");
         }
-        Turn::Done { by_credential }
+        Turn::Done
     }
 
     /// Commits that an attempt was wrong, and says so at a field. Fails if it was the last one before the lock.
@@ -158,7 +158,7 @@ impl<'a> Claim<'a> {
         // One state for both questions: a repetition at another node may use the credential up at any time.
         let state = ports.current().await?;
         if matches!(state.answered(request), Some(Ok(_))) {
-            return Ok(Turn::Done { by_credential: true });
+            return Ok(Turn::Done);
         }
         let counted = self.count(&[typed, moment]).await?;
         let Some((id, used)) = find(&state).filter(|_| self.user.is_some()) else {
@@ -166,7 +166,7 @@ impl<'a> Claim<'a> {
         };
         let action = Action::UseCredential { subject: self.subject, id, used };
         match ports.commit_as(request, self.actor(), action, Some(ports.seal_detail(&self.note)?)).await {
-            Ok(_) => Ok(self.passed(&counted, true).await),
+            Ok(_) => Ok(self.passed(&counted).await),
             Err(failure) if failure.code == ErrorCode::TokenInvalid => {
                 self.failed(&counted, field, wrong).await
             }

@@ -3,15 +3,17 @@
 use super::{Claim, Turn};
 use crate::failure::Failure;
 use crate::locale::{Key, Message, Texts, text};
+use crate::people::guard::ChangePermit;
 use crate::people::notify::method_mails;
+use crate::people::passcodes;
 use crate::ports::Ports;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Typing};
-use passquorum_domain::authentication::credential::{Credential, CredentialKind};
+use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
 use passquorum_domain::state::State;
-use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
@@ -106,18 +108,23 @@ pub fn list(ports: &Ports, state: &State, subject: KeyedHash) -> Vec<Listed> {
 }
 
 /// Registers a credential for the claim's user. A repeated form changes nothing.
-pub(super) async fn add<T: Serialize>(claim: &Claim<'_>, new: New<T>) -> Result<Turn, Failure> {
+pub(super) async fn add<T: Serialize>(
+    claim: &Claim<'_>,
+    permit: &ChangePermit,
+    new: New<T>,
+) -> Result<Turn, Failure> {
     let New { kind, name, secret, counter, drift, codes } = new;
     let (ports, subject, id) = (&claim.app.ports, claim.subject, claim.new_credential()?);
     let clear = Zeroizing::new(serde_json::to_vec(&Content { name, secret }).map_err(Failure::internal)?);
     let content = ports.vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
-    let (action, detail) = (Action::AddCredential { subject, credential }, ports.seal_detail(&claim.note)?);
-    match ports.commit_as(claim.command("add", &[])?, claim.actor(), action, Some(detail)).await {
+    let action = action(ports, permit, subject, CredentialChange::Add(credential));
+    let detail = Some(ports.seal_detail(&claim.note)?);
+    match ports.commit_as(claim.command("add", &[])?, permit.actor().clone(), action, detail).await {
         Ok(_) => {
             method_mails::added(claim, id, kind).await;
-            Ok(Turn::Done { by_credential: true })
+            Ok(Turn::Done)
         }
         Err(failure) if failure.code == ErrorCode::TooLarge => Ok(Turn::wrong("", Key("credentials-full"))),
         Err(failure) => Err(failure),
@@ -127,17 +134,26 @@ pub(super) async fn add<T: Serialize>(claim: &Claim<'_>, new: New<T>) -> Result<
 /// Removes a credential. Returns false if it is gone already.
 pub async fn remove(
     ports: &Ports,
-    actor: Actor,
+    permit: &ChangePermit,
     (subject, id): (KeyedHash, CredentialId),
     note: &str,
 ) -> Result<bool, Failure> {
-    match ports
-        .commit_with(actor, Action::RemoveCredential { subject, id }, Some(ports.seal_detail(note)?))
-        .await
-    {
-        Ok(_) => Ok(true),
+    let action = action(ports, permit, subject, CredentialChange::Remove(id));
+    match ports.commit_with(permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await {
+        Ok(_) => {
+            passcodes::end_unrevoked(ports, permit.actor(), subject).await;
+            Ok(true)
+        }
         Err(failure) if failure.code == ErrorCode::NotFound => Ok(false),
         Err(failure) => Err(failure),
+    }
+}
+
+fn action(ports: &Ports, permit: &ChangePermit, subject: KeyedHash, change: CredentialChange) -> Action {
+    match (permit.run().filter(|_| ports.is_at(FeatureLevel::EIGHTH)), change) {
+        (Some(by), change) => Action::ChangeCredential { subject, by, change },
+        (None, CredentialChange::Add(credential)) => Action::AddCredential { subject, credential },
+        (None, CredentialChange::Remove(id)) => Action::RemoveCredential { subject, id },
     }
 }
 

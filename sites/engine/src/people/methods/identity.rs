@@ -80,9 +80,8 @@ impl Dialogue for OutsideIdentity<'_> {
             Err(refused) => return claim.failed(&counted, "", refused.key()).await,
         };
         match self.0.owner(&claim.app.ports, claim.config, value).await? {
-            // This is the way back for a user who has lost every device, so it allows them to register new ones.
             Person::One(owner) if claim.user.is_some_and(|user| user.guid == owner.guid()) => {
-                Ok(claim.passed(&counted, true).await)
+                Ok(claim.passed(&counted).await)
             }
             _ => claim.failed(&counted, "", Key("identity-of-another")).await,
         }

@@ -4,6 +4,7 @@ use super::credentials::{self, New};
 use super::{Claim, Dialogue, KIND, Method, REGISTRATION, Turn};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
+use crate::people::guard::ChangePermit;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Takes};
 use async_trait::async_trait;
@@ -73,7 +74,7 @@ impl Dialogue for Passkeys {
     }
 }
 
-pub(super) struct NewPasskey(pub(super) Passkeys);
+pub(super) struct NewPasskey(pub(super) Passkeys, pub(super) ChangePermit);
 
 #[async_trait]
 impl Dialogue for NewPasskey {
@@ -101,7 +102,7 @@ impl Dialogue for NewPasskey {
             return Ok(Turn::wrong("", Key("new-passkey-known")));
         }
         let new = New::of(CredentialKind::Passkey, credentials::typed_name(form), passkey);
-        credentials::add(claim, New { counter: counter.into(), ..new }).await
+        credentials::add(claim, &self.1, New { counter: counter.into(), ..new }).await
     }
 }
 

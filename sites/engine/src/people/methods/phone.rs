@@ -5,6 +5,7 @@ use super::provider::{Answered, Messages, Recipient, SEND, Sent, is_answer, noti
 use super::{Claim, Dialogue, REGISTRATION, Turn};
 use crate::failure::Failure;
 use crate::locale::Key;
+use crate::people::guard::ChangePermit;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -21,12 +22,13 @@ pub(super) struct NewPhone<'s> {
     first: &'s Provider,
     /// Each has a button, since a landline takes no text message.
     others: Vec<&'s Provider>,
+    permit: ChangePermit,
 }
 
 impl<'s> NewPhone<'s> {
-    pub(super) fn of(settings: &'s FactorSettings) -> Option<Self> {
+    pub(super) fn of(settings: &'s FactorSettings, permit: ChangePermit) -> Option<Self> {
         let mut providers = settings.for_registered_numbers();
-        Some(Self { first: providers.next()?, others: providers.collect() })
+        Some(Self { first: providers.next()?, others: providers.collect(), permit })
     }
 
     /// The provider of the message that the page is about.
@@ -98,7 +100,7 @@ impl Dialogue for NewPhone<'_> {
         let Some(sender) = self.sender(claim).await? else { return Ok(Turn::Next(None)) };
         match sender.answer(claim, form).await? {
             Answered::By(Recipient { number: Some(number), masked: Some(masked), .. }) => {
-                credentials::add(claim, New::of(CredentialKind::Phone, masked, number)).await
+                credentials::add(claim, &self.permit, New::of(CredentialKind::Phone, masked, number)).await
             }
             Answered::By(_) => Err(super::gone()),
             Answered::Not(turn) => Ok(turn),

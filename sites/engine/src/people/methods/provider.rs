@@ -75,12 +75,12 @@ impl Dialogue for Messages<'_> {
             Answered::By(recipient) => recipient,
             Answered::Not(turn) => return Ok(turn),
         };
-        let Some(id) = recipient.credential else { return Ok(Turn::Done { by_credential: false }) };
+        let Some(id) = recipient.credential else { return Ok(Turn::Done) };
         let ports = &claim.app.ports;
         let action = Action::UseCredential { subject: claim.subject, id, used: CredentialUse::Message };
         let request = claim.command("message", &[&id.to_string(), &recipient.values.request_id])?;
         match ports.commit_as(request, claim.actor(), action, Some(ports.seal_detail(&claim.note)?)).await {
-            Ok(_) => Ok(Turn::Done { by_credential: true }),
+            Ok(_) => Ok(Turn::Done),
             // The number was removed since the message left, perhaps because the telephone was stolen.
             Err(failure) if failure.code == ErrorCode::TokenInvalid => {
                 Ok(Turn::wrong("", Key("provider-unreachable")))

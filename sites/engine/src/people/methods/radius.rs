@@ -3,10 +3,11 @@
 //! Every form is an attempt, since a challenge may be the server's reply to a wrong guess. The dialogue's attempts are taken back
 //! together when the server accepts. A challenge is answered once, at the server that gave it.
 
+mod servers;
+
 use super::{Claim, Dialogue, KIND, Method, Turn};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
-use crate::ports::app::App;
 use crate::ports::attempt::Counted;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
@@ -18,12 +19,9 @@ use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 use passquorum_domain::types::sealed::Purpose;
-use passquorum_domain::types::time::Span;
-use passquorum_factors::radius::{self, Answer, Question, RadiusError, Server, Verdict};
+use passquorum_factors::radius::{self, Answer, Question, Server, Verdict};
 use serde::{Deserialize, Serialize};
-use std::time::Duration;
 use subtle::ConstantTimeEq as _;
-use tokio::time::{Instant, timeout_at};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
@@ -31,8 +29,6 @@ const PASSCODE: &str = "passcode";
 const RESPONSE: &str = "response";
 const WRONG: Key = Key("radius-wrong");
 const OVER: Key = Key("radius-over");
-/// The time for a name lookup, or for a commit, besides the time of the servers.
-const SLACK: Span = Span::seconds(2);
 /// The most forms of one dialogue. Their attempts have to fit into the result of an exchange.
 const MOST_FORMS: usize = 8;
 
@@ -127,14 +123,8 @@ impl RadiusCode<'_> {
         Ok(name.filter(|name| (1..=253).contains(&name.len())))
     }
 
-    /// The time for all servers together.
-    fn time(&self) -> Span {
-        let each = self.0.servers.iter().map(|server| server.timeout.0 + SLACK.0);
-        Span(each.sum::<u64>().min(RadiusServer::LONGEST.0 + SLACK.0))
-    }
-
     async fn round(&self, claim: &Claim<'_>, id: ExchangeId) -> Result<Round, Failure> {
-        claim.exchanges().result(id, Span(self.time().0 + SLACK.0)).await
+        claim.exchanges().result(id, servers::patience(self.0)).await
     }
 
     /// Counts the attempt and sends the request.
@@ -165,10 +155,11 @@ impl RadiusCode<'_> {
             nas_identifier: self.0.nas_identifier.clone(),
             state,
         };
-        let (app, servers, time) = (claim.app.clone(), self.servers(claim, server.as_ref())?, self.time());
+        let (app, servers, time) =
+            (claim.app.clone(), self.servers(claim, server.as_ref())?, servers::time(self.0));
         let typed = claim.draw("radius typed", &[typed])?;
         let work = async move {
-            let (server, answer) = ask_in_turn(&app, servers, &question, time).await?;
+            let (server, answer) = servers::ask_in_turn(&app, servers, &question, time).await?;
             Ok(Round { answer, server, user, typed, attempts, has_grace })
         };
         claim.exchanges().start(id, ExchangeKind::Radius, work).await
@@ -208,9 +199,9 @@ async fn decide(claim: &Claim<'_>, id: ExchangeId, round: Round) -> Result<Turn,
     match answer.verdict {
         Verdict::Accept if user.is_some() => {
             for counted in &attempts {
-                claim.passed(counted, false).await;
+                claim.passed(counted).await;
             }
-            Ok(Turn::Done { by_credential: false })
+            Ok(Turn::Done)
         }
         Verdict::Challenge if attempts.len() < MOST_FORMS => Ok(Turn::Next(Some(id))),
         _ => {
@@ -225,35 +216,6 @@ async fn decide(claim: &Claim<'_>, id: ExchangeId, round: Round) -> Result<Turn,
             Ok(turn)
         }
     }
-}
-
-/// The first answer of any server, or the cause for each one.
-async fn ask_in_turn(
-    app: &App,
-    servers: Vec<Server>,
-    question: &Question,
-    time: Span,
-) -> Result<(HostPort, Answer), String> {
-    let after = |span: u64| Instant::now() + Duration::from_millis(span);
-    let (end, mut causes) = (after(time.0), Vec::new());
-    for server in servers.into_iter().take_while(|_| Instant::now() < end) {
-        let mut random = [0; 17];
-        app.ports.entropy.fill(&mut random);
-        let asked = radius::ask(&*app.ports.services, &server, question, random);
-        let answer = timeout_at(end.min(after(server.timeout.0 + SLACK.0)), asked).await;
-        let answer = answer.unwrap_or(Err(RadiusError::Silent));
-        app.radius_health.note(&server.address, answer.is_ok());
-        match answer {
-            Ok(answer) => {
-                causes
-                    .iter()
-                    .for_each(|cause: &String| tracing::warn!(cause, "asked the next RADIUS server"));
-                return Ok((server.address, answer));
-            }
-            Err(error) => causes.push(format!("RADIUS server {}: {error}", server.address)),
-        }
-    }
-    Err(causes.join(". "))
 }
 
 /// It is always the same for one typed name. The typed name itself might belong to a user outside the policy.

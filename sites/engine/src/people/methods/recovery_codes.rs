@@ -4,6 +4,7 @@ use super::credentials::{self, New};
 use super::{Claim, Dialogue, KIND, Method, REGISTRATION, Turn};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
+use crate::people::guard::ChangePermit;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Takes, Typing};
 use async_trait::async_trait;
@@ -57,7 +58,8 @@ impl Dialogue for RecoveryCode {
     }
 }
 
-pub(super) struct NewCodes;
+/// Its form stores the codes, whatever it holds. So the caller can send an empty one before it shows them.
+pub(super) struct NewCodes(pub(super) ChangePermit);
 
 #[async_trait]
 impl Dialogue for NewCodes {
@@ -77,8 +79,12 @@ impl Dialogue for NewCodes {
 
     async fn take(&self, claim: &Claim<'_>, _: &Form) -> Result<Turn, Failure> {
         let codes = new_codes(claim)?.iter().map(|code| hashed(claim, code)).collect::<Result<_, _>>()?;
-        credentials::add(claim, New { codes, ..New::of(CredentialKind::RecoveryCodes, String::new(), ()) })
-            .await
+        credentials::add(
+            claim,
+            &self.0,
+            New { codes, ..New::of(CredentialKind::RecoveryCodes, String::new(), ()) },
+        )
+        .await
     }
 }
 

@@ -97,7 +97,7 @@ impl Trial {
         };
         self.position = self.position.after(&turn);
         Ok(match turn {
-            Turn::Done { .. } => Tested::Passed,
+            Turn::Done => Tested::Passed,
             Turn::Wrong(problems) => Tested::Open(problems),
             Turn::Next(_) => Tested::Open(Problems::default()),
         })

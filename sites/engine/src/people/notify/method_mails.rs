@@ -6,6 +6,7 @@
 use super::{NOTICE_LIFE, Words, about, account, address, written_as};
 use crate::failure::Failure;
 use crate::locale::Locales;
+use crate::people::guard::ChangePermit;
 use crate::people::methods::Claim;
 use crate::people::methods::credentials::{self, Listed};
 use crate::ports::Ports;
@@ -46,13 +47,14 @@ pub async fn added(claim: &Claim<'_>, id: CredentialId, kind: CredentialKind) {
 /// Removes a credential and reports it. Returns false if it is gone already.
 pub async fn remove_and_tell(
     ports: &Ports,
-    actor: Actor,
+    permit: &ChangePermit,
     owner: &Owner<'_>,
     &Listed { id, kind, .. }: &Listed,
     note: &str,
 ) -> Result<bool, Failure> {
-    let is_removed = credentials::remove(ports, actor.clone(), (owner.subject, id), note).await?;
+    let is_removed = credentials::remove(ports, permit, (owner.subject, id), note).await?;
     if is_removed {
+        let actor = permit.actor().clone();
         let task = match actor {
             Actor::User(_) => format!("Remove method: {kind}"),
             Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),

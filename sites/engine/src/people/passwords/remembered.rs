@@ -3,6 +3,7 @@
 
 use super::UserRules;
 use crate::failure::Failure;
+use crate::locale::Message;
 use crate::people;
 use crate::ports::Ports;
 use crate::ports::app::App;
@@ -10,13 +11,13 @@ use passquorum_domain::authentication::password_record::{LongPassword, stretched
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::password_policy::PasswordPolicy;
-use passquorum_domain::ports::{Directory, DirectoryError};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Retry};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::Purpose;
 
-/// A password that meets the rules. It holds no password.
+/// A password that meets the rules, except perhaps the one on history. It holds no password.
 #[derive(Default)]
 pub struct Accepted {
     user: Option<(UserRef, KeyedHash)>,
@@ -27,6 +28,8 @@ pub struct Accepted {
     reached: Option<u32>,
     /// The policy in shadow mode that would refuse it, with the note for the audit.
     shadow: Option<(PolicyId, String)>,
+    /// The refusal by the rule on history.
+    pub(super) reuse: Option<Message>,
 }
 
 impl Accepted {
@@ -51,7 +54,7 @@ impl Accepted {
             .map(|step| step.length)
             .filter(|length| *length as usize <= new.expose().chars().count())
             .max();
-        Ok(Self { user: Some((record.user.clone(), subject)), newest, keep, reached, shadow: None })
+        Ok(Self { user: Some((record.user.clone(), subject)), newest, keep, reached, ..Self::default() })
     }
 
     /// How many passwords ago the user had the new one.
@@ -65,13 +68,32 @@ impl Accepted {
             (!rules.is_empty()).then(|| (policy.id, format!("{}: {}", policy.name, rules.join(", "))));
     }
 
+    /// Why [`Self::set_by`] will refuse the password. Show it only after that.
+    pub fn reuse(&self) -> Option<Message> {
+        self.reuse.clone()
+    }
+
     /// Awaits the call that sets the password, and takes note of it if the directory has taken it.
+    ///
+    /// The rule on history applies here, under the ticket, as the domain's own does. Any earlier, a form that is refused for another
+    /// reason would test guesses at the user's password.
     pub async fn set_by(
         self,
         call: impl Future<Output = Result<(), DirectoryError>>,
         ports: &Ports,
         directory: &dyn Directory,
     ) -> Result<(), DirectoryError> {
+        if self.reuse.is_some() {
+            let dc = self.user.map(|(user, _)| user.dc).unwrap_or_default();
+            let (reason, retry) = (DirectoryReason::PasswordPolicy, Retry::Pointless);
+            return Err(DirectoryError {
+                dc,
+                operation: "check password history",
+                reason,
+                ad_code: None,
+                retry,
+            });
+        }
         call.await?;
         if let Err(failure) = self.commit(ports, directory).await {
             tracing::warn!(%failure, "a password was set, but its password policy could not take note of it");
@@ -80,7 +102,9 @@ impl Accepted {
     }
 
     async fn commit(self, ports: &Ports, directory: &dyn Directory) -> Result<(), Failure> {
-        let Self { user: Some((user, subject)), newest, keep, reached, shadow } = self else { return Ok(()) };
+        let Self { user: Some((user, subject)), newest, keep, reached, shadow, .. } = self else {
+            return Ok(());
+        };
         if keep > 0 || reached.is_some() {
             let set = match reached {
                 Some(_) => directory.read(&user).await.ok().and_then(|record| record.password_set),

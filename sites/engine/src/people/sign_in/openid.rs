@@ -231,7 +231,7 @@ fn scope(claimed: &ClaimedGroup) -> RoleScope {
 
 fn failure(why: Refused) -> Failure {
     let code = match why {
-        Refused::Stale | Refused::Declined | Refused::NotFresh => ErrorCode::Unauthenticated,
+        Refused::Stale | Refused::Declined | Refused::NotFresh | Refused::Weak => ErrorCode::Unauthenticated,
         Refused::Away | Refused::Clocks | Refused::Unusable => ErrorCode::ServiceFailed,
     };
     Failure::new(code).saying(why.key())

@@ -15,6 +15,7 @@ use crate::visitor::session::{BrowserId, SealedCookie, SignInProof, Staff, Way};
 use crate::visitor::step_form::StepForm;
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::authentication::exchange::ExchangeKind;
+use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::workflow::Factor;
@@ -45,6 +46,9 @@ pub struct Pending {
     user: Option<UserRef>,
     subject: KeyedHash,
     password_set: Option<Timestamp>,
+    /// The user's last revocation when the sign-in began.
+    #[serde(default)]
+    revocation: RevocationMark,
     /// The policy whose lockout applies.
     policy: Option<PolicyId>,
     /// None if the visitor has only typed a name.
@@ -81,6 +85,7 @@ impl Pending {
             user: None,
             subject,
             password_set: None,
+            revocation: ports.consensus.local().revocation(subject).mark,
             policy,
             first: None,
             factor: None,
@@ -93,7 +98,13 @@ impl Pending {
     }
 
     pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
-        SealedCookie::SignIn.seal(ports, browser, self.expires, self)
+        SealedCookie::SignIn.seal_hiding(
+            ports,
+            browser,
+            self.expires,
+            self,
+            &(&self.user, self.policy, self.revocation),
+        )
     }
 
     pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Result<Self, Failure> {
@@ -209,7 +220,7 @@ impl SigningIn<'_> {
         let turn = methods::submit(&*method(&factor, &config.general.factors)?, &claim, form).await?;
         let position = pending.position.after(&turn);
         Ok(match turn {
-            Turn::Done { .. } => Answer::Session(self.finish(&pending, &claim, factor).await?),
+            Turn::Done => Answer::Session(self.finish(&pending, &claim, factor).await?),
             Turn::Wrong(problems) => Answer::Wrong(Box::new(Pending { position, ..pending }), problems),
             Turn::Next(_) => Answer::Next(Box::new(Pending { position, ..pending })),
         })
@@ -240,6 +251,9 @@ impl SigningIn<'_> {
             None => SignInProof { at, way: Way::Passkey, second_factor: None, claimed: None },
         };
         let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
+        if ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
+            return Err(expired());
+        }
         let user = (pending.user.as_ref().ok_or_else(expired)?, pending.password_set);
         let Some(member) = running::member(&ports, claim.config, user, Some(&proof)).await? else {
             let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));

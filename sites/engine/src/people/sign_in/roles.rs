@@ -1,10 +1,13 @@
 //! The roles of a user, by their groups in the directory or by the groups that an issuer has claimed.
 
-use crate::people::{DirectoryMatch, DirectoryMatches};
+use crate::people::{self, DirectoryMatch, DirectoryMatches};
+use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::{Belonging, RoleScope};
+use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, Requirement};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::audit::Site;
 
@@ -102,6 +105,48 @@ pub async fn is_staff(config: &RealmConfig, matches: &DirectoryMatches) -> Resul
         || match_in(&groups_of(config, Site::Helpdesk), matches).await?.is_some())
 }
 
+/// The same for a user who is not looked up yet.
+pub async fn has_role(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, DirectoryError> {
+    match people::matches_of(ports, config, user).await? {
+        Some(matches) => is_staff(config, &matches).await,
+        None => Ok(false),
+    }
+}
+
+/// The factors of which a sign-in of this user needs one. None if the directory's groups give them no role that needs a second factor.
+pub(crate) async fn second_factors<'c>(
+    ports: &Ports,
+    config: &'c RealmConfig,
+    user: &UserRef,
+) -> Result<&'c [Factor], DirectoryError> {
+    let settings = &config.general.factors.staff;
+    if settings.second_factor_roles.is_empty() {
+        return Ok(&[]);
+    }
+    let Some(matches) = people::matches_of(ports, config, user).await? else { return Ok(&[]) };
+    let member = Member { matches, claimed: None };
+    let needs_one = need_factor(config, &member.administrator_groups(config).await?)
+        || (operators_need_factor(config) && member.with_role(config, Site::Helpdesk).await?.is_some());
+    Ok(if needs_one { &settings.second_factors } else { &[] })
+}
+
+/// What a user has to pass among these methods. The stricter requirement applies unless the directory shows that they are not privileged.
+pub async fn requirement(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+    methods: &AuthenticationMethods,
+) -> Result<Requirement, DirectoryError> {
+    let Some(privileged) = &methods.privileged else { return Ok(methods.needs) };
+    let is_privileged = match people::matches_of(ports, config, user).await? {
+        Some(matches) => {
+            is_kept_out(&privileged.groups, &matches).await? || is_staff(config, &matches).await?
+        }
+        None => true,
+    };
+    Ok(if is_privileged { methods.needs.and(privileged.needs) } else { methods.needs })
+}
+
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
 async fn match_in<'w>(
     scopes: &[RoleScope],
@@ -116,7 +161,7 @@ async fn match_in<'w>(
 }
 
 /// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
-pub async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
     for matched in matches.iter() {
         let Belonging { to, gone } = membership(denied, matched).await?;
         if !to.is_empty() || !gone.is_empty() {

@@ -15,14 +15,14 @@ use passquorum_domain::ports::{DirectoryError, DirectoryReason, VaultError};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
 
-/// Looks up a user who is signed in. Returns none if the account is gone or not usable, if the password was changed since the sign-in, or
-/// if the settings no longer accept the way of the sign-in.
+/// Looks up a user who is signed in. Returns none if the account is gone or not usable, if the password was changed since the sign-in, if
+/// the session was revoked, or if the settings no longer accept the way of the sign-in.
 pub async fn in_use(
     ports: &Ports,
     config: &RealmConfig,
     staff: &Staff,
 ) -> Result<Option<Member>, DirectoryError> {
-    if lacks_helpdesk_factor(config, staff) {
+    if lacks_helpdesk_factor(config, staff) || staff.is_revoked(ports) {
         return Ok(None);
     }
     member(ports, config, (&staff.user, staff.password_set), staff.proof.as_ref()).await
@@ -158,6 +158,7 @@ fn cannot_be_asked(reason: DirectoryReason) -> bool {
         | Reason::AccountDisabled
         | Reason::AccountExpired
         | Reason::NeverDemanded
+        | Reason::CannotChange
         | Reason::NotFound
         | Reason::Ambiguous
         | Reason::Changed

@@ -6,6 +6,7 @@
 use super::{CONCURRENT_USERS, user_in, users};
 use crate::failure::Failure;
 use crate::people;
+use crate::people::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
@@ -91,7 +92,8 @@ impl Work<'_> {
         let forced = if measures.force_change { self.force_change(&user).await } else { Ok(false) };
         let mut problems = Vec::new();
         let forced_change = result("Password change", forced, &mut problems)?;
-        let removed = if measures.unregister { self.unregister(&user).await } else { Ok(false) };
+        let permit = ChangePermit::of_staff(&self.task.requested.by)?;
+        let removed = if measures.unregister { self.unregister(&permit, &user).await } else { Ok(false) };
         let unregistered = result("Security questions", removed, &mut problems)?;
         let problem = (!problems.is_empty()).then(|| problems.join(" "));
         Ok(UserResult { subject: people::subject(self.ports, guid)?, forced_change, unregistered, problem })
@@ -111,7 +113,7 @@ impl Work<'_> {
     }
 
     /// Returns whether the user had a profile.
-    async fn unregister(&self, user: &UserRef) -> Result<bool, Setback> {
+    async fn unregister(&self, permit: &ChangePermit, user: &UserRef) -> Result<bool, Setback> {
         let directory = self.ports.directories.open(user.connection).await?;
         let held = directory.read_profile(user).await?;
         if held.value.is_none() {
@@ -121,7 +123,7 @@ impl Work<'_> {
             let why = "they cannot be decrypted and may belong to another realm";
             return Err(Setback::Spared(ErrorCode::ForeignValue, why));
         }
-        directory.write_profile(user, &held, None).await?;
+        profile_store::write(permit, &*directory, user, &held, None).await?;
         Ok(true)
     }
 }

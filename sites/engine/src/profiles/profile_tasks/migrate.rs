@@ -98,7 +98,7 @@ async fn one(
         if is_accepted {
             desk.note(rewritten.task(), &[user.guid]).await?;
         }
-        match directory.write_profile(user, &held, Some(&sealed)).await {
+        match profile_store::write(&desk.permit()?, directory, user, &held, Some(&sealed)).await {
             Ok(()) => return Ok(Outcome::Changed),
             Err(error) if error.reason == DirectoryReason::Changed => {}
             Err(error) => return about(&name, error),

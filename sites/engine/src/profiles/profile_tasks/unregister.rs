@@ -170,7 +170,7 @@ async fn remove_credentials(desk: &Desk, listed: &ListedUser, name: &str) -> Res
         desk.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
     if !desk.dry_run {
         for id in &ids {
-            credentials::remove(&desk.ports, desk.actor.clone(), (subject, *id), name).await?;
+            credentials::remove(&desk.ports, &desk.permit()?, (subject, *id), name).await?;
         }
     }
     Ok(!ids.is_empty())

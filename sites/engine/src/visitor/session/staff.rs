@@ -6,6 +6,7 @@
 use super::{BrowserId, SealedCookie, sealed};
 use crate::failure::Failure;
 use crate::ports::Ports;
+use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::RoleScope;
@@ -41,6 +42,9 @@ pub struct Staff {
     /// None if the previous release created the session.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub proof: Option<SignInProof>,
+    /// The user's last revocation at the sign-in. A later one ends the session.
+    #[serde(default)]
+    pub revocation: RevocationMark,
 }
 
 /// When and how a member of staff proved who they are.
@@ -149,7 +153,17 @@ impl Staff {
     #[must_use]
     pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Option<Self> {
         let staff: Self = Self::cookie(site).open(ports, browser, held)?;
-        (staff.site == site && !has_ended(ports, held)).then_some(staff)
+        (staff.site == site && !staff.has_ended(ports, held)).then_some(staff)
+    }
+
+    /// Whether the session with this sealed value was ended early. Also true if this node cannot compute its id.
+    pub fn has_ended(&self, ports: &Ports, held: &str) -> bool {
+        self.is_revoked(ports)
+            || name_of(ports, held).is_none_or(|session| ports.consensus.local().has_ended(session))
+    }
+
+    pub fn is_revoked(&self, ports: &Ports) -> bool {
+        ports.consensus.local().revocation(self.subject).ends(self.revocation, None)
     }
 
     /// Ends a session on every node. Before feature level 7 this does nothing, and the browser can only drop the cookie.
@@ -163,11 +177,6 @@ impl Staff {
         let detail = Some(ports.seal_detail(&format!("{}: {why}", self.display_name))?);
         ports.commit_with(self.actor(), action, detail).await.map(drop)
     }
-}
-
-/// Whether a session was ended early. Also true if this node cannot compute the id of the session.
-pub fn has_ended(ports: &Ports, held: &str) -> bool {
-    name_of(ports, held).is_none_or(|session| ports.consensus.local().has_ended(session))
 }
 
 fn name_of(ports: &Ports, held: &str) -> Option<SessionId> {

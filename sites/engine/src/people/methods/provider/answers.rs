@@ -49,7 +49,7 @@ impl Messages<'_> {
         if bool::from(is_right)
             && let Ok(recipient) = self.sent(claim, id).await?.recipient
         {
-            claim.passed(&counted, false).await;
+            claim.passed(&counted).await;
             return Ok(Answered::By(recipient));
         }
         claim.failed(&counted, CODE, text::WRONG_CODE).await.map(Answered::Not)
@@ -71,11 +71,11 @@ impl Messages<'_> {
         let Some(recipient) = self.discreetly(claim, checked).await? else {
             return claim.failed(&counted, CODE, text::WRONG_CODE).await.map(Answered::Not);
         };
-        claim.passed(&counted, false).await;
+        claim.passed(&counted).await;
         if let Some(message) = message
             && let Some(approval) = self.sent(claim, message).await?.attempt
         {
-            claim.passed(&approval, false).await;
+            claim.passed(&approval).await;
         }
         Ok(Answered::By(recipient))
     }
@@ -124,7 +124,7 @@ impl Messages<'_> {
         };
         Ok(match self.discreetly(claim, decided).await? {
             Some((true, attempt, recipient)) => {
-                claim.passed(&attempt, false).await;
+                claim.passed(&attempt).await;
                 Answered::By(recipient)
             }
             Some((false, attempt, _)) => {

@@ -1,8 +1,20 @@
 //! Reads security descriptors in self-relative form (MS-DTYP 2.4.6) and decides whether they grant a right to a token.
 //! It reads only the discretionary list, with object entries and the flags of inheritance.
 
+use ldap3::controls::RawControl;
 use std::collections::BTreeSet;
-use uuid::Uuid;
+use uuid::{Uuid, uuid};
+
+/// The attribute with an object's descriptor.
+pub(crate) const LIST: &str = "nTSecurityDescriptor";
+pub(crate) const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2");
+
+/// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
+/// needs more rights.
+pub(crate) fn list_only() -> RawControl {
+    let value = vec![0x30, 0x03, 0x02, 0x01, 0x04];
+    RawControl { ctype: "1.2.840.113556.1.4.801".to_owned(), crit: true, val: Some(value) }
+}
 
 /// Access mask bits (MS-ADTS 5.1.3.2).
 pub(crate) const DELETE_CHILD: u32 = 0x2;

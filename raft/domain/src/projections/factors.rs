@@ -1,0 +1,36 @@
+//! Outside services that prove less than they should, and their remedies.
+
+use super::findings::{Finding, Severity};
+use crate::config::factors::Issuer;
+use crate::state::State;
+use crate::types::address::HostPort;
+
+#[must_use]
+pub fn findings(state: &State) -> Vec<Finding> {
+    let issuers = state.config().into_iter().flat_map(|config| config.unassured_issuers());
+    state.failing_open().map(failing_open).chain(issuers.map(unassured)).collect()
+}
+
+fn failing_open(server: &HostPort) -> Finding {
+    Finding::new(
+        Severity::Bad,
+        format!(
+            "The RADIUS server {server} is failing open: it accepted a user who does not exist. No proof passes there."
+        ),
+        "Make it reject unknown users, also while its own services are down: failmode=secure for Duo's proxy, \
+         REQUIRE_USER_MATCH for NPS. Then pass Try a factor on the page Factors.",
+    )
+}
+
+/// A note, so that an upgrade changes no exit code.
+#[must_use]
+pub fn unassured(issuer: &Issuer) -> Finding {
+    Finding::new(
+        Severity::Note,
+        format!(
+            "The identity provider {} counts as a factor, but the domain password alone may sign users in there.",
+            issuer.name
+        ),
+        "On the page Factors, require values of acr, amr or acrs, or state that it is independent of the domain password.",
+    )
+}

@@ -1,0 +1,38 @@
+//! RADIUS servers that fail open: they accept a user who does not exist.
+
+use super::Change;
+use crate::state::audit::AuditEvent;
+use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::{CellKey, State};
+use crate::types::address::HostPort;
+
+impl State {
+    /// The configured RADIUS servers that have accepted a decoy, and rejected none since.
+    pub fn failing_open(&self) -> impl Iterator<Item = &HostPort> {
+        self.radius_servers().filter(|address| self.failing_open.contains_key(*address))
+    }
+
+    fn radius_servers(&self) -> impl Iterator<Item = &HostPort> {
+        let radius = self.config.iter().flat_map(|config| &config.general.factors.radius);
+        radius.flat_map(|radius| &radius.servers).map(|server| &server.address)
+    }
+}
+
+impl Change<'_> {
+    pub(super) fn note_radius_server(&mut self, address: HostPort, fails_open: bool) -> Outcome {
+        if !self.state.radius_servers().any(|configured| *configured == address) {
+            return Err(Rejection::NotFound);
+        }
+        if self.state.failing_open.contains_key(&address) == fails_open {
+            return Ok(Effect::Done);
+        }
+        if fails_open {
+            self.state.failing_open.insert(address.clone(), self.at);
+        } else {
+            self.state.failing_open.remove(&address);
+        }
+        self.touch(CellKey::FailingOpen(address.clone()));
+        self.audit(AuditEvent::RadiusServerChanged { address, fails_open }, None);
+        Ok(Effect::Done)
+    }
+}

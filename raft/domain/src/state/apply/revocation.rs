@@ -1,0 +1,38 @@
+//! Revocations: a new password, a removed credential or a bulk task ends what a user has proved so far.
+
+use super::Change;
+use crate::authentication::revocation::Revocation;
+use crate::authentication::session::SessionId;
+use crate::planted::{self, Plant};
+use crate::state::{CellKey, State};
+use crate::types::feature_level::FeatureLevel;
+use crate::types::ids::KeyedHash;
+
+impl State {
+    /// The last revocation of a user. Without one it ends nothing.
+    #[must_use]
+    pub fn revocation(&self, subject: KeyedHash) -> Revocation {
+        self.revocations.get(&subject).copied().unwrap_or_default()
+    }
+}
+
+impl Change<'_> {
+    /// Does nothing below feature level 8, where older programs apply the same commands.
+    pub(super) fn revoke_proofs(&mut self, subject: KeyedHash, by: Option<SessionId>) {
+        if self.state.level < FeatureLevel::EIGHTH || planted::on(Plant::KeepRevokedProofs) {
+            return;
+        }
+        let next = self.state.revocation(subject).followed(self.at, by);
+        self.state.revocations.insert(subject, next);
+        self.touch(CellKey::Revocation(subject));
+        self.withdraw_passcode(subject);
+    }
+
+    pub(super) fn forget_revocations(&mut self) {
+        let past = self.state.revocations.iter().filter(|(_, revocation)| revocation.is_past(self.at));
+        for subject in past.map(|(subject, _)| *subject).collect::<Vec<_>>() {
+            self.state.revocations.remove(&subject);
+            self.touch(CellKey::Revocation(subject));
+        }
+    }
+}

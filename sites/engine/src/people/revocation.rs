@@ -1,0 +1,20 @@
+//! Ends what a user has proved so far, after a change in the directory. Changes of the state do so by themselves.
+
+use super::passcodes;
+use crate::ports::Ports;
+use passquorum_domain::authentication::session::SessionId;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::KeyedHash;
+
+/// `by` is the run that made the change, which continues. A failure is only logged: runs, sessions and passcodes also compare the
+/// account with the one that they began with.
+pub(crate) async fn revoke(ports: &Ports, actor: &Actor, subject: KeyedHash, by: Option<SessionId>) {
+    if !ports.is_at(FeatureLevel::EIGHTH) {
+        return passcodes::end_unrevoked(ports, actor, subject).await;
+    }
+    if let Err(failure) = ports.commit(actor.clone(), Action::RevokeProofs { subject, by }).await {
+        tracing::warn!(%failure, "could not end the open tasks and sessions of a user");
+    }
+}

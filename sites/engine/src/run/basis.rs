@@ -1,0 +1,97 @@
+//! What the proofs of a run rest on. The run ends when that changes: a new password, a disabled account, a removed credential or an
+//! administrator's lock.
+//!
+//! Invariants: the basis is read before the first proof, so a proof that is sent again gets no newer one; it is checked only after a
+//! proof, so a stranger learns nothing of it.
+
+use super::{Context, Progress, Subject};
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::people::revocation;
+use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
+use passquorum_domain::directory::UserRecord;
+use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::error_code::ErrorCode;
+use serde::{Deserialize, Serialize};
+
+/// A user's account when their run began. The names are short, since a cookie carries them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProofBasis {
+    #[serde(rename = "r")]
+    pub revocation: RevocationMark,
+    #[serde(rename = "p")]
+    pub password: PasswordDate,
+    #[serde(rename = "d")]
+    pub is_disabled: bool,
+}
+
+impl ProofBasis {
+    pub fn new(revocation: RevocationMark, record: &UserRecord) -> Self {
+        Self {
+            revocation,
+            password: PasswordDate { set: record.password_set },
+            is_disabled: record.status.disabled,
+        }
+    }
+}
+
+/// Fails if the run has a proof that no longer holds, or if the account is disabled and the workflow does not enable it.
+pub(crate) async fn verify(context: &Context<'_>) -> Result<(), Failure> {
+    if context.is_stranger() { Ok(()) } else { verify_proved(context).await }
+}
+
+/// The same within a step that has just accepted a proof.
+pub(crate) async fn verify_proved(context: &Context<'_>) -> Result<(), Failure> {
+    let (stage, progress, ports) = (context.stage, context.progress, &context.app.ports);
+    let Subject::User { user, hash, basis } = &progress.subject else { return Ok(()) };
+    if let Some(until) = stage.user.imposed_lock {
+        return Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) });
+    }
+    let began_at = basis.map(|basis| basis.revocation).unwrap_or_default();
+    if stage.user.revocation.ends(began_at, Some(progress.session(ports)?)) {
+        return Err(revoked());
+    }
+    let now = ProofBasis::new(began_at, &context.directory(user).await?.read(user).await?);
+    // A node of the previous release has dropped the basis.
+    let then = basis.unwrap_or(now);
+    if now.is_disabled && !then.is_disabled {
+        // The proofs stay void when the account is enabled again.
+        revocation::revoke(ports, &Actor::Realm, *hash, None).await;
+        return Err(revoked());
+    }
+    if now.is_disabled && !stage.activities().iter().any(|step| matches!(step, Activity::EnableAccount(_))) {
+        return Err(Failure::new(ErrorCode::Forbidden).saying(Key("task-account-disabled")));
+    }
+    if then.password.is_replaced_by(now.password) && !stage.has_set_password {
+        Err(revoked())
+    } else {
+        Ok(())
+    }
+}
+
+/// Lets a run continue after its own step has set the password or enabled the account.
+pub(crate) async fn follow(context: &Context<'_>, next: &mut Progress) {
+    let Some(done) = context.activity().filter(|_| next.ending.is_none()) else { return };
+    let Subject::User { user, basis: Some(basis), .. } = &mut next.subject else { return };
+    if matches!(done, Activity::EnableAccount(_)) {
+        basis.is_disabled = false;
+    }
+    if sets_password(done) {
+        let read = async { Ok::<_, Failure>(context.directory(user).await?.read(user).await?) };
+        match read.await {
+            Ok(record) => basis.password = PasswordDate { set: record.password_set },
+            Err(failure) => {
+                tracing::warn!(%failure, "cannot read an account after its new password; its task ends here")
+            }
+        }
+    }
+}
+
+pub(super) fn sets_password(activity: &Activity) -> bool {
+    matches!(activity, Activity::ResetPassword(_) | Activity::ChangePassword(_))
+}
+
+fn revoked() -> Failure {
+    Failure::new(ErrorCode::SessionExpired).saying(Key("task-revoked"))
+}
