@@ -1,5 +1,6 @@
 //! Accepts a Kerberos request (RFC 4120) as browsers send it: in SPNEGO (RFC 4178), in a GSS-API token (RFC 4121), or bare. Only AES is
-//! accepted. The caller has to refuse an authenticator that it has seen before.
+//! accepted. The caller has to refuse an authenticator that it has seen before. The user is named by their SID: the name in a ticket
+//! may be another account's by now, or one that the client chose.
 //!
 //! The cipher library gets no input before its length is checked, and parses nothing.
 
@@ -8,13 +9,15 @@ mod der;
 mod forged;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
+mod pac;
 #[cfg(test)]
 mod tests;
 
 #[cfg(any(test, feature = "authenticator"))]
 pub use forged::Forged;
 
-use der::{APPLICATION, BITS, CONTEXT, Fields, INTEGER, OCTETS, OID, SEQUENCE, STRING};
+use der::{APPLICATION, BITS, CONTEXT, Fields, INTEGER, OCTETS, OID, SEQUENCE};
+use pac::Pac;
 use passquorum_domain::types::time::{Span, Timestamp};
 use picky_krb::crypto::CipherSuite;
 use ring::{digest, hmac};
@@ -61,8 +64,10 @@ pub enum KerberosError {
     WrongKey,
     #[error("the ticket's user belongs to another domain")]
     ForeignUser,
-    #[error("the ticket names a service or an address instead of an account")]
-    NoAccount,
+    #[error("the ticket has no PAC that names its user; do not turn the PAC off for the access account")]
+    NoPac,
+    #[error("the domain has not signed the PAC in the ticket")]
+    UnsignedPac,
     #[error("the ticket has expired or is not valid yet")]
     OutOfDate,
     #[error("the authenticator does not belong to the ticket")]
@@ -83,7 +88,8 @@ pub struct Service<'a> {
 /// The sender of an accepted request.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Client {
-    pub account: String,
+    /// Such as `S-1-5-21-1-2-3-1104`.
+    pub sid: String,
     /// A hash of the encrypted authenticator. No change to the unprotected parts of a request changes it.
     pub authenticator: [u8; 16],
 }
@@ -132,9 +138,10 @@ impl<'a> Request<'a> {
         let open = |name: &String| {
             let salt = format!("{}{name}", service.realm.to_uppercase());
             let key = suite.cipher().generate_key_from_password(service.password, salt.as_bytes()).ok()?;
-            self.ticket.open(&suite, &Zeroizing::new(key), FOR_TICKET)
+            let key = Zeroizing::new(key);
+            Some((self.ticket.open(&suite, &key, FOR_TICKET)?, key))
         };
-        let ticket = service.names.iter().find_map(open).ok_or(KerberosError::WrongKey)?;
+        let (ticket, key) = service.names.iter().find_map(open).ok_or(KerberosError::WrongKey)?;
         let ticket = Ticket::read(&ticket).ok_or(KerberosError::Malformed)?;
         if !ticket.realm.eq_ignore_ascii_case(service.realm) {
             return Err(KerberosError::ForeignUser);
@@ -146,9 +153,13 @@ impl<'a> Request<'a> {
         if now.since(made).max(made.since(now)) > TOLERANCE {
             return Err(KerberosError::ClockSkew);
         }
-        let account = account(ticket.name).ok_or(KerberosError::NoAccount)?.to_owned();
+        let pac = ticket.pac.ok_or(KerberosError::NoPac)?;
+        if !pac.is_signed(&key) {
+            return Err(KerberosError::UnsignedPac);
+        }
+        let sid = pac.sid().ok_or(KerberosError::NoPac)?;
         let hash = digest::digest(&digest::SHA256, self.authenticator.bytes);
-        Ok(Client { account, authenticator: hash.as_ref().first_chunk().copied().unwrap_or_default() })
+        Ok(Client { sid, authenticator: hash.as_ref().first_chunk().copied().unwrap_or_default() })
     }
 
     /// When the ticket's user made the authenticator.
@@ -174,6 +185,7 @@ struct Ticket<'a> {
     name: &'a [u8],
     start: Timestamp,
     end: Timestamp,
+    pac: Option<Pac<'a>>,
 }
 
 impl<'a> Ticket<'a> {
@@ -188,6 +200,7 @@ impl<'a> Ticket<'a> {
             name: fields.fields(3)?.content(1, SEQUENCE)?,
             start: fields.time(if fields.get(6).is_some() { 6 } else { 5 })?,
             end: fields.time(7)?,
+            pac: fields.get(10).and_then(Pac::among),
         })
     }
 }
@@ -225,10 +238,4 @@ fn suite(kind: &[u8]) -> Result<CipherSuite, KerberosError> {
         [18] => Ok(CipherSuite::Aes256CtsHmacSha196),
         _ => Err(KerberosError::NotAes),
     }
-}
-
-/// The name, if it has one part and is no address.
-fn account(parts: &[u8]) -> Option<&str> {
-    let (STRING, name, []) = der::split(parts)? else { return None };
-    str::from_utf8(name).ok().filter(|name| !name.is_empty() && !name.contains(['@', '\\']))
 }

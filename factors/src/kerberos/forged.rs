@@ -1,9 +1,14 @@
 //! Makes the requests that a domain and a browser would make, for tests.
 
 use super::der::{APPLICATION, BITS, CONTEXT, INTEGER, OCTETS, OID, SEQUENCE, STRING, TIME};
+use super::pac::{
+    DOMAIN_ID, FIXED_END, FOR_SIGNATURE, IF_RELEVANT, KDC_SIGNATURE, LOGON_INFO, SERVER_SIGNATURE, USER_ID,
+    WIN2K_PAC,
+};
 use super::{
     AP_REQUEST, AUTHENTICATOR, FOR_AUTHENTICATOR, FOR_TICKET, KERBEROS, SPNEGO, TICKET, TICKET_CONTENT, suite,
 };
+use picky_krb::crypto::ChecksumSuite;
 
 /// The contents of a request. Times are written as `20260921141320Z`.
 #[derive(Debug, Clone, Copy)]
@@ -18,6 +23,10 @@ pub struct Forged<'a> {
     pub realm: &'a str,
     /// The user in the ticket, with `/` between the parts of the name.
     pub user: &'a str,
+    /// The user's number in the domain `S-1-5-21-1-2-3`, once for each PAC in the ticket.
+    pub rids: &'a [u32],
+    /// Whether the client has made the PAC, without the service's key.
+    pub is_pac_forged: bool,
     pub start: &'a str,
     pub end: &'a str,
     /// The user in the authenticator.
@@ -50,7 +59,7 @@ impl Forged<'_> {
         };
         let ticket = fields([
             (1, text(self.service_realm)),
-            (3, seal(&key, FOR_TICKET, self.ticket_content(&session))?),
+            (3, seal(&key, FOR_TICKET, self.ticket_content(&session, &key)?)?),
         ]);
         let authenticator = fields([(1, text(self.realm)), (2, name(self.sender)), (5, time(self.sent))]);
         let authenticator =
@@ -62,7 +71,12 @@ impl Forged<'_> {
     }
 
     /// The part of the ticket that the domain encrypts.
-    pub(crate) fn ticket_content(&self, session_key: &[u8]) -> Vec<u8> {
+    pub(crate) fn ticket_content(&self, session_key: &[u8], service_key: &[u8]) -> Option<Vec<u8>> {
+        let signer = if self.is_pac_forged { session_key } else { service_key };
+        let wrapped = |rid: &u32| {
+            Some(element(IF_RELEVANT, &value(SEQUENCE, &element(WIN2K_PAC, &pac(*rid, signer)?))))
+        };
+        let pacs = self.rids.iter().map(wrapped).collect::<Option<Vec<_>>>()?;
         let content = fields([
             (0, value(BITS, &[0, self.flags, 0, 0, 0])),
             (1, self.keyed(1, session_key)),
@@ -70,13 +84,44 @@ impl Forged<'_> {
             (3, name(self.user)),
             (5, time(self.start)),
             (7, time(self.end)),
+            (10, value(SEQUENCE, &pacs.concat())),
         ]);
-        value(APPLICATION | TICKET_CONTENT, &content)
+        Some(value(APPLICATION | TICKET_CONTENT, &content))
     }
 
     fn keyed(&self, number: u8, bytes: &[u8]) -> Vec<u8> {
         fields([(0, value(INTEGER, &[self.cipher])), (number, value(OCTETS, bytes))])
     }
+}
+
+fn element(kind: &[u8], data: &[u8]) -> Vec<u8> {
+    fields([(0, value(INTEGER, kind)), (1, value(OCTETS, data))])
+}
+
+/// A PAC with the logon information and both signatures.
+fn pac(rid: u32, key: &[u8]) -> Option<Vec<u8>> {
+    let numbers = |all: &[u32]| all.iter().flat_map(|number| number.to_le_bytes()).collect::<Vec<_>>();
+    let mut info = vec![0; FIXED_END];
+    // The user's name has three letters, so padding follows it.
+    for (place, number) in [(72, 1), (USER_ID, rid), (DOMAIN_ID, 2)] {
+        info.get_mut(place..place + 4)?.copy_from_slice(&number.to_le_bytes());
+    }
+    info.extend(
+        [numbers(&[3, 0, 3, 0, 0, 4]), vec![1, 4, 0, 0, 0, 0, 0, 5], numbers(&[21, 1, 2, 3])].concat(),
+    );
+    let (kind, suite) = if key.len() == 16 {
+        (15, ChecksumSuite::HmacSha196Aes128)
+    } else {
+        (16, ChecksumSuite::HmacSha196Aes256)
+    };
+    let size = u32::try_from(info.len()).ok()?;
+    let head =
+        numbers(&[3, 0, SERVER_SIGNATURE, 16, 56, 0, KDC_SIGNATURE, 16, 72, 0, LOGON_INFO, size, 88, 0]);
+    let mut pac = [head, numbers(&[kind, 0, 0, 0, kind, 0, 0, 0]), info].concat();
+    let signature = suite.hasher().checksum(key, FOR_SIGNATURE, &pac).ok()?;
+    pac.get_mut(60..72)?.copy_from_slice(&signature);
+    pac.get_mut(76..88)?.fill(7);
+    Some(pac)
 }
 
 fn time(time: &str) -> Vec<u8> {

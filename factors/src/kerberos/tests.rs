@@ -14,6 +14,8 @@ const GOOD: Forged<'static> = Forged {
     flags: 0x40,
     realm: "EXAMPLE.COM",
     user: "jürgen",
+    rids: &[1104],
+    is_pac_forged: false,
     start: "20260921080000Z",
     end: "20260921180000Z",
     sender: "jürgen",
@@ -30,11 +32,12 @@ fn accept(token: &[u8]) -> Result<Client, KerberosError> {
 fn a_request_is_accepted_in_each_wrapping_with_each_aes_and_each_salt() {
     let tokens = [
         GOOD.negotiated(),
+        Forged { user: "root@example.com", sender: "root@example.com", ..GOOD }.bare(),
         Forged { cipher: 17, sent: "20260921141820Z", ..GOOD }.wrapped(),
         Forged { salt: "EXAMPLE.COMservice", sent: "20260921140820Z", ..GOOD }.bare(),
     ];
     for token in tokens {
-        assert_eq!(accept(&token.unwrap()).unwrap().account, "jürgen");
+        assert_eq!(accept(&token.unwrap()).unwrap().sid, "S-1-5-21-1-2-3-1104");
     }
 }
 
@@ -52,8 +55,10 @@ fn each_fault_of_a_request_has_its_own_cause() {
         (Forged { sender: "root", ..GOOD }, WrongAuthenticator),
         (Forged { sent: "20260921141821Z", ..GOOD }, ClockSkew),
         (Forged { sent: "20260921140819Z", ..GOOD }, ClockSkew),
-        (Forged { user: "root/admin", sender: "root/admin", ..GOOD }, NoAccount),
-        (Forged { user: "root@partner.com", sender: "root@partner.com", ..GOOD }, NoAccount),
+        (Forged { rids: &[], ..GOOD }, NoPac),
+        (Forged { rids: &[0], ..GOOD }, NoPac),
+        (Forged { rids: &[500, 1104], ..GOOD }, NoPac),
+        (Forged { is_pac_forged: true, ..GOOD }, UnsignedPac),
     ] {
         assert_eq!(accept(&forged.negotiated().unwrap()), Err(cause), "{forged:?}");
     }

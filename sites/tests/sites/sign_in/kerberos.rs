@@ -29,6 +29,8 @@ const RITA: Forged<'static> = Forged {
     flags: 0,
     realm: "EXAMPLE.COM",
     user: "root",
+    rids: &[4],
+    is_pac_forged: false,
     start: "20260921080000Z",
     end: "20260921180000Z",
     sender: "root",
@@ -92,16 +94,20 @@ async fn one_request_signs_in_once_although_it_goes_to_three_nodes_at_the_same_t
 
 #[tokio::test]
 async fn a_refused_ticket_lets_nobody_in_and_the_audit_has_the_cause() {
-    let of = |user| Forged { user, sender: user, ..RITA }.negotiated();
+    let of = |rid| Forged { rids: &[rid], ..RITA }.negotiated();
     for (token, cause) in [
         (Some(b"NTLMSSP\0\x01".to_vec()), "sent NTLM"),
         (Some(b"nonsense".to_vec()), "not a Kerberos request"),
         (Forged { service_realm: "OTHER.COM", ..RITA }.bare(), "settings do not accept"),
         (Forged { realm: "PARTNER.COM", ..RITA }.bare(), "belongs to another domain"),
         (Forged { password: "Old", ..RITA }.bare(), "does not open the ticket"),
-        (of("ghost"), "finds no user"),
-        (of("alice"), "NoRole"),
-        (of("olga"), "AccessAccount"),
+        (Forged { rids: &[], ..RITA }.bare(), "PAC"),
+        (Forged { is_pac_forged: true, ..RITA }.bare(), "PAC"),
+        (Forged { rids: &[1, 4], ..RITA }.bare(), "PAC"),
+        (of(99), "finds no user"),
+        // The name in the ticket is still that of the administrator.
+        (of(1), "NoRole"),
+        (of(3), "AccessAccount"),
     ] {
         let world = accepting();
         let (mut browser, page) = present(&world, "n1", &token.unwrap()).await;

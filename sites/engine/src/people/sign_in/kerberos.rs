@@ -54,7 +54,7 @@ pub async fn sign_in(ports: &Ports, site: Site, token: &str, origin: Origin) -> 
 enum Cause {
     #[error(transparent)]
     Ticket(#[from] KerberosError),
-    #[error("the connection finds no user with the account name {0:?}")]
+    #[error("the connection finds no user with the SID {0}")]
     NoSuchUser(String),
     #[error("the request of {0:?} was used before")]
     Replayed(String),
@@ -94,11 +94,11 @@ async fn identify(
                 continue;
             }
         };
-        let name = format!("{}@{}", client.account, realm.to_uppercase());
-        let Some(matches) = user(ports, config, &*directory, &client.account).await? else {
-            cause = Cause::NoSuchUser(client.account);
+        let Some(matches) = user(ports, config, &*directory, &client.sid).await? else {
+            cause = Cause::NoSuchUser(client.sid);
             continue;
         };
+        let name = format!("{}@{}", matches.first.record.account, realm.to_uppercase());
         let is_new = use_up(ports, &client, &matches, format!("{name} from {origin}")).await?;
         return Ok(if is_new { Ok((name, matches)) } else { Err(Cause::Replayed(name)) });
     }
@@ -138,13 +138,12 @@ async fn user(
     ports: &Ports,
     config: &RealmConfig,
     directory: &dyn Directory,
-    account: &str,
+    sid: &str,
 ) -> Result<Option<DirectoryMatches>, Failure> {
-    Ok(match directory.find(&LoginName::Account { domain: None, account: account.to_owned() }).await? {
-        Found::One(record) if record.account.to_lowercase() == account.to_lowercase() => {
-            people::matches_of(ports, config, &record.user).await?
-        }
-        Found::One(_) | Found::Several | Found::Nobody => None,
+    let name = LoginName::Value { domain: None, attribute: "objectSid".to_owned(), value: sid.to_owned() };
+    Ok(match directory.find(&name).await? {
+        Found::One(record) => people::matches_of(ports, config, &record.user).await?,
+        Found::Several | Found::Nobody => None,
     })
 }
 
