@@ -235,6 +235,7 @@ async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed(
     wait::until("rsyslog has the first records", SOON, under_way).await.unwrap();
     rsyslog.kill9();
     rsyslog.restart().await;
+    world.send_tests(other).await;
     let begun = || async { (siem.records().len() > 50).then_some(()) };
     wait::until("the first records came", SOON, begun).await.unwrap();
     world.write(other, 150..200).await;

@@ -1,7 +1,8 @@
 //! Sends messages to a syslog server over TLS (RFC 5425).
 //!
-//! Syslog has no acknowledgement. But a server must answer the sender's TLS close with its own (RFC 5425, 4.4), and it
-//! reads that close only after everything before it. So each batch has its own connection, and counts only if that answer comes.
+//! Syslog has no acknowledgement. But a server reads the sender's TLS close only after everything before it, and then
+//! closes too. So each batch has its own connection, and counts only if that answer comes. RFC 5425 (4.4) demands a TLS close, but
+//! rsyslog with GnuTLS only ends TCP. That is as good: TCP ends with a reset instead if the server has left anything unread.
 
 use super::NotTaken;
 use crate::http::client::{self, SendError};
@@ -53,9 +54,11 @@ async fn hand_over(mut stream: impl AsyncRead + AsyncWrite + Unpin, frames: &[u8
             .unwrap_or_else(|| io::Error::other("it closed first, or is no syslog server")));
     }
     stream.shutdown().await?;
-    // rustls reads zero bytes only after a TLS close. A bare end of TCP is an error.
-    match stream.read(&mut byte).await? {
-        0 => Ok(()),
-        _ => Err(io::Error::other("it sent data, which no syslog server does")),
+    match stream.read(&mut byte).await {
+        Ok(0) => Ok(()),
+        Ok(_) => Err(io::Error::other("it sent data, which no syslog server does")),
+        // This is how rustls reports an end of TCP without a TLS close.
+        Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => Ok(()),
+        Err(error) => Err(error),
     }
 }

@@ -77,15 +77,17 @@ impl Rsyslog {
         self.process = None;
     }
 
-    /// Each start has its own file, since a kill can leave half a line.
+    /// Each start has its own file, since a kill can leave half a line. The first uses GnuTLS, which ends a connection without
+    /// closing TLS, and the others use OpenSSL.
     pub(super) async fn restart(&mut self) {
         self.starts += 1;
         let (dir, port, strict, start) = (self.dir.display(), self.port, self.port + 1, self.starts);
+        let driver = if start == 1 { "gtls" } else { "ossl" };
         let settings = format!(
             r#"global(workDirectory="{dir}" DefaultNetstreamDriverCAFile="{dir}/ca.crt"
     DefaultNetstreamDriverCertFile="{dir}/site.crt" DefaultNetstreamDriverKeyFile="{dir}/site.key")
 main_queue(queue.type="Direct")
-module(load="imtcp" StreamDriver.Name="ossl" StreamDriver.Mode="1" StreamDriver.AuthMode="anon")
+module(load="imtcp" StreamDriver.Name="{driver}" StreamDriver.Mode="1" StreamDriver.AuthMode="anon")
 input(type="imtcp" address="127.0.0.1" port="{port}")
 input(type="imtcp" address="127.0.0.1" port="{strict}" StreamDriver.AuthMode="x509/certvalid")
 template(name="line" type="string" string="%syslogfacility% %msgid% %msg%\n")
