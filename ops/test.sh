@@ -180,17 +180,25 @@ tests() {
     cargo test "${tested[@]}" --tests --no-fail-fast -- --skip "$upgrade_test" || code=$?
     return "$code"
 }
+
+# Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
+windows() {
+    wait "$windows_built" || true
+    ops/windows.sh test
+}
 step 'lint and build' build
 prepare_seeds >target/fresh-seeds.log 2>&1 &
 seeds_tried=$!
 aside ops/previous-release.sh &
 previous_built=$!
+CROSS_LINT=yes aside ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
+windows_built=$!
 prepare_deny &
 deny_prepared=$!
 aside cargo test "${tested[@]}" --test simulation >target/simulation.log 2>&1 &
 simulation_tested=$!
 step 'test' tests
-step 'filter, agent and client for Windows' ops/windows.sh test
+step 'filter, agent and client for Windows' windows
 step 'upgrade from the release before' upgrade
 step 'simulation' simulation
 step 'fresh seeds of the simulation' seeds

@@ -434,6 +434,8 @@ fn capabilities(profile: &Path, scripts: Scripts) -> Value {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
+        // A new frame for each page, a spare process and the pages of the toolbar cost a fifth of its processor time.
+        "--disable-features=RenderDocument,SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI",
     ];
     let mut arguments: Vec<String> = arguments.map(str::to_owned).to_vec();
     arguments.push(format!("--user-data-dir={}", profile.join("profile").display()));
