@@ -25,14 +25,14 @@ fn an_attempt_that_is_counted_too_late_is_caught() {
 
 #[test]
 fn a_reset_that_goes_by_the_name_is_caught() {
-    assert_eq!(caught("reset-by-name", 42..160).as_deref(), Some("reset-of-the-proved"));
+    assert_eq!(caught("reset-by-name", 91..210).as_deref(), Some("reset-of-the-proved"));
 }
 
 /// Planted bugs with codes, passcodes, mails and ended runs, each with the invariant that must notice it and the first seed to try.
 const OF_MAIL: [(&str, &str, u64); 8] = [
     ("reuse-code", "code-in-its-run", 0),
     ("code-of-any-run", "code-in-its-run", 7),
-    ("any-code", "nobody-elses-code", 3),
+    ("any-code", "nobody-elses-code", 14),
     ("reuse-passcode", "passcode-once", 0),
     ("endless-codes", "codes-bounded", 0),
     ("lose-mail", "mails-delivered", 0),
@@ -42,9 +42,9 @@ const OF_MAIL: [(&str, &str, u64); 8] = [
 
 /// The same for factors.
 const OF_FACTORS: [(&str, &str, u64); 4] = [
-    ("reuse-app-code", "factor-once", 19),
-    ("reuse-recovery-code", "factor-once", 7),
-    ("challenge-of-any-run", "factor-once", 19),
+    ("reuse-app-code", "factor-once", 28),
+    ("reuse-recovery-code", "factor-once", 10),
+    ("challenge-of-any-run", "factor-once", 33),
     ("repeat-exchange", "asked-once", 7),
 ];
 
@@ -67,7 +67,7 @@ fn a_second_answer_to_a_computers_challenge_is_caught() {
 fn bugs_of_bulk_tasks_password_policies_and_history_stores_are_caught() {
     are_caught(&[
         ("approve-own-task", "bulk-exact", 0),
-        ("bulk-skips-user", "bulk-exact", 0),
+        ("bulk-skips-user", "bulk-exact", 1),
         ("forget-passwords", "no-password-twice", 0),
         ("keep-erased-notes", "history-complete", 0),
         ("copy-skips-entry", "history-complete", 0),

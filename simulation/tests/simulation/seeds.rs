@@ -61,7 +61,7 @@ fn a_saved_seed_has_a_reason_and_no_planted_bug() {
 /// Each planted bug with the seeds to try. At present the first one or the second catches it.
 const PLANTS: [(&str, &str); 11] = [
     ("ack-before-flush", "0..40"),
-    ("skip-vote-flush", "9..40"),
+    ("skip-vote-flush", "14..45"),
     ("lose-log-tail", "0..20"),
     ("mirror-without-fence", "0..40"),
     ("snapshot-without-membership", "0..40"),
