@@ -837,6 +837,16 @@ class Recipes:
 
     def removeMethods(self): self.get("removeMethods", body={"name": "bob", "all": True})
 
+    def assignPasscode(self):
+        self.get("assignPasscode", body={"name": "alice", "hours": 2})
+        self.get("assignPasscode", [404], body={"name": "nobody-at-all"})
+
+    def withdrawPasscode(self): self.get("withdrawPasscode", body={"name": "alice"})
+
+    def withdrawPasscodeAsOperator(self):
+        session, alice = self.desk("alice")
+        self.get("withdrawPasscodeAsOperator", body={"session": session, "person": {"name": alice["name"], "guid": alice["guid"]}})
+
     def reportMethods(self): self.get("reportMethods")
 
     def explainUser(self):

@@ -7,6 +7,8 @@ use tempfile::TempDir;
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::Command;
 
+/// The extended right User-Change-Password.
+const CHANGE_PASSWORD: &str = "ab721a53-1e2f-11d0-9819-00aa0040529b";
 pub(crate) const BASE: &str = "DC=corp,DC=example,DC=test";
 pub(crate) const DOMAIN: &str = "corp.example.test";
 /// This account may reset passwords, unlock accounts and write `comment` below `OU=People`, and nothing else.
@@ -124,7 +126,9 @@ impl DomainController {
     /// Protects an object as the domain does with administrators: it inherits no rights, and only administrators have
     /// any.
     pub(crate) async fn protect(&self, dn: &str) {
-        let sddl = "O:DAG:DAD:PAI(A;;RPWPCRCCDCLCLORCWOWDSDDTSW;;;DA)(A;;RPLCLORC;;;AU)";
+        let sddl = format!(
+            "O:DAG:DAD:PAI(A;;RPWPCRCCDCLCLORCWOWDSDDTSW;;;DA)(A;;RPLCLORC;;;AU)(OA;;CR;{CHANGE_PASSWORD};;WD)"
+        );
         let ldif = format!(
             "dn: {dn}\nchangetype: modify\nreplace: nTSecurityDescriptor\nnTSecurityDescriptor: {sddl}\n-\n\
              replace: adminCount\nadminCount: 1\n"
@@ -136,9 +140,10 @@ impl DomainController {
 
     /// Does what the check box *User cannot change password* does.
     pub(crate) async fn forbid_password_change(&self, dn: &str) {
-        let right = "ab721a53-1e2f-11d0-9819-00aa0040529b";
-        let (object, sddl) =
-            (format!("--objectdn={dn}"), format!("--sddl=(OD;;CR;{right};;WD)(OD;;CR;{right};;PS)"));
+        let (object, sddl) = (
+            format!("--objectdn={dn}"),
+            format!("--sddl=(OD;;CR;{CHANGE_PASSWORD};;WD)(OD;;CR;{CHANGE_PASSWORD};;PS)"),
+        );
         self.tool("samba-tool", &["dsacl", "set", "-H", &self.database(), &object, &sddl]).await;
     }
 

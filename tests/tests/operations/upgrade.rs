@@ -320,7 +320,7 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let (old, new) = (site.old.clone(), site.new.clone());
     site.realm.terminate(id).await.unwrap();
     let refusal = site.refusal(&old, id, &["run"]).await;
-    assert!(refusal.contains("storage format 8, this release knows up to 7"), "{refusal}");
+    assert!(refusal.contains("storage format 8, and this release supports up to 7"), "{refusal}");
 
     let asked = if id == 1 { 2 } else { 1 };
     let token = site.json(asked, &["token", "create", "--role", "voter", "--json"]).await;
