@@ -102,6 +102,22 @@ async fn a_script_is_asked_before_the_page_and_before_the_deed_and_keeps_values_
 }
 
 #[tokio::test]
+async fn a_long_value_of_a_script_is_kept_in_the_realm_and_reaches_the_next_step_through_a_dmz_node() {
+    let own =
+        CustomActivity { name: "Badge".into(), script: "fn pre_load(run) {}".into(), ..Default::default() };
+    let world = World::with_steps(vec![password(), reset(None), Activity::Custom(Box::new(own))]);
+    world.extensions.answer(|told| {
+        let set = (told.phase != Phase::PreLoad).then(|| ("long".parse().unwrap(), "x".repeat(780)));
+        Ok(Answered { set: set.into_iter().collect(), ..Answered::default() })
+    });
+    let (mut browser, _) = proved(&world).await;
+    browser.node = world.perimeter(Wire::to(&world));
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Badge");
+    assert!(world.extensions.told().last().unwrap().contains(&"x".repeat(780)));
+    assert!(browser.cookies.values().all(|value| value.len() < 100), "{:?}", browser.cookies);
+}
+
+#[tokio::test]
 async fn who_is_refused_reads_why_and_nothing_is_done() {
     let world = World::with_steps(vec![password(), reset(None)]);
     for phase in [Phase::PostLoad, Phase::PreExecuting] {

@@ -1,11 +1,12 @@
 //! Administrators and users' credentials: list and remove them, the report, the count, and the removal of profiles.
 
 use super::{Answer, Api};
-use crate::browser::register;
+use crate::browser::{Browser, STEP, register, start};
 use crate::fakes::Controller;
 use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
 use crate::notify::{mails, with_mail};
 use passquorum_domain::mail::Notices;
+use passquorum_domain::policy::workflow::{Activity, PasscodeAuthentication, RegisterMethods};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use serde_json::{Value, json};
 
@@ -41,6 +42,23 @@ async fn report(api: &Api) -> (Vec<Value>, Value) {
 
 fn credentials(api: &Api, account: &str) -> usize {
     api.consensus.state().credentials(subject(&api.world, account)).count()
+}
+
+#[tokio::test]
+async fn an_administrators_passcode_lets_staff_register_without_their_factor_until_it_is_withdrawn() {
+    let api = realm().await;
+    let passcode = Activity::AuthenticateWithPasscode(PasscodeAuthentication {});
+    api.world.set_steps(vec![passcode, Activity::RegisterMethods(RegisterMethods::usual())]);
+    for is_withdrawn in [true, false] {
+        let given = post(&api, "methods/passcode", json!({ "name": "root" })).await.json();
+        if is_withdrawn {
+            post(&api, "methods/withdraw-passcode", json!({ "name": "root" })).await;
+        }
+        let mut browser = Browser::new(api.world.node("n2"));
+        start(&mut browser, "forgot-password", "root").await;
+        let page = browser.post(STEP, &[("passcode", given["passcode"].as_str().unwrap())]).await;
+        assert_eq!(page.html.contains("name=\"add-app\""), !is_withdrawn, "{}", page.html);
+    }
 }
 
 #[tokio::test]

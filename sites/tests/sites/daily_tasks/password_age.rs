@@ -56,6 +56,20 @@ async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_aft
 }
 
 #[tokio::test]
+async fn a_user_who_cannot_change_their_password_is_not_made_to() {
+    let world = World::raised();
+    with_age(&world, "on");
+    for name in ["alice", "bob"] {
+        world.directory.edit(name, |user| user.record.password_set = Some(world.clock.now()));
+    }
+    world.directory.edit("alice", |user| user.may_change_password = false);
+    let (tasks, _leads) = leader(&world, 1);
+    world.clock.forward(Span::days(11));
+    finish(&world, &tasks).await;
+    assert_eq!(must_change(&world), ["bob"]);
+}
+
+#[tokio::test]
 async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_would_never_end() {
     let world = World::raised();
     with_mail(&world, Notices::default());
