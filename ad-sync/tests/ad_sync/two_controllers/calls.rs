@@ -90,7 +90,9 @@ impl Call {
             // The call opens a connection and binds.
             Self::Check | Self::CheckEach => 2,
             // The call reads the present value first.
-            Self::Enable | Self::SetMustChange | Self::WriteProfile => 2,
+            Self::Enable | Self::WriteProfile => 2,
+            // The call reads the account's flags and its rights first.
+            Self::SetMustChange => 3,
             _ => 1,
         }
     }
