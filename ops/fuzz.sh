@@ -14,11 +14,11 @@ if [[ ${1:-} == --minutes ]]; then
     minutes=${2:?'--minutes takes a number'}
     shift 2
 fi
-mapfile -t known < <(basename --suffix=.rs fuzz/fuzz_targets/*.rs)
+mapfile -t known < <(basename --suffix=.rs tests/fuzz/fuzz_targets/*.rs)
 targets=("$@")
 ((${#targets[@]})) || targets=("${known[@]}")
 for target in "${targets[@]}"; do
-    if [[ ! -f fuzz/fuzz_targets/$target.rs ]]; then
+    if [[ ! -f tests/fuzz/fuzz_targets/$target.rs ]]; then
         echo "$target is no target; there are: ${known[*]}" >&2
         exit 2
     fi
@@ -28,7 +28,7 @@ done
 if [[ $(target/tools/bin/cargo-fuzz --version 2>/dev/null) != "cargo-fuzz $fuzz_version" ]]; then
     cargo install cargo-fuzz --version "=$fuzz_version" --locked --quiet --root target/tools
 fi
-PATH=$PWD/target/tools/bin:$PATH cargo +nightly fuzz build --fuzz-dir fuzz --target-dir target/fuzz >&2
+PATH=$PWD/target/tools/bin:$PATH cargo +nightly fuzz build --fuzz-dir tests/fuzz --target-dir target/fuzz >&2
 
 # The number after the last NAME in a log, or 0.
 last() {
@@ -47,7 +47,7 @@ for target in "${targets[@]}"; do
     # The sanitizer looks for leaks once more at the exit, whatever the fuzzer's flag says.
     ASAN_OPTIONS=detect_leaks=0 nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory -detect_leaks=0 \
         -malloc_limit_mb=$allocation -timeout=$patience -print_final_stats=1 -artifact_prefix="$found/" \
-        "$grown" "fuzz/corpus/$target" >"$log" 2>&1 || echo "$target stopped early: see $log and $found" >&2
+        "$grown" "tests/fuzz/corpus/$target" >"$log" 2>&1 || echo "$target stopped early: see $log and $found" >&2
     findings=$(find "$found" -type f | wc -l)
     all=$((all + findings))
     printf '{"target":"%s","seconds":%d,"executions":%d,"coverage":%d,"findings":%d}\n' "$target" \

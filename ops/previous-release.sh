@@ -34,7 +34,7 @@ unset RUSTC_WORKSPACE_WRAPPER
 # With an example among what is built, cargo gives dependencies the features that they have in tests, and takes those
 # that were built for them where both releases want the same of one.
 CARGO_TARGET_DIR=$PWD/$here/target cargo build --quiet --manifest-path "$here/source/Cargo.toml" --locked \
-    --workspace --bin passquorum --example engines
+    --profile test --workspace --bin passquorum --example engines
 mv "$here/target/debug/passquorum" "$here/passquorum"
 rm -rf "$here/target" "$here/source"
 echo "$commit" >"$here/commit"

@@ -2,7 +2,7 @@
 //! address.
 //!
 //! Each step is a call of its own, so that the caller can report which one failed: [`controllers`],
-//! [`Controller::open`], [`Opened::points`]. The points may be those of another product. The caller decides which point
+//! [`LocatedController::open`], [`Opened::points`]. The points may be those of another product. The caller decides which point
 //! a client would take.
 
 use crate::connection::names::{Names, NamesError};
@@ -20,7 +20,7 @@ use std::sync::Arc;
 use tokio::runtime::Handle;
 
 /// The account that reads the domain, and the authorities that may sign a controller's certificate.
-pub struct Looker {
+pub struct BindSettings {
     names: Arc<Names>,
     tls: Arc<ClientConfig>,
     account: String,
@@ -32,7 +32,7 @@ pub struct Looker {
 #[error("{0}")]
 pub struct LookerError(String);
 
-impl Looker {
+impl BindSettings {
     /// Sends nothing yet.
     ///
     /// # Errors
@@ -49,7 +49,7 @@ impl Looker {
 }
 
 #[derive(Debug, Clone)]
-pub struct Controller(passquorum_domain::directory::Address);
+pub struct LocatedController(passquorum_domain::directory::Address);
 
 /// No domain controller was found.
 #[derive(Debug, thiserror::Error)]
@@ -78,7 +78,7 @@ pub fn check_server(text: &str) -> Result<(), UnknownForm> {
 ///
 /// # Errors
 /// When DNS names none, or the text has neither form.
-pub async fn controllers(names: &Names, server: &str) -> Result<Vec<Controller>, LocateError> {
+pub async fn controllers(names: &Names, server: &str) -> Result<Vec<LocatedController>, LocateError> {
     let server = Server::parse(server).map_err(|why| LocateError::Address(server.to_owned(), why.into()))?;
     let found = match server {
         Server::At(address) => vec![address],
@@ -89,7 +89,7 @@ pub async fn controllers(names: &Names, server: &str) -> Result<Vec<Controller>,
         // Only a node can resolve this form.
         Server::Client { .. } => Vec::new(),
     };
-    Ok(found.into_iter().map(Controller).collect())
+    Ok(found.into_iter().map(LocatedController).collect())
 }
 
 /// Why a controller could not be opened.
@@ -106,7 +106,7 @@ pub enum OpenError {
     BindRefused(String),
 }
 
-impl Controller {
+impl LocatedController {
     #[must_use]
     pub fn name(&self) -> String {
         self.0.to_string()
@@ -116,8 +116,8 @@ impl Controller {
     ///
     /// # Errors
     /// When any of these fails.
-    pub async fn open(&self, looker: &Looker) -> Result<Opened, OpenError> {
-        let Looker { names, tls, account, password } = looker;
+    pub async fn open(&self, looker: &BindSettings) -> Result<Opened, OpenError> {
+        let BindSettings { names, tls, account, password } = looker;
         let opened = Connection::open(&self.0, names, tls, account, password.expose_secret()).await;
         opened.map(Opened).map_err(|fault| match fault {
             ConnectFault::Unreachable(why) => OpenError::Unreachable(why),
@@ -204,7 +204,7 @@ async fn search(connection: &Connection, search: Search<'_>) -> Result<Vec<direc
         directory::Scope::Children => Scope::OneLevel,
         directory::Scope::Subtree => Scope::Subtree,
     };
-    let most = i32::try_from(directory::MOST).unwrap_or(i32::MAX);
+    let most = i32::try_from(directory::MAX_ENTRIES).unwrap_or(i32::MAX);
     let converted = |entry: &Entry| {
         let values =
             |name: &&str| ((*name).to_owned(), entry.values(name).into_iter().map(<[u8]>::to_vec).collect());

@@ -81,7 +81,7 @@ async fn ask(task: u8, connection: &Connection) -> Result<(), Fault> {
 }
 
 #[cfg(test)]
-#[path = "../../fuzz/replay.rs"]
+#[path = "../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

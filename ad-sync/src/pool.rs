@@ -5,20 +5,19 @@
 //! [`Fault`]. Requests try an unreachable controller last until it answers again. A background task checks that, so no
 //! request waits for it. Read-only controllers come last too, and only get pushed changes.
 
-mod roster;
+mod controller_list;
 
-pub(crate) use roster::{Controller, Prefer};
+pub(crate) use controller_list::{PooledController, Prefer};
 
 use crate::connection::names::Names;
-use crate::connection::tls;
-use crate::connection::{ConnectFault, Connection, try_bind};
+use crate::connection::{ConnectFault, Connection, tls, try_bind};
 use crate::error::{self, Fault};
+use controller_list::ControllerList;
 use ldap3::LdapResult;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::Server;
 use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, DirectoryReason, Retry};
 use passquorum_domain::types::ids::ConnectionId;
-use roster::Roster;
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -61,7 +60,7 @@ pub(crate) enum ReadOnly {
 }
 
 pub(crate) struct Pool {
-    roster: Roster,
+    roster: ControllerList,
     read_only: ReadOnly,
     tls: Arc<ClientConfig>,
     account: Account,
@@ -71,7 +70,7 @@ pub(crate) struct Pool {
 /// The controller on which a request runs, with the connection that the request uses.
 pub(crate) struct ControllerLease<'a> {
     pool: &'a Pool,
-    controller: Arc<Controller>,
+    controller: Arc<PooledController>,
     /// The connection, bound as the access account.
     pub(crate) connection: Connection,
 }
@@ -107,7 +106,7 @@ impl Pool {
         tls: Arc<ClientConfig>,
         account: Account,
     ) -> Arc<Self> {
-        let roster = Roster::new(servers, names);
+        let roster = ControllerList::new(servers, names);
         let pool = Arc::new(Self { roster, read_only, tls, account, refusal: Mutex::default() });
         tokio::spawn(maintain(Arc::downgrade(&pool)));
         pool
@@ -149,12 +148,12 @@ impl Pool {
     }
 
     /// The controllers, in order of preference.
-    pub(crate) async fn controllers(&self) -> Vec<Arc<Controller>> {
+    pub(crate) async fn controllers(&self) -> Vec<Arc<PooledController>> {
         self.roster.controllers().await
     }
 
     /// The controller with this name from a user's record.
-    pub(crate) async fn controller(&self, name: &str) -> Option<Arc<Controller>> {
+    pub(crate) async fn controller(&self, name: &str) -> Option<Arc<PooledController>> {
         self.roster.all().await.into_iter().find(|controller| controller.name == name)
     }
 
@@ -162,7 +161,7 @@ impl Pool {
     /// attempt.
     pub(crate) async fn run_only_on<'a, T, F, Fut>(
         &'a self,
-        controller: &Arc<Controller>,
+        controller: &Arc<PooledController>,
         operation: &'static str,
         request: F,
     ) -> Result<T, DirectoryError>
@@ -178,7 +177,7 @@ impl Pool {
 
     async fn run_on<'a, T, F, Fut>(
         &'a self,
-        controller: &Arc<Controller>,
+        controller: &Arc<PooledController>,
         operation: &'static str,
         request: &F,
     ) -> Result<T, DirectoryError>
@@ -224,7 +223,7 @@ impl Pool {
 
     async fn connect(
         &self,
-        controller: &Controller,
+        controller: &PooledController,
         operation: &'static str,
     ) -> Result<Connection, DirectoryError> {
         if let Some((since, refusal)) = &*lock(&self.refusal)
@@ -268,7 +267,7 @@ impl Pool {
         Err(failure)
     }
 
-    async fn open(&self, controller: &Controller) -> Result<Connection, ConnectFault> {
+    async fn open(&self, controller: &PooledController) -> Result<Connection, ConnectFault> {
         let password = self.account.password.expose_secret();
         let names = self.roster.names();
         let open = Connection::open(&controller.address, names, &self.tls, &self.account.name, password);
@@ -370,7 +369,7 @@ fn can_go_elsewhere(error: &DirectoryError) -> bool {
     error.retry == Retry::Safe || error.reason.is_untrusted()
 }
 
-impl Controller {
+impl PooledController {
     /// A slot for one request. A controller without a free slot in time counts as unreachable.
     async fn permit(&self, operation: &'static str) -> Result<SemaphorePermit<'_>, DirectoryError> {
         match tokio::time::timeout(QUEUE_TIMEOUT, self.permits.acquire()).await {

@@ -13,6 +13,7 @@ pub use passquorum_domain::types::address::{BadAddress, HostPort, SiteUrl};
 
 use crate::host::data_dir::DataDir;
 use passquorum_domain::policy::workflow::Identifier;
+use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_domain::types::time::Span;
 use std::collections::BTreeMap;
 use std::net::{IpAddr, SocketAddr};
@@ -44,7 +45,9 @@ pub struct NodeConfig {
     /// How long a stopping node keeps serving while it reports that it is not ready, so that load balancers notice
     /// before it is gone.
     pub drain: Duration,
-    pub timing: Timing,
+    pub timing: RaftTiming,
+    /// Without a choice the log is in sled below feature level 7, and in the journal from then on.
+    pub engine: Option<StorageEngine>,
     /// What this node does about other nodes by itself while it leads.
     pub voters: VoterPolicy,
     pub log: LogSettings,
@@ -88,7 +91,8 @@ impl NodeConfig {
             breached_passwords: None,
             site_connections: SiteConnections::default(),
             drain: Duration::ZERO,
-            timing: Timing::default(),
+            timing: RaftTiming::default(),
+            engine: None,
             voters: VoterPolicy::default(),
             log: LogSettings::default(),
             otlp: None,
@@ -151,7 +155,7 @@ impl Default for SiteConnections {
 
 /// Raft timing. A leader sends heartbeats. A voter that receives none for the election time starts an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Timing {
+pub struct RaftTiming {
     /// The time between heartbeats.
     pub heartbeat: Duration,
     /// The shortest time without a leader before an election.
@@ -160,7 +164,7 @@ pub struct Timing {
     pub election_max: Duration,
 }
 
-impl Default for Timing {
+impl Default for RaftTiming {
     fn default() -> Self {
         Self {
             heartbeat: Duration::from_millis(150),

@@ -8,7 +8,7 @@ pub mod documents;
 use crate::background::backup::Backup;
 use crate::background::mail;
 use crate::cli::commands;
-use crate::cli::former_config::Plan;
+use crate::cli::former_config::ImportPlan;
 use crate::config::{HostPort, SiteUrl, file};
 use crate::host::data_dir::DataDir;
 use crate::http::connection;
@@ -158,7 +158,7 @@ pub fn node_settings(data: &[u8]) {
 /// Parses a file of the replaced product. Each element must be in one list, and the values of unknown elements must
 /// not be kept.
 pub fn former_config(data: &[u8]) {
-    let Ok(plan) = Plan::of(&[("file".to_owned(), data.to_vec())]) else { return };
+    let Ok(plan) = ImportPlan::of(&[("file".to_owned(), data.to_vec())]) else { return };
     let inventory = &plan.inventory;
     assert!(inventory.unknown.iter().all(|item| item.value.is_none()));
     let lists = [&inventory.taken, &inventory.by_hand, &inventory.unknown];
@@ -216,7 +216,7 @@ pub fn server_answers(data: &[u8]) {
 }
 
 #[cfg(test)]
-#[path = "../../fuzz/replay.rs"]
+#[path = "../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

@@ -3,10 +3,9 @@
 
 pub mod data_dir;
 pub mod env;
+#[cfg(test)]
+pub(crate) mod fake_consensus;
 pub mod key_protection;
 pub mod pid_file;
 pub mod secret_file;
 pub mod stop;
-
-#[cfg(test)]
-pub(crate) mod alone;

@@ -4,7 +4,7 @@
 pub mod authority;
 pub mod bootstrap;
 pub mod certifier;
-pub mod key_care;
+pub mod key_admin;
 pub mod keyring;
 pub mod node_keys;
 mod pkcs12;

@@ -1,5 +1,7 @@
 //! The `passquorum` program: runs the command line and returns its exit code.
 
+mod manual;
+
 use clap::Parser;
 use passquorum_allocator as _;
 use passquorum_node::cli::args::Cli;
@@ -16,5 +18,5 @@ fn main() -> ExitCode {
             return ExitCode::from(if error.use_stderr() { Exit::Usage } else { Exit::Done }.code());
         }
     };
-    ExitCode::from(commands::run(cli).code())
+    ExitCode::from(commands::run(cli, manual::PAGES).code())
 }

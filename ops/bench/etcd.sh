@@ -3,6 +3,7 @@
 # disk, same client, same run, in turns. One row for each kind and number of clients: the better of the rounds.
 #
 #   ops/bench/etcd.sh [--quick] [--markdown]     about 6 minutes; --quick: about 1 once the binaries are built
+#   ENGINE=sled ops/bench/etcd.sh                with that storage engine on every node
 #
 # Both serve HTTPS with kept connections and speak mutual TLS between their nodes. etcd is Debian's etcd-server, asked
 # through its JSON gateway: the same HTTP/1.1 client sends both the same 256-byte values. `cpu_us` is the processor time
@@ -14,6 +15,12 @@ if [ -n "$quick" ]; then seconds=2 rounds=1; fi
 
 start_etcd_cluster
 start_realm
+if [ -n "${ENGINE:-}" ]; then
+  stop_realm
+  for settings in "$work"/realm/node-*/node.toml; do printf '\n[storage]\nengine = "%s"\n' "$ENGINE" >> "$settings"; done
+  continue_realm
+  api "$(endpoint 1)" /api/v1/status | jq -e --arg engine "$ENGINE" '.members[0].engine == $engine' > /dev/null
+fi
 for system in passquorum etcd; do bench $system writes --clients 8 --seconds 1 > /dev/null; done
 for kind in writes reads; do
   for clients in 1 16 64 256; do

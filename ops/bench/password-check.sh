@@ -32,7 +32,7 @@ jq --compact-output --join-output --arg container "$container" --rawfile words "
     realm: "00000000-0000-0000-0000-000000000001", container: $container, on_failure: "closed", breaches: null,
     lists: (.lists | .common += $words),
     policies: [{name: "All", shadow: false, scope: {both: {ous: ["OU=People,DC=corp,DC=example,DC=test", "OU=Crowd,DC=corp,DC=example,DC=test"], groups: []}},
-                rules: [.groups[].rules[] | select(has("Breached") | not)]}]}' rules/corpus.json >"$work/rules"
+                rules: [.groups[].rules[] | select(has("Breached") | not)]}]}' libs/rules/corpus.json >"$work/rules"
 signature=$({ printf 'passquorum: password rules\0%s\n' 1; cat "$work/rules"; } | openssl dgst -sha256 -sign "$work/key" | base64 -w0)
 modify 2 <<LDIF
 dn: $container

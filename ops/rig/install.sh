@@ -23,7 +23,7 @@ packages=(
     libcrypt-openssl-bignum-perl libio-socket-ssl-perl libio-string-perl  # its keys and its TLS
     libstring-random-perl                                                 # its codes
     python3-yaml python3-jsonschema                                       # what drives the API from its document
-    chromium chromium-driver                                              # the browser and its WebDriver
+    chromium chromium-headless-shell chromium-driver                      # the browser and its WebDriver
     oathtool                                                              # an authenticator app
     lightdm lightdm-gtk-greeter dbus xvfb fonts-dejavu-core               # a login screen
     libwebkit2gtk-4.1-0 bubblewrap ca-certificates                        # the locked window on it
@@ -34,7 +34,10 @@ packages=(
     etcd-server etcd-client                                               # the peer of the benchmark
     iproute2 iptables                                                     # the networks that the faults cut
     openssl util-linux procps gcc libc6-dev make                          # certificates, namespaces, to build C
+    shellcheck python3-venv                                               # to lint the scripts
 )
+# Other builds of Node.js bring their own npm, and conflict with Debian's.
+command -v npm >/dev/null || packages+=(nodejs npm)
 
 missing=()
 for package in "${packages[@]}"; do

@@ -9,12 +9,12 @@ pub mod rogue;
 mod service;
 
 use crate::cluster::error::StartError;
-use crate::duties::{announce, commits, comparison, introduction, leader};
+use crate::duties::{announce, commits, comparison, engines, introduction, leader};
 use crate::election::{self, leadership};
 use crate::gateway::GatewayDispatcher;
-use crate::integrity::Integrity;
-use crate::integrity::books::{self, Books, Condemnation};
 use crate::integrity::evidence::Evidence;
+use crate::integrity::store::{ExpulsionReason, IntegrityStore};
+use crate::integrity::{Integrity, store};
 use crate::member::certifier::Certifier;
 use crate::member::leader_contact::LeaderContact;
 use crate::member::tuning::Tuning;
@@ -85,11 +85,11 @@ pub enum Phase {
     Stopped,
 }
 
-impl From<Condemnation> for Phase {
-    fn from(standing: Condemnation) -> Self {
+impl From<ExpulsionReason> for Phase {
+    fn from(standing: ExpulsionReason) -> Self {
         match standing {
-            Condemnation::Diverged(_) => Self::Diverged,
-            Condemnation::Outdated => Self::Outdated,
+            ExpulsionReason::Diverged(_) => Self::Diverged,
+            ExpulsionReason::Outdated => Self::Outdated,
         }
     }
 }
@@ -150,17 +150,17 @@ impl Cluster {
             return Err(StartError::ProgramTooOld { level: state.level() });
         }
         let records = store.log.records();
-        match books::standing(&records)? {
+        match store::standing(&records)? {
             None => {}
-            Some(Condemnation::Diverged(index)) => return Err(StartError::Diverged { index }),
-            Some(Condemnation::Outdated) => return Err(StartError::Outdated),
+            Some(ExpulsionReason::Diverged(index)) => return Err(StartError::Diverged { index }),
+            Some(ExpulsionReason::Outdated) => return Err(StartError::Outdated),
         }
         let listener = net
             .listen(&listen)
             .await
             .map_err(|source| StartError::Listen { address: listen.clone(), source })?;
         store.log.belong_to(node.0);
-        let incarnations = books::begin_incarnation(&records)?;
+        let incarnations = store::begin_incarnation(&records)?;
         let witnesses = Arc::new(Witnesses::load(&records)?);
         drop(records);
         // Must be read before Raft starts, because Raft may add an entry.
@@ -169,7 +169,7 @@ impl Cluster {
         let introduction = Introduction { incarnations, reach };
         let refusals = Refusals::new(Arc::clone(&clock));
         let peers = Arc::new(Peers::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
-        let durable = store.log.durable();
+        let (durable, engine) = (store.log.durable(), store.log.engine());
         let held_back = HeldBack::new();
         let network = Network {
             peers: Arc::clone(&peers),
@@ -177,7 +177,7 @@ impl Cluster {
             durable: durable.clone(),
             held_back: Arc::clone(&held_back),
         };
-        let books = Books::open(&mut store.log).await;
+        let books = IntegrityStore::open(&mut store.log).await;
         let raft = Raft::new(node.0, Arc::new(config), network, store.log, store.state)
             .await
             .map_err(|e| StartError::Raft(e.to_string()))?;
@@ -194,6 +194,8 @@ impl Cluster {
             leadership,
             peers: Arc::clone(&peers),
             durable: durable.clone(),
+            engine,
+            engines: watch::Sender::default(),
             leader_contact: LeaderContact::new(),
             dispatcher: GatewayDispatcher::new(Arc::clone(&clock), Arc::clone(&refusals)),
             clock,
@@ -227,6 +229,9 @@ impl Cluster {
         tasks.spawn(introduction::run(Arc::downgrade(&member), introduction));
         tasks.spawn(comparison::run(Arc::downgrade(&member)));
         tasks.spawn(comparison::take_notes(Arc::downgrade(&member)));
+        if member.own_engine().is_some() {
+            tasks.spawn(engines::run(Arc::downgrade(&member)));
+        }
         tasks.spawn(follow_states(Arc::clone(&member), state_sender));
         tasks.spawn(watch_phase(Arc::clone(&member), phase.clone()));
         let service: Arc<dyn Service> = Arc::clone(&member) as Arc<dyn Service>;

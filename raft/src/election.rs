@@ -90,7 +90,7 @@ pub(crate) async fn run(member: Weak<Member>) {
         let wake = {
             let Some(member) = member.upgrade() else { return };
             let now = Instant::now();
-            disk.look(&member);
+            disk.observe(&member);
             if member.stands() {
                 let last = member.leader_contact.last();
                 let silence = match &mut silence {
@@ -129,7 +129,7 @@ struct Disk {
 
 impl Disk {
     /// Stops the heartbeats of a leader whose disk writes are stalled, and resumes them when the disk writes again.
-    fn look(&mut self, member: &Member) {
+    fn observe(&mut self, member: &Member) {
         let now = Instant::now();
         let durable = member.durable.last();
         if member.durable.is_behind() && durable == self.durable && member.is(ServerState::Leader) {

@@ -44,7 +44,7 @@ fn parts(mut data: &[u8]) -> impl Iterator<Item = &[u8]> {
 }
 
 #[cfg(test)]
-#[path = "../../fuzz/replay.rs"]
+#[path = "../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ use crate::wire::{Answered, Message};
 use async_trait::async_trait;
 use bytes::Bytes;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::rate_limit::{Limit, Places, Refusals, Window};
+use passquorum_domain::rate_limit::{Limit, Refusals, SourceSemaphore, Window};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -75,7 +75,7 @@ pub(crate) struct GatewayDispatcher {
     gateway: OnceLock<Arc<dyn Gateway>>,
     /// Whether new steps are refused. Each running step holds a read lock.
     closed: RwLock<bool>,
-    places: Arc<Places<NodeId>>,
+    places: Arc<SourceSemaphore<NodeId>>,
     steps: Window<NodeId>,
     clock: Arc<dyn Clock>,
     refusals: Arc<Refusals>,
@@ -89,7 +89,7 @@ impl GatewayDispatcher {
         Self {
             gateway: OnceLock::new(),
             closed: RwLock::new(false),
-            places: Places::of_each_source(AT_A_TIME),
+            places: SourceSemaphore::of_each_source(AT_A_TIME),
             steps: Window::new(STEPS, STEPS_WITHIN),
             clock,
             refusals,

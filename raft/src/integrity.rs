@@ -4,12 +4,11 @@
 //! `duties` asks the other members. A member that finds itself wrong records this durably, keeps the evidence and
 //! leaves for good. Nothing here repairs a state or knows rules of the domain.
 
-pub(crate) mod books;
 pub(crate) mod clock;
 pub(crate) mod evidence;
+pub(crate) mod store;
 pub(crate) mod verdict;
 
-use crate::integrity::books::{Books, Condemnation};
 use crate::integrity::clock::ClockStanding;
 use crate::integrity::evidence::Evidence;
 use crate::replication::witness::Witnesses;
@@ -19,11 +18,12 @@ use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use store::{ExpulsionReason, IntegrityStore};
 use tokio::sync::watch;
 
 /// What a member knows about its own correctness.
 pub(crate) struct Integrity {
-    pub(crate) books: Books,
+    pub(crate) books: IntegrityStore,
     peers: Arc<Peers>,
     witnesses: Arc<Witnesses>,
     /// Cleared as soon as a problem is found. From then on this member proposes and reads nothing, and does not lead.
@@ -35,11 +35,11 @@ pub(crate) struct Integrity {
     pub(crate) evidence: watch::Sender<Option<Arc<Evidence>>>,
     pub(crate) clock: watch::Sender<ClockStanding>,
     /// Set when a member has done everything that is necessary before it leaves for good.
-    pub(crate) condemned: watch::Sender<Option<Condemnation>>,
+    pub(crate) condemned: watch::Sender<Option<ExpulsionReason>>,
 }
 
 impl Integrity {
-    pub(crate) fn new(books: Books, peers: Arc<Peers>, witnesses: Arc<Witnesses>) -> Self {
+    pub(crate) fn new(books: IntegrityStore, peers: Arc<Peers>, witnesses: Arc<Witnesses>) -> Self {
         Self {
             books,
             peers,

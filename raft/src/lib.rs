@@ -57,7 +57,7 @@ pub use replication::state_machine::Replica;
 pub use transport::identity::{IdentityError, PeerIdentity};
 pub use transport::refuse::refuse;
 pub use transport::request::MAX_STEP;
-pub use transport::tls::{PeerTls, Renewed, TlsError};
+pub use transport::tls::{PeerTls, RenewedCertificate, TlsError};
 
 /// The storage of a member.
 pub type Store = passquorum_storage::Store<types::TypeConfig, Replica>;

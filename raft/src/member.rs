@@ -35,8 +35,9 @@ use passquorum_domain::rate_limit::Refusals;
 use passquorum_domain::state::State;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::{Durable, Published};
-use std::collections::BTreeSet;
+use passquorum_domain::types::storage_engine::StorageEngine;
+use passquorum_storage::{Durable, EngineKind, EngineProbe, Published};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -59,6 +60,9 @@ pub(crate) struct Member {
     pub(crate) peers: Arc<Peers>,
     /// How far this node's log is on its disk.
     pub(crate) durable: Durable,
+    pub(crate) engine: EngineProbe,
+    /// The storage engines that the other members have reported.
+    pub(crate) engines: watch::Sender<BTreeMap<NodeId, Option<StorageEngine>>>,
     pub(crate) leader_contact: LeaderContact,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) tuning: Tuning,
@@ -98,6 +102,13 @@ impl Member {
     /// The state that this node has applied.
     pub(crate) fn state(&self) -> Arc<State> {
         self.published.borrow().machine.state()
+    }
+
+    pub(crate) fn own_engine(&self) -> Option<StorageEngine> {
+        self.engine.kind().map(|kind| match kind {
+            EngineKind::Journal => StorageEngine::Journal,
+            EngineKind::Sled => StorageEngine::Sled,
+        })
     }
 
     pub(crate) fn role(&self) -> Role {

@@ -3,7 +3,7 @@
 pub(crate) mod digests;
 pub(crate) mod incarnation;
 pub(crate) mod introduction;
-pub(crate) mod roster;
+pub(crate) mod member_list;
 
 use crate::transport::frame::Refusal;
 use crate::types::{NodeInfo, TypeConfig};
@@ -87,7 +87,7 @@ messages! {
     131 PreVoteResponse;
     132 Announcement;
     133 Renew;
-    134 Renewed;
+    134 RenewalOutcome;
     135 Answered;
     136 Supported;
 }
@@ -203,7 +203,7 @@ pub(crate) struct Renew {
 
 /// The result of a renewal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Renewed {
+pub(crate) enum RenewalOutcome {
     /// The certificate (PEM).
     Certified(String),
     Failed(MembershipError),

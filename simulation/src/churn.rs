@@ -1,7 +1,7 @@
 //! Simulated operators who change the cluster during faults: nodes join, are promoted and removed, and leadership is transferred.
 
-use crate::node::SimulatedNode;
-use crate::script;
+use crate::admission;
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use passquorum_domain::ports::{Membership as _, MembershipError, Removal};
 use passquorum_domain::state::audit::Actor;
@@ -37,7 +37,7 @@ pub async fn work(stage: Arc<Stage>) {
                 let deadline = Instant::now() + Duration::from_secs(10);
                 let replaces = voters.choose(&mut rng).filter(|_| rng.gen_bool(0.4));
                 let replaces = replaces.filter(|_| role == Role::Voter).map(|node| node.id);
-                script::admit(&stage, through, &mut rng, role, replaces, deadline).await;
+                admission::admit(&stage, through, &mut rng, role, replaces, deadline).await;
             }
             1 => remove(&stage, through, voters.len(), &mut rng).await,
             _ => {

@@ -1,8 +1,8 @@
 //! Clients that write and read labels through any node, like the API. A write with an unknown outcome is repeated with the same request id,
 //! possibly at another node. The history records every operation and its answer.
 
-use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, Written};
-use crate::node::SimulatedNode;
+use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, PutOutcome};
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use crate::time;
 use crate::trace::What;
@@ -67,7 +67,7 @@ impl Client {
     pub async fn write_one(&mut self, node: &Arc<SimulatedNode>) -> bool {
         let op = self.put(0, Condition::Always);
         let answer = self.perform(0, op, Arc::clone(node)).await;
-        matches!(answer, Some(Answer::Put(Written::Ok { .. })))
+        matches!(answer, Some(Answer::Put(PutOutcome::Ok { .. })))
     }
 
     fn pick(&mut self) -> Option<Arc<SimulatedNode>> {
@@ -117,10 +117,10 @@ impl Client {
         let answer = answer.flatten();
         if let Some(told) = self.told.get_mut(label) {
             match answer {
-                Some(Answer::Put(Written::Ok { revision })) => *told = Some(revision),
+                Some(Answer::Put(PutOutcome::Ok { revision })) => *told = Some(revision),
                 Some(
                     Answer::Get { revision, .. }
-                    | Answer::Put(Written::Refused(Present { revision: Some(revision) })),
+                    | Answer::Put(PutOutcome::Refused(Present { revision: Some(revision) })),
                 ) => *told = revision,
                 Some(Answer::Delete(_)) => *told = None,
                 _ => {}
@@ -177,9 +177,9 @@ async fn read(node: &SimulatedNode, key: &str) -> Option<Option<Answer>> {
 fn put_answer(outcome: Option<Outcome>) -> Option<Answer> {
     match outcome {
         None => Some(Answer::NothingDone),
-        Some(Ok(Effect::Label(revision))) => Some(Answer::Put(Written::Ok { revision })),
+        Some(Ok(Effect::Label(revision))) => Some(Answer::Put(PutOutcome::Ok { revision })),
         Some(Err(Rejection::ConditionFailed { current })) => {
-            Some(Answer::Put(Written::Refused(Present { revision: Some(current) })))
+            Some(Answer::Put(PutOutcome::Refused(Present { revision: Some(current) })))
         }
         Some(_) => None,
     }

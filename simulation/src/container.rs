@@ -4,7 +4,7 @@
 //! A request may take effect after its sender has given up or crashed. That is how the last write of a frozen leader behaves.
 
 use crate::invariant::Broken;
-use crate::invariant::mirror_fenced::{Fences, Shown, Written};
+use crate::invariant::mirror_fenced::{Fences, MirrorWrite, Shown};
 use crate::time;
 use crate::trace::{Trace, What};
 use crate::watch::Watch;
@@ -26,7 +26,7 @@ use tokio::time::sleep;
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The domain controller, which all nodes of a run share.
-pub struct Controller {
+pub struct MirrorController {
     trace: Arc<Trace>,
     watch: Arc<Watch>,
     blind: bool,
@@ -60,7 +60,7 @@ struct Passage {
     answered: bool,
 }
 
-impl Controller {
+impl MirrorController {
     /// A controller without a container. `blind` plants a bug: the controller accepts every write without comparing the fence.
     #[must_use]
     pub fn new(seed: u64, trace: Arc<Trace>, watch: Arc<Watch>, blind: bool) -> Self {
@@ -123,7 +123,7 @@ impl Controller {
                 let Write { by, fence, document, .. } = write;
                 self.trace.record(What::Mirrored(by, fence));
                 inner.held = Some(Held { fence, document: document.clone() });
-                if let Err(broken) = inner.fences.observe(Written { by, fence, document }) {
+                if let Err(broken) = inner.fences.observe(MirrorWrite { by, fence, document }) {
                     self.watch.breaks(broken);
                 }
                 Ok(())
@@ -161,7 +161,7 @@ impl Controller {
 /// The connection of one node to the container.
 pub struct SimulatedContainer {
     pub node: NodeId,
-    pub controller: Arc<Controller>,
+    pub controller: Arc<MirrorController>,
 }
 
 fn failure(operation: &'static str, reason: DirectoryReason, retry: Retry) -> ContainerError {

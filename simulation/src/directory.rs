@@ -5,15 +5,17 @@
 //! it is sent and when it is made.
 
 pub mod account;
+pub mod directory_faults;
 pub mod domain;
 mod port;
-pub mod weather;
 
+pub use account::Rules;
 pub use account::User;
-pub use domain::{Domain, Rules};
-pub use weather::Climate;
+pub use directory_faults::Climate;
+pub use domain::Domain;
 
 use crate::ledger::{Fact, Ledger};
+use directory_faults::{Fate, Weather};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{Clock, DirectoryError, DirectoryReason, Retry};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
@@ -22,12 +24,11 @@ use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
-use weather::{Fate, Weather};
 
 const DC: &str = "dc1.sim.example";
 
 /// The domain controller and the network to it.
-pub struct Controller {
+pub struct SimulatedController {
     clock: Arc<dyn Clock>,
     ledger: Arc<Ledger>,
     inner: Mutex<Inner>,
@@ -56,7 +57,7 @@ async fn pass(span: Span) {
     }
 }
 
-impl Controller {
+impl SimulatedController {
     /// A domain with an accurate clock.
     #[must_use]
     pub fn new(
@@ -104,7 +105,7 @@ impl Inner {
 /// The connection of one node to the domain.
 #[derive(Clone)]
 pub struct SimulatedDirectory {
-    controller: Arc<Controller>,
+    controller: Arc<SimulatedController>,
     node: NodeId,
     connection: ConnectionId,
 }

@@ -5,7 +5,7 @@
 //! the simulation never leaves half a batch, or a batch without its predecessors. Snapshots remain, since they are synced before they
 //! are used. A process that dies leaves everything that it wrote, until a power cut.
 
-use crate::node::SimulatedNode;
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use crate::time;
 use crate::trace::What;

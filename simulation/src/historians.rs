@@ -3,9 +3,9 @@
 
 use crate::clients;
 use crate::invariant::{Broken, history_complete};
-use crate::node::{Guest, Ports};
-use crate::people::keys::RealmKeys;
+use crate::keys::RealmKeys;
 use crate::plant::Plant;
+use crate::stage::node::{Guest, Ports};
 use crate::stage::{Act, Stage};
 use crate::time::SeededEntropy;
 use async_trait::async_trait;
@@ -19,7 +19,7 @@ use passquorum_domain::types::ids::{KeyedHash, NodeId, RequestId};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_history::{Embedded, Keys, Store as _, peer};
-use passquorum_node::background::history::fill::{Filler, Progress};
+use passquorum_node::background::history::fill::{FillProgress, Filler};
 use passquorum_raft::HistorySource;
 use rand::Rng as _;
 use rand::seq::SliceRandom as _;
@@ -87,7 +87,7 @@ impl Historians {
         ports.cluster.share_history(Arc::new(Source(Arc::clone(&store), self.plant)));
         let filler = Filler::new(Arc::clone(&ports.cluster), self.vault, store, None);
         loop {
-            if !matches!(filler.fill().await, Ok(Progress::More)) {
+            if !matches!(filler.fill().await, Ok(FillProgress::More)) {
                 sleep(PAUSE).await;
             }
         }

@@ -60,7 +60,7 @@ pub enum Condition {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Answer {
-    Put(Written),
+    Put(PutOutcome),
     /// The label that was read. Both fields are none if it is absent.
     Get {
         value: Option<String>,
@@ -74,7 +74,7 @@ pub enum Answer {
 /// The result of a put.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
-pub enum Written {
+pub enum PutOutcome {
     Ok {
         /// The new revision of the label.
         revision: u64,

@@ -11,7 +11,7 @@ pub enum Refused {
     Unreadable(#[from] HistoryError),
     /// No order of the operations explains the answers, or the search gave up.
     #[error(transparent)]
-    Order(#[from] linearizable::Verdict),
+    Order(#[from] linearizable::LinearizabilityError),
     /// An answer has an impossible revision.
     #[error(transparent)]
     Revisions(#[from] revisions::Impossible),
@@ -53,16 +53,19 @@ impl Refused {
     /// Whether the history is wrong. False if it could not be read or judged.
     #[must_use]
     pub fn is_verdict(&self) -> bool {
-        !matches!(self, Self::Unreadable(_) | Self::Order(linearizable::Verdict::Undecided { .. }))
+        !matches!(
+            self,
+            Self::Unreadable(_) | Self::Order(linearizable::LinearizabilityError::Undecided { .. })
+        )
     }
 
     /// The operations that prove it, as positions in the history.
     #[must_use]
     pub fn shown_by(&self) -> &[usize] {
         match self {
-            Self::Order(linearizable::Verdict::No { stuck, .. }) => stuck,
+            Self::Order(linearizable::LinearizabilityError::No { stuck, .. }) => stuck,
             Self::Revisions(impossible) => &impossible.shown_by,
-            Self::Unreadable(_) | Self::Order(linearizable::Verdict::Undecided { .. }) => &[],
+            Self::Unreadable(_) | Self::Order(linearizable::LinearizabilityError::Undecided { .. }) => &[],
         }
     }
 }

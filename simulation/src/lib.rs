@@ -11,9 +11,9 @@
 //! The same seed gives the same run, byte for byte. So this crate reads no real clock and uses no other randomness, and each run has its own
 //! process and thread. [`domain_run`] is a cheaper simulation of the replicated state alone.
 
+pub mod admission;
 pub mod authority;
 pub mod churn;
-pub mod clerk;
 pub mod clients;
 pub mod container;
 pub mod determinism;
@@ -24,12 +24,12 @@ pub mod historians;
 pub mod history;
 pub mod invariant;
 pub mod judge;
+pub(crate) mod keys;
 pub mod ledger;
 pub mod linearizable;
 pub mod mirror;
 pub mod model;
 pub mod net;
-pub mod node;
 pub mod people;
 pub mod plan;
 pub mod plant;
@@ -43,4 +43,5 @@ pub mod story;
 pub mod time;
 pub mod trace;
 pub mod watch;
+pub mod workload;
 pub mod world;

@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 const MOST_CONFIGURATIONS: usize = 4_000_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Verdict {
+pub enum LinearizabilityError {
     /// No order explains the answers.
     #[error(
         "label {key:?} is not linearizable: {placed} of {total} operations can be placed, then none of {stuck:?}"
@@ -38,7 +38,7 @@ pub enum Verdict {
 }
 
 /// Checks a history. All labels must be absent at its start.
-pub fn check(history: &[Operation]) -> Result<(), Verdict> {
+pub fn check(history: &[Operation]) -> Result<(), LinearizabilityError> {
     let mut labels: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (position, operation) in history.iter().enumerate() {
         labels.entry(operation.op.key()).or_default().push(position);
@@ -111,7 +111,7 @@ impl Search {
         Self { certain, unknown, deadlines, values, seen: HashSet::new() }
     }
 
-    fn run(mut self, key: &str) -> Result<(), Verdict> {
+    fn run(mut self, key: &str) -> Result<(), LinearizabilityError> {
         let total = self.certain.len();
         let mut stack = vec![Configuration::default()];
         let mut best = (0, Vec::new());
@@ -143,10 +143,10 @@ impl Search {
                 }
             }
             if self.seen.len() > MOST_CONFIGURATIONS {
-                return Err(Verdict::Undecided { key: key.to_owned() });
+                return Err(LinearizabilityError::Undecided { key: key.to_owned() });
             }
         }
-        Err(Verdict::No { key: key.to_owned(), placed: best.0, total, stuck: best.1 })
+        Err(LinearizabilityError::No { key: key.to_owned(), placed: best.0, total, stuck: best.1 })
     }
 
     /// The certain operations that may come next, ordered by their return. These are the ones that were invoked before any other remaining

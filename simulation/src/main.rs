@@ -117,7 +117,7 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
         trace: report.trace.clone(),
         simulated_ms: u64::try_from(report.simulated.as_millis()).unwrap_or(u64::MAX),
         operations: report.history.len(),
-        story: report.broken.as_ref().and_then(|_| tell(seed, &report, arguments)),
+        story: report.broken.as_ref().and_then(|_| write_story(seed, &report, arguments)),
     };
     if arguments.json {
         let _ = writeln!(out, "{}", serde_json::to_string(&line).unwrap_or_default());
@@ -136,7 +136,7 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
 }
 
 /// Writes the history of a failed seed as a page, and its operations as a file for `check`.
-fn tell(seed: u64, report: &world::Report, arguments: &Arguments) -> Option<PathBuf> {
+fn write_story(seed: u64, report: &world::RunReport, arguments: &Arguments) -> Option<PathBuf> {
     let plan = Plan { plant: arguments.plant, ..Plan::of(seed) };
     let plant = arguments.plant.map(|plant| format!(" --plant {}", plant.name())).unwrap_or_default();
     let name = format!("seed-{seed}{}", plant.replace(" --plant ", "-"));

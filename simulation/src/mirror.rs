@@ -1,8 +1,8 @@
 //! Runs the production mirror loop on each simulated node. During faults a simulated administrator changes the configuration now and
 //! then, so that there is something to mirror.
 
-use crate::container::{Controller, SimulatedContainer};
-use crate::node::{Guest, Ports};
+use crate::container::{MirrorController, SimulatedContainer};
+use crate::stage::node::{Guest, Ports};
 use async_trait::async_trait;
 use futures::future::BoxFuture;
 use passquorum_ad_sync::mirror::{Containers, Mirror, MirrorStatus, Timing};
@@ -29,7 +29,7 @@ const TIMING: Timing = Timing {
 
 pub struct Mirrors {
     /// The domain controller, which all nodes share.
-    pub controller: Arc<Controller>,
+    pub controller: Arc<MirrorController>,
 }
 
 struct OneContainer(Arc<dyn Container>);
@@ -43,7 +43,7 @@ impl Containers for OneContainer {
 /// Passes the leader's reads on and records their results.
 struct NotedReads {
     ports: Ports,
-    controller: Arc<Controller>,
+    controller: Arc<MirrorController>,
 }
 
 #[async_trait]
@@ -65,7 +65,7 @@ impl Guest for Mirrors {
     }
 }
 
-fn mirror(ports: &Ports, controller: &Arc<Controller>) -> Mirror {
+fn mirror(ports: &Ports, controller: &Arc<MirrorController>) -> Mirror {
     let container = SimulatedContainer { node: ports.node, controller: Arc::clone(controller) };
     Mirror {
         node: ports.node,
@@ -81,7 +81,7 @@ fn mirror(ports: &Ports, controller: &Arc<Controller>) -> Mirror {
 }
 
 /// Records the states that this node applies. The mirrored documents are checked against them.
-async fn observe(ports: &Ports, controller: &Controller) {
+async fn observe(ports: &Ports, controller: &MirrorController) {
     let (mut states, mut leadership) = (ports.cluster.states(), ports.cluster.leadership());
     loop {
         states.borrow_and_update();
@@ -102,7 +102,7 @@ async fn observe(ports: &Ports, controller: &Controller) {
     }
 }
 
-async fn administer(ports: &Ports, controller: &Controller) {
+async fn administer(ports: &Ports, controller: &MirrorController) {
     let mut draw = [0; 2];
     while !controller.is_calm() {
         ports.entropy.fill(&mut draw);

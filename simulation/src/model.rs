@@ -4,7 +4,7 @@
 //! All labels of the realm share their revisions, so the next revision of a label is only known to be higher. After a write with an unknown
 //! outcome the revision is unknown until an answer shows it.
 
-use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, Written};
+use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, PutOutcome};
 
 /// The known state of one label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
@@ -52,9 +52,9 @@ impl Step {
         let answer = match &operation.result {
             None => None,
             Some(Answer::NothingDone) => return None,
-            Some(Answer::Put(Written::Ok { revision })) => Some(Reply::Wrote(*revision)),
+            Some(Answer::Put(PutOutcome::Ok { revision })) => Some(Reply::Wrote(*revision)),
             Some(Answer::Delete(Deleted::Ok(()))) => Some(Reply::Deleted),
-            Some(Answer::Put(Written::Refused(present)) | Answer::Delete(Deleted::Refused(present))) => {
+            Some(Answer::Put(PutOutcome::Refused(present)) | Answer::Delete(Deleted::Refused(present))) => {
                 Some(Reply::Refused(*present))
             }
             Some(Answer::Get { value: Some(value), revision: Some(revision) }) => {

@@ -14,7 +14,6 @@ mod browser;
 mod desk;
 mod factors;
 mod form;
-pub(crate) mod keys;
 mod persons;
 pub mod plant;
 mod post;
@@ -25,19 +24,18 @@ mod travel;
 mod walk;
 mod witness;
 
-pub use plant::Plant;
-
 use crate::clients;
-use crate::directory::{Climate, Controller};
+use crate::directory::{Climate, SimulatedController};
 use crate::historians::Historians;
 use crate::invariant::{self, Broken};
+use crate::keys::RealmKeys;
 use crate::ledger::{Evidence, Ledger, Run};
-use crate::node::{Guest, Ports};
+use crate::plant::{Plant, SitesPlant};
+use crate::stage::node::{Guest, Ports};
 use crate::stage::{Act, Stage};
 use crate::time::NodeClock;
 use browser::Browser;
 use futures::future::{BoxFuture, join, join_all, join3};
-use keys::RealmKeys;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::{NameError, ObjectGuid};
 use passquorum_domain::mail::{MailTries, QueuedMail};
@@ -98,7 +96,7 @@ pub struct Company {
 }
 
 impl Company {
-    pub fn of(seed: u64, sends_mail: bool, plant: Option<Plant>) -> Result<Self, NameError> {
+    pub fn of(seed: u64, sends_mail: bool, plant: Option<SitesPlant>) -> Result<Self, NameError> {
         let mut rng = SmallRng::seed_from_u64(seed ^ 0x7e09_1e00);
         let climate = match rng.gen_range(0..4) {
             0 => Climate { latency: Climate::MILD.latency, ..Climate::CALM },
@@ -114,12 +112,12 @@ impl Company {
         let ledger = Arc::new(Ledger::default());
         let clock = Arc::new(NodeClock::default());
         let own = SmallRng::seed_from_u64(rng.r#gen());
-        let by_name = plant == Some(Plant::ResetByName);
-        let controller = Controller::new(domain, climate, own, clock, Arc::clone(&ledger), by_name);
+        let by_name = plant == Some(SitesPlant::ResetByName);
+        let controller = SimulatedController::new(domain, climate, own, clock, Arc::clone(&ledger), by_name);
         let controller = Arc::new(controller);
         let keys = RealmKeys::new(rng.r#gen());
         let persons = Arc::new(Persons::of(Arc::clone(&controller)));
-        let loses = plant == Some(Plant::LoseMail);
+        let loses = plant == Some(SitesPlant::LoseMail);
         let post = sends_mail.then(|| Arc::new(Post::new(Arc::clone(&ledger), lots, loses)));
         let services = OutsideServices::new(Arc::clone(&ledger), SmallRng::seed_from_u64(seed ^ 0xfac7));
         let sites = Arc::new(Sites::new(controller, ledger, keys, post, services, plant));
@@ -136,9 +134,9 @@ impl Company {
 /// The guests of a seed. Every third seed has users, and half of these realms send mail. Of the other seeds, every fourth has users with
 /// factors, and every eighth each has laptops, a password policy, a breach or history stores. With a planted bug that only users can reveal, every seed has them.
 #[must_use]
-pub fn guests(seed: u64, plant: Option<crate::plant::Plant>) -> Vec<Arc<dyn Guest>> {
+pub fn guests(seed: u64, plant: Option<Plant>) -> Vec<Arc<dyn Guest>> {
     let own = match plant {
-        Some(crate::plant::Plant::People(plant)) => Some(plant),
+        Some(Plant::People(plant)) => Some(plant),
         _ => None,
     };
     if plant.map_or(seed % 6 == 1, plant::needs_factors) {

@@ -1,7 +1,6 @@
 //! Planted bugs, which test that the simulation notices such a bug. Each is in the crate whose bug it imitates, behind a feature that
 //! only this crate enables, or in the simulation.
 
-use crate::people;
 use passquorum_domain::planted as domain;
 use passquorum_raft::planted as raft;
 use passquorum_storage::planted as storage;
@@ -16,7 +15,7 @@ pub enum Plant {
     Domain(domain::Plant),
     Raft(raft::Plant),
     /// A bug in the ports of the sites.
-    People(people::Plant),
+    People(SitesPlant),
 }
 
 impl Plant {
@@ -40,15 +39,15 @@ impl Plant {
         ("bulk-skips-user", Self::Domain(domain::Plant::BulkSkipsUser)),
         ("keep-erased-notes", Self::Domain(domain::Plant::KeepErasedNotes)),
         ("copy-skips-entry", Self::CopySkipsEntry),
-        ("forget-passwords", Self::People(people::Plant::ForgetPasswords)),
-        ("challenge-of-any-run", Self::People(people::Plant::ChallengeOfAnyRun)),
-        ("count-after-check", Self::People(people::Plant::CountAfterCheck)),
-        ("reset-by-name", Self::People(people::Plant::ResetByName)),
-        ("code-of-any-run", Self::People(people::Plant::CodeOfAnyRun)),
-        ("any-code", Self::People(people::Plant::AnyCode)),
-        ("lose-mail", Self::People(people::Plant::LoseMail)),
-        ("send-unclaimed", Self::People(people::Plant::SendUnclaimed)),
-        ("forget-ends", Self::People(people::Plant::ForgetEnds)),
+        ("forget-passwords", Self::People(SitesPlant::ForgetPasswords)),
+        ("challenge-of-any-run", Self::People(SitesPlant::ChallengeOfAnyRun)),
+        ("count-after-check", Self::People(SitesPlant::CountAfterCheck)),
+        ("reset-by-name", Self::People(SitesPlant::ResetByName)),
+        ("code-of-any-run", Self::People(SitesPlant::CodeOfAnyRun)),
+        ("any-code", Self::People(SitesPlant::AnyCode)),
+        ("lose-mail", Self::People(SitesPlant::LoseMail)),
+        ("send-unclaimed", Self::People(SitesPlant::SendUnclaimed)),
+        ("forget-ends", Self::People(SitesPlant::ForgetEnds)),
         ("read-without-read-index", Self::Raft(raft::Plant::ReadWithoutReadIndex)),
         ("ignore-learner-role", Self::Raft(raft::Plant::IgnoreLearnerRole)),
         ("promote-learner", Self::Raft(raft::Plant::PromoteLearner)),
@@ -80,4 +79,26 @@ impl Plant {
         domain::set(domain);
         raft::set(raft);
     }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SitesPlant {
+    /// An attempt is counted after the answer is checked.
+    CountAfterCheck,
+    /// A reset changes the account that has the name now, not the object that was found.
+    ResetByName,
+    /// A code by mail is valid in every run of its user.
+    CodeOfAnyRun,
+    /// Any text is accepted as a code.
+    AnyCode,
+    /// A mail that a server refused for now is reported as sent.
+    LoseMail,
+    /// Mails are sent without a claim.
+    SendUnclaimed,
+    /// The realm does not remember that a run has ended.
+    ForgetEnds,
+    /// The challenge for a passkey is the same in every run.
+    ChallengeOfAnyRun,
+    /// The realm confirms that it remembers a password, and does not.
+    ForgetPasswords,
 }

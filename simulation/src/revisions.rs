@@ -1,7 +1,7 @@
 //! Checks the revisions over all labels: each revision belongs to one write, and a write gets a higher revision than any that a client
 //! knew before the write started. The search for a linear order looks at single labels and cannot check this.
 
-use crate::history::{Answer, Deleted, Op, Operation, Present, Written};
+use crate::history::{Answer, Deleted, Op, Operation, Present, PutOutcome};
 use std::collections::BTreeMap;
 
 /// An impossible revision.
@@ -42,7 +42,7 @@ fn grow_in_time(history: &[Operation]) -> Result<(), Impossible> {
         if let (Some(returned), Some(revision)) = (operation.returned, told(operation)) {
             answers.push((returned, revision, position));
         }
-        if let Some(Answer::Put(Written::Ok { revision })) = operation.result {
+        if let Some(Answer::Put(PutOutcome::Ok { revision })) = operation.result {
             writes.push((operation.invoked, revision, position));
         }
     }
@@ -65,8 +65,8 @@ fn grow_in_time(history: &[Operation]) -> Result<(), Impossible> {
 /// The revision in an answer.
 fn told(operation: &Operation) -> Option<u64> {
     match operation.result.as_ref()? {
-        Answer::Put(Written::Ok { revision }) => Some(*revision),
-        Answer::Put(Written::Refused(Present { revision }))
+        Answer::Put(PutOutcome::Ok { revision }) => Some(*revision),
+        Answer::Put(PutOutcome::Refused(Present { revision }))
         | Answer::Delete(Deleted::Refused(Present { revision })) => revision.flatten(),
         Answer::Get { revision, .. } => *revision,
         Answer::Delete(Deleted::Ok(())) | Answer::NothingDone => None,
@@ -76,7 +76,7 @@ fn told(operation: &Operation) -> Option<u64> {
 /// The value of the revision in an answer, if it is known.
 fn value(operation: &Operation) -> Option<&str> {
     match (&operation.op, operation.result.as_ref()?) {
-        (Op::Put { value, .. }, Answer::Put(Written::Ok { .. })) => Some(value),
+        (Op::Put { value, .. }, Answer::Put(PutOutcome::Ok { .. })) => Some(value),
         (_, Answer::Get { value, .. }) => value.as_deref(),
         _ => None,
     }

@@ -3,7 +3,7 @@
 
 use crate::clients;
 use crate::invariant::learners_refused;
-use crate::node::SimulatedNode;
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use crate::trace::What;
 use passquorum_domain::ports::{Clock as _, Membership as _, MembershipError, ProposeError, Removal};

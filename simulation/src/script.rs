@@ -1,30 +1,26 @@
 //! The phases of a run: the realm is created, clients work during faults, and then the cluster has to recover.
 
+use crate::admission::{CHECK_INTERVAL, admit, commit, new_node, wrap};
 use crate::authority::REALM;
-use crate::churn;
-use crate::clerk::Clerk;
 use crate::clients::{self, Client};
 use crate::domain_run::workload;
 use crate::invariant::{Broken, audit_complete, learners_refused, membership};
-use crate::node::SimulatedNode;
-use crate::rogue;
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use crate::trace::What;
-use passquorum_domain::ports::{Clock as _, Upgrades as _};
+use crate::workload::Clerk;
+use crate::{churn, rogue};
+use passquorum_domain::ports::Upgrades as _;
 use passquorum_domain::projections::mirror::Projection;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode};
-use passquorum_domain::state::instance::{KeyWrap, Role};
-use passquorum_domain::state::outcome::{Effect, Outcome};
-use passquorum_domain::state::token::JoinToken;
+use passquorum_domain::state::command::{Action, CreateRealm};
+use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RequestId};
+use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::Progress;
-use rand::Rng as _;
 use rand::rngs::SmallRng;
 use std::sync::Arc;
 use std::time::Duration;
@@ -35,8 +31,6 @@ use tokio::time::{Instant, sleep};
 const BOOTSTRAP_TIMEOUT: Duration = Duration::from_secs(60);
 /// The longest time to recover after the last fault.
 const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
-/// The time between two checks of a condition.
-const CHECK_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Runs all phases.
 pub async fn play(stage: Arc<Stage>) -> Result<(), Broken> {
@@ -143,63 +137,6 @@ async fn raise(first: &SimulatedNode, deadline: Instant) -> Option<()> {
         sleep(CHECK_INTERVAL).await;
     }
     None
-}
-
-/// Admits a node through another one and starts it. It may replace a third node with the same role.
-pub async fn admit(
-    stage: &Stage,
-    through: &SimulatedNode,
-    rng: &mut SmallRng,
-    role: Role,
-    replaces: Option<NodeId>,
-    deadline: Instant,
-) -> Option<Arc<SimulatedNode>> {
-    let (id, secret) = (JoinTokenId(clients::uuid(rng)), KeyedHash([rng.r#gen(); 32]));
-    let token = JoinToken { id, secret, role, expires_at: Timestamp(u64::MAX), used_by: None };
-    let create = match replaces {
-        Some(replaces) => Action::CreateReplacement { token, replaces },
-        None => Action::CreateJoinToken(token),
-    };
-    commit(through, rng, create, deadline).await?.ok()?;
-    let host = stage.next_host();
-    let wrap = role.holds_keys().then(wrap);
-    let admit = AdmitNode { token: id, secret, node: new_node(&host), wrap };
-    match commit(through, rng, Action::AdmitNode(Box::new(admit)), deadline).await? {
-        Ok(Effect::Admitted(id)) => Some(stage.bring_on(id, role, host)),
-        _ => None,
-    }
-}
-
-/// Repeats a command with the same request id until its outcome is known.
-async fn commit(
-    node: &SimulatedNode,
-    rng: &mut SmallRng,
-    action: Action,
-    deadline: Instant,
-) -> Option<Outcome> {
-    let at = node.clock.now();
-    let request = RequestId::internal(at, clients::uuid(rng));
-    let command = Command { request, at, actor: Actor::Realm, detail: None, action };
-    while Instant::now() < deadline {
-        if let Some(Ok(outcome)) = clients::propose(node, command.clone()).await {
-            return Some(outcome);
-        }
-        sleep(CHECK_INTERVAL).await;
-    }
-    None
-}
-
-fn new_node(host: &str) -> NewNode {
-    NewNode {
-        name: host.to_owned(),
-        cluster_address: SimulatedNode::address_of(host),
-        site_url: format!("https://{host}"),
-        wrap_key: [0; 32],
-    }
-}
-
-fn wrap() -> KeyWrap {
-    KeyWrap { generation: 1, wrapped: Blob::from(vec![2]) }
 }
 
 async fn progress_of(node: &SimulatedNode) -> Option<Progress> {

@@ -1,10 +1,12 @@
 //! The shared state of a run's tasks: the phase, the nodes, the history of the clients, and the nodes that the simulation has to start
 //! or stop.
 
+pub mod node;
+
 use crate::history::Operation;
-use crate::node::{SimulatedNode, Surroundings};
 use crate::plan::Plan;
 use crate::time::NodeClock;
+use node::{SimulatedNode, Surroundings};
 use passquorum_domain::state::State;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::ids::{NodeId, PolicyId};

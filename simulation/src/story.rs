@@ -4,7 +4,7 @@
 use crate::history::{Answer, Operation};
 use crate::plan::Plan;
 use crate::trace::{Event, What};
-use crate::world::Report;
+use crate::world::RunReport;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
@@ -27,7 +27,7 @@ struct Bar {
 }
 
 #[must_use]
-pub fn page(plan: &Plan, report: &Report, again: &str) -> String {
+pub fn page(plan: &Plan, report: &RunReport, again: &str) -> String {
     let end = u64::try_from(report.simulated.as_micros()).unwrap_or(u64::MAX);
     let shown_by: &[usize] = report.broken.as_ref().map_or(&[], |broken| &broken.shown_by);
     let mut bars = node_bars(&report.events, end);
@@ -122,7 +122,7 @@ fn client_bar(operation: &Operation, broken: bool, end: u64) -> Bar {
         None => "unknown",
         Some(Answer::NothingDone) => "nothing",
         Some(
-            Answer::Put(crate::history::Written::Refused(_))
+            Answer::Put(crate::history::PutOutcome::Refused(_))
             | Answer::Delete(crate::history::Deleted::Refused(_)),
         ) => "refused",
         Some(_) => "ok",

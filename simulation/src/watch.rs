@@ -52,9 +52,9 @@ impl Watch {
     }
 
     /// Checks the report of a node. Returns the index and digest of a new state.
-    fn look(&self, node: NodeId, belief: Leadership, fresh: Option<&Progress>) -> Option<(u64, u64)> {
+    fn observe(&self, node: NodeId, belief: Leadership, fresh: Option<&Progress>) -> Option<(u64, u64)> {
         let mut seen = self.seen();
-        let looked = seen.look(node, belief, fresh);
+        let looked = seen.observe(node, belief, fresh);
         match looked {
             Ok(state) => state,
             Err(broken) => {
@@ -70,7 +70,7 @@ impl Watch {
 }
 
 impl Seen {
-    fn look(
+    fn observe(
         &mut self,
         node: NodeId,
         belief: Leadership,
@@ -113,7 +113,7 @@ pub async fn follow(cluster: Arc<Cluster>, watch: Arc<Watch>, trace: Arc<Trace>)
         let progress = cluster.progress();
         let fresh = progress.applied != applied;
         applied = progress.applied;
-        if let Some((index, digest)) = watch.look(node, now, fresh.then_some(&progress)) {
+        if let Some((index, digest)) = watch.observe(node, now, fresh.then_some(&progress)) {
             trace.record(What::Applied(node, index, digest));
         }
         let gone = tokio::select! {

@@ -1,20 +1,18 @@
 //! Runs one seed: steps the simulated network until the script has ended or an invariant is broken.
 
 use crate::authority::Authority;
-use crate::container::Controller;
+use crate::container::MirrorController;
 use crate::fault::Nemesis;
 use crate::history::Operation;
 use crate::invariant::Broken;
-use crate::judge;
 use crate::mirror::Mirrors;
-use crate::node::{Guest, Surroundings};
 use crate::plan::Plan;
 use crate::plant::Plant;
-use crate::script;
 use crate::stage::Stage;
-use crate::time;
+use crate::stage::node::{Guest, Surroundings};
 use crate::trace::{Event, Trace};
 use crate::watch::Watch;
+use crate::{judge, script, time};
 use std::sync::Arc;
 use std::time::Duration;
 use turmoil::Builder;
@@ -24,7 +22,7 @@ const LIMIT: Duration = Duration::from_secs(600);
 
 /// The result of a run.
 #[derive(Debug)]
-pub struct Report {
+pub struct RunReport {
     /// The broken invariant, if any.
     pub broken: Option<Broken>,
     /// The hash of the trace.
@@ -37,7 +35,7 @@ pub struct Report {
 }
 
 #[must_use]
-pub fn run(seed: u64, plant: Option<Plant>, guests: Vec<Arc<dyn Guest>>) -> Report {
+pub fn run(seed: u64, plant: Option<Plant>, guests: Vec<Arc<dyn Guest>>) -> RunReport {
     let plan = Plan { plant, ..Plan::of(seed) };
     Plant::put(plant);
     time::set(Duration::ZERO);
@@ -50,7 +48,7 @@ pub fn run(seed: u64, plant: Option<Plant>, guests: Vec<Arc<dyn Guest>>) -> Repo
         Err((broken, history)) => (Some(watch.broken().unwrap_or(broken)), history),
     };
     let broken = broken.or_else(|| judge::judge(&history).err().map(|refused| refused.into()));
-    Report { broken, trace: trace.hash(), simulated: time::now(), events: trace.events(), history }
+    RunReport { broken, trace: trace.hash(), simulated: time::now(), events: trace.events(), history }
 }
 
 type Ended = Result<Vec<Operation>, (Broken, Vec<Operation>)>;
@@ -66,7 +64,7 @@ fn step_through(
         Err(error) => return Err((Broken::new("setup", error.to_string()), Vec::new())),
     };
     let blind = plan.plant == Some(Plant::MirrorWithoutFence);
-    let controller = Arc::new(Controller::new(plan.seed, Arc::clone(trace), Arc::clone(watch), blind));
+    let controller = Arc::new(MirrorController::new(plan.seed, Arc::clone(trace), Arc::clone(watch), blind));
     guests.push(Arc::new(Mirrors { controller: Arc::clone(&controller) }));
     let surroundings = Arc::new(Surroundings {
         authority,

@@ -9,67 +9,48 @@ mod audit;
 mod breach;
 pub(crate) mod bundles;
 mod cluster;
-mod confirm;
-mod connection_form;
-mod connections;
+mod context;
 mod dashboard;
-mod described;
 mod designer;
 mod directory;
-mod duration;
-mod edit;
-mod enforcement_form;
-mod factor_trial;
 mod factors;
-mod fields;
+mod form;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 mod general;
-mod helpdesk_form;
-mod helpdesk_workflows;
 mod history;
-mod inputs;
-mod instances;
-mod leavers_form;
-mod looks;
-mod lookup;
 mod mail;
-mod mail_texts;
 mod manual;
-mod password_form;
 mod passwords;
-mod persons;
-mod picks;
-mod picture;
-mod policies;
-mod policy_form;
-mod policy_list;
-mod questions;
+mod policy;
 mod reports;
 mod roles;
-mod scope_form;
 mod scripts;
 mod search;
 mod setup;
 mod tasks;
-pub(crate) mod token_register;
-mod tokens;
-mod translations;
-mod upload;
+pub(crate) mod tokens;
 mod webhooks;
-mod workflows;
 
-use crate::extract::Checked;
-use crate::extract::Visit;
+use crate::extract::{Checked, Visit};
 use crate::staff::{self, Route};
 use crate::view::SiteMap;
 use axum::extract::State;
 use axum::routing;
+use cluster::instances;
+use directory::{connections, legacy};
+use factors::trial;
+use form::lookup;
+use general::looks;
 use http::Method;
+use mail::mail_texts;
 use passquorum_domain::state::audit::Site;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::setup::PATH as SETUP;
-use passquorum_sites_engine::people::permission::Permission;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::permission::Permission;
+use policy::{policy_list, questions, workflows};
+
+const LOOKS: &str = "/admin/looks";
 
 /// The group, path and label of each entry in the navigation.
 const NAVIGATION: &[(&str, &str, &str)] = &[
@@ -141,9 +122,9 @@ pub const ROUTES: &[Route] = &[
         .takes(Permission::Administer)
         .fresh(),
     Route::get("/admin/policies", || routing::get(policy_list::list)).takes(Permission::SeePolicies),
-    Route::get("/admin/policies/new", || routing::get(policies::new)).takes(Permission::Administer),
-    Route::get("/admin/policies/{id}", || routing::get(policies::show)).takes(Permission::SeePolicy),
-    Route::post("/admin/policies/{id}", || routing::post(policies::save)).takes(Permission::EditPolicy),
+    Route::get("/admin/policies/new", || routing::get(policy::new)).takes(Permission::Administer),
+    Route::get("/admin/policies/{id}", || routing::get(policy::show)).takes(Permission::SeePolicy),
+    Route::post("/admin/policies/{id}", || routing::post(policy::save)).takes(Permission::EditPolicy),
     Route::post("/admin/policies/explain", || routing::post(policy_list::explain))
         .takes(Permission::SeeSettings),
     Route::post("/admin/policies/{id}/earlier", || routing::post(policy_list::earlier))
@@ -152,7 +133,7 @@ pub const ROUTES: &[Route] = &[
         .takes(Permission::Administer),
     Route::post("/admin/policies/{id}/clone", || routing::post(policy_list::clone))
         .takes(Permission::Administer),
-    Route::post("/admin/policies/{id}/remove", || routing::post(policies::remove))
+    Route::post("/admin/policies/{id}/remove", || routing::post(policy::remove))
         .takes(Permission::Administer),
     Route::post("/admin/policies/{id}/count", || routing::post(policy_list::count))
         .takes(Permission::SeePolicy),
@@ -215,21 +196,19 @@ pub const ROUTES: &[Route] = &[
     Route::post("/admin/connections/{id}/remove", || routing::post(connections::remove))
         .takes(Permission::Administer)
         .fresh(),
-    Route::get("/admin/directory", || routing::get(directory::page)).takes(Permission::SeeSettings),
-    Route::post("/admin/directory/remove", || routing::post(directory::remove))
+    Route::get("/admin/directory", || routing::get(legacy::page)).takes(Permission::SeeSettings),
+    Route::post("/admin/directory/remove", || routing::post(legacy::remove))
         .takes(Permission::Administer)
         .fresh(),
-    Route::post("/admin/directory/rebuild", || routing::post(directory::rebuild))
+    Route::post("/admin/directory/rebuild", || routing::post(legacy::rebuild))
         .takes(Permission::Administer)
         .fresh(),
     Route::get("/admin/general", || routing::get(general::show)).takes(Permission::SeeSettings),
     Route::post("/admin/general", || routing::post(general::save)).takes(Permission::Administer),
-    Route::get(factor_trial::PATH, || routing::get(factor_trial::show)).takes(Permission::Administer).fresh(),
-    Route::post(factor_trial::PATH, || routing::post(factor_trial::submit))
-        .takes(Permission::Administer)
-        .fresh(),
-    Route::get("/admin/looks", || routing::get(looks::show)).takes(Permission::SeeSettings),
-    Route::post("/admin/looks", || routing::post(looks::save)).takes(Permission::Administer),
+    Route::get(trial::PATH, || routing::get(trial::show)).takes(Permission::Administer).fresh(),
+    Route::post(trial::PATH, || routing::post(trial::submit)).takes(Permission::Administer).fresh(),
+    Route::get(LOOKS, || routing::get(looks::show)).takes(Permission::SeeSettings),
+    Route::post(LOOKS, || routing::post(looks::save)).takes(Permission::Administer),
     Route::get("/admin/roles", || routing::get(roles::show)).takes(Permission::SeeSettings).fresh(),
     Route::post("/admin/roles", || routing::post(roles::save)).takes(Permission::Administer).fresh(),
     Route::get(factors::PART, || routing::get(factors::overview)).takes(Permission::SeeSettings),

@@ -54,9 +54,9 @@ use axum::routing::{self, MethodRouter};
 use axum::{Extension, Router};
 use http::Method;
 use passquorum_domain::state::token::ApiScope;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::attempt::source_limits::SourceLimits;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::ports::source_limits::SourceLimits;
 use std::sync::Arc;
 
 pub use problem::ApiProblem;
@@ -65,7 +65,7 @@ type Shared = Arc<Ports>;
 
 /// The access that a route needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Access {
+pub enum ApiAccess {
     /// None: the body carries its own credential, or the answer is public.
     Open,
     /// A token with this scope, or the local socket.
@@ -74,11 +74,11 @@ pub enum Access {
     Monitor,
 }
 
-pub struct Route {
+pub struct ApiRoute {
     pub method: Method,
     /// The path, with `{…}` for its parameters.
     pub path: &'static str,
-    pub access: Access,
+    pub access: ApiAccess,
     /// The maximum size of a body, in bytes.
     pub body_limit: usize,
     handler: fn() -> MethodRouter<Shared>,
@@ -88,18 +88,18 @@ const KIB: usize = 1024;
 const SMALL: usize = 64 * KIB;
 const CONFIG: usize = 1024 * KIB;
 
-const READ: Access = Access::Scope(ApiScope::Read);
-const LABELS: Access = Access::Scope(ApiScope::Labels);
-const CONFIGURE: Access = Access::Scope(ApiScope::Config);
-const NODES: Access = Access::Scope(ApiScope::Nodes);
-const PROFILES: Access = Access::Scope(ApiScope::Profiles);
-const BACKUP: Access = Access::Scope(ApiScope::Backup);
-const WORKFLOWS: Access = Access::Scope(ApiScope::Workflows);
-const HELPDESK: Access = Access::Scope(ApiScope::Helpdesk);
+const READ: ApiAccess = ApiAccess::Scope(ApiScope::Read);
+const LABELS: ApiAccess = ApiAccess::Scope(ApiScope::Labels);
+const CONFIGURE: ApiAccess = ApiAccess::Scope(ApiScope::Config);
+const NODES: ApiAccess = ApiAccess::Scope(ApiScope::Nodes);
+const PROFILES: ApiAccess = ApiAccess::Scope(ApiScope::Profiles);
+const BACKUP: ApiAccess = ApiAccess::Scope(ApiScope::Backup);
+const WORKFLOWS: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
+const HELPDESK: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
 
 /// Every route, as `api/openapi.yaml` describes it.
-pub const ROUTES: &[Route] = &[
-    route(Method::GET, "/api/v1/openapi.yaml", Access::Open, SMALL, || routing::get(document::show)),
+pub const ROUTES: &[ApiRoute] = &[
+    route(Method::GET, "/api/v1/openapi.yaml", ApiAccess::Open, SMALL, || routing::get(document::show)),
     route(Method::GET, "/api/v1/status", READ, SMALL, || routing::get(status::show)),
     route(Method::GET, "/api/v1/labels/{key}", LABELS, SMALL, || routing::get(labels::get)),
     route(Method::PUT, "/api/v1/labels/{key}", LABELS, SMALL, || routing::put(labels::put)),
@@ -135,7 +135,7 @@ pub const ROUTES: &[Route] = &[
     route(Method::DELETE, "/api/v1/api-tokens/{id}", NODES, SMALL, || {
         routing::delete(tokens::revoke_api_token)
     }),
-    route(Method::POST, "/api/v1/join", Access::Open, SMALL, || routing::post(join::join)),
+    route(Method::POST, "/api/v1/join", ApiAccess::Open, SMALL, || routing::post(join::join)),
     route(Method::POST, "/api/v1/backups", BACKUP, SMALL, || routing::post(backup::make)),
     route(Method::GET, "/api/v1/keys", READ, SMALL, || routing::get(keys::show)),
     route(Method::POST, "/api/v1/keys/rotate", NODES, SMALL, || routing::post(keys::rotate)),
@@ -213,21 +213,21 @@ pub const ROUTES: &[Route] = &[
     route(Method::GET, "/api/v1/audit", READ, SMALL, || routing::get(audit::list)),
 ];
 
-/// Guards each route of a router with [`Access::Monitor`].
+/// Guards each route of a router with [`ApiAccess::Monitor`].
 pub(crate) fn for_monitors(monitoring: Router, ports: Ports, sources: SourceLimits) -> Router {
     let uses = auth::Uses::default();
-    let guard = auth::Guard { ports: Arc::new(ports), sources, uses, access: Access::Monitor };
+    let guard = auth::Guard { ports: Arc::new(ports), sources, uses, access: ApiAccess::Monitor };
     monitoring.route_layer(from_fn_with_state(guard, auth::guard))
 }
 
 const fn route(
     method: Method,
     path: &'static str,
-    access: Access,
+    access: ApiAccess,
     body_limit: usize,
     handler: fn() -> MethodRouter<Shared>,
-) -> Route {
-    Route { method, path, access, body_limit, handler }
+) -> ApiRoute {
+    ApiRoute { method, path, access, body_limit, handler }
 }
 
 pub(crate) fn router(app: &App) -> Router {

@@ -3,7 +3,7 @@
 
 pub(crate) mod computer;
 pub(crate) mod cookies;
-pub(crate) mod door;
+pub(crate) mod entry_point;
 pub(crate) mod source;
 pub(crate) mod stored_cookies;
 pub(crate) mod tab;
@@ -19,14 +19,13 @@ use http_body_util::BodyExt as _;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::attempt::limits::Origin;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Wrong;
 use passquorum_sites_engine::locale::{Key, Spoken};
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::ports::limits::Origin;
-use passquorum_sites_engine::visitor::csrf;
 use passquorum_sites_engine::visitor::session::BrowserId;
-use passquorum_sites_engine::visitor::{Form, Visitor};
+use passquorum_sites_engine::visitor::{Form, Visitor, csrf};
 use uuid::Uuid;
 use zeroize::{Zeroize, Zeroizing};
 

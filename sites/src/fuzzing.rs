@@ -1,19 +1,18 @@
 //! Fuzz targets for what browsers and API clients send. Built for tests and under `cfg(fuzzing)` only; each function
 //! takes any bytes, and a finding is a panic.
 
-use crate::admin;
-use crate::api;
 use crate::extract::computer::Computer;
 use crate::extract::tab::Tab;
 use crate::extract::{cookies, source};
+use crate::{admin, api};
 use http::{HeaderMap, HeaderValue, Request, Uri, header};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Texts;
-use passquorum_sites_engine::people::sign_in::openid::Trip;
 use passquorum_sites_engine::ports::SiteSettings;
 use passquorum_sites_engine::run::Progress;
+use passquorum_sites_engine::staff::sign_in::openid::AuthorizationRequest;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::{Staff, opened, sealed, stored};
 
@@ -42,7 +41,7 @@ pub fn cookies(data: &[u8]) {
         cookies::language(&headers).as_ref().map(cookies::set_language),
     ));
     if let Ok(held) = str::from_utf8(data) {
-        drop((sealed(held), stored::reference(held), Trip::parse(held, Site::Admin)));
+        drop((sealed(held), stored::reference(held), AuthorizationRequest::parse(held, Site::Admin)));
     }
     // A browser carries the failure of its last form without a seal.
     if let Ok(failure) = serde_json::from_slice::<Failure>(data) {
@@ -78,7 +77,7 @@ fn with(name: header::HeaderName, data: &[u8]) -> HeaderMap {
 }
 
 #[cfg(test)]
-#[path = "../../fuzz/replay.rs"]
+#[path = "../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

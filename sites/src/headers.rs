@@ -3,11 +3,11 @@
 use crate::extract::computer::Computer;
 use crate::extract::source::{self, marked};
 use crate::extract::tab::Tab;
-use crate::extract::{LANGUAGE, Visit, speaks};
-use crate::extract::{cookies, stored_cookies};
+use crate::extract::{LANGUAGE, Visit, cookies, speaks, stored_cookies};
 use crate::page_error::PageError;
 use crate::view;
-use crate::view::said::{self, Said};
+use crate::view::flash;
+use crate::view::flash::Flash;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
@@ -17,11 +17,10 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::rate_limit::Limit;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::attempt::source_limits::Full;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::locale::{Key, Spoken, Wishes};
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::ports::source_limits::Full;
+use passquorum_sites_engine::locale::{Key, LanguagePreferences, Spoken, text};
 use passquorum_sites_engine::visitor::session::BrowserId;
 
 /// The Content Security Policy of pages.
@@ -83,9 +82,9 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
         tab: Tab::of(request.uri()),
         wrong: None,
     };
-    let said = Said::brought(request.method(), &visit);
-    let failed = said.as_ref().and_then(Said::failure);
-    visit.wrong = said.and_then(Said::wrong);
+    let said = Flash::brought(request.method(), &visit);
+    let failed = said.as_ref().and_then(Flash::failure);
+    visit.wrong = said.and_then(Flash::wrong);
     let is_form = request.method() == Method::POST;
     let is_of_staff = stored_cookies::apply_to(&visit.path);
     let mut response = match app.sources.enter(source::counted(&request, &app.settings)) {
@@ -112,7 +111,7 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     if let Some(failure) = response.extensions_mut().remove::<Failure>() {
         failure.log(visit.request);
         let other_cookies = response.headers().get_all(header::SET_COOKIE).iter().map(HeaderValue::len).sum();
-        let told = is_form.then(|| said::failed(&app, &visit, &failure, other_cookies)).flatten();
+        let told = is_form.then(|| flash::failed(&app, &visit, &failure, other_cookies)).flatten();
         let mut page = told.unwrap_or_else(|| view::failure_page(&app, &visit, &failure));
         *page.extensions_mut() = std::mem::take(response.extensions_mut());
         for cookie in response.headers().get_all(header::SET_COOKIE) {
@@ -120,8 +119,8 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
         }
         response = page;
     }
-    if !said::is_sent(&response)
-        && let Some(over) = said::over(&visit)
+    if !flash::is_sent(&response)
+        && let Some(over) = flash::over(&visit)
     {
         response.headers_mut().append(header::SET_COOKIE, over);
     }
@@ -171,7 +170,7 @@ fn spoken(app: &App, request: &Request) -> (Spoken, Option<Language>) {
     let asked = pairs.find(|(key, _)| *key == LANGUAGE).and_then(|(_, tag)| tag.parse().ok());
     let asked = asked.filter(|language| locales.has(language));
     let config = app.ports.local_config();
-    let wishes = Wishes {
+    let wishes = LanguagePreferences {
         chosen: asked.clone().or_else(|| cookies::language(request.headers())),
         accepted: request.headers().get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()),
         usual: config.as_ref().and_then(|config| config.general.mail.as_ref()).map(|mail| &mail.language),

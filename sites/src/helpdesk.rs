@@ -1,19 +1,18 @@
 //! The Helpdesk site: its routes and pages.
 
-mod desk;
+mod operator;
 mod pages;
 mod search;
 
-use crate::extract::Checked;
-use crate::extract::Visit;
+use crate::extract::{Checked, Visit};
 use crate::staff::{self, Route};
 use axum::extract::State;
 use axum::routing::{self, MethodRouter};
-use desk::Desk;
 use http::Method;
+use operator::OperatorRequest;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
 
 pub const ROUTES: &[Route] = &[
     Route::open(Method::GET, "/helpdesk/sign-in", || {
@@ -54,5 +53,5 @@ pub const ROUTES: &[Route] = &[
 ];
 
 fn task(task: HelpdeskTask) -> MethodRouter<App> {
-    routing::post(move |desk: Desk, Checked(form): Checked| pages::act(desk, form, task))
+    routing::post(move |context: OperatorRequest, Checked(form): Checked| pages::act(context, form, task))
 }

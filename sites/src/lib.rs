@@ -28,24 +28,24 @@ mod view;
 pub use crate::extract::source::{LocalOperator, PeerAddress};
 pub use crate::headers::guard as guard_headers;
 pub use crate::staff::{Access, Route};
+pub use passquorum_sites_engine::attempt::source_limits::SourceLimits;
 pub use passquorum_sites_engine::daily_tasks::DailyTasks;
 pub use passquorum_sites_engine::failure::Failure;
+pub use passquorum_sites_engine::hashing::Hashing;
 pub use passquorum_sites_engine::locale::{LocaleError, Locales};
-pub use passquorum_sites_engine::people::permission::Permission;
-pub use passquorum_sites_engine::ports::hashing::Hashing;
-pub use passquorum_sites_engine::ports::source_limits::SourceLimits;
-pub use passquorum_sites_engine::ports::{Ports, SiteSettings};
+pub use passquorum_sites_engine::ports::{ManualPage, Ports, SiteSettings};
 pub use passquorum_sites_engine::profiles::profile_store::{Registered, seal as seal_profile};
+pub use passquorum_sites_engine::staff::permission::Permission;
 
 use crate::api::ApiProblem;
 use crate::extract::computer::Computer;
-use crate::extract::door::Door;
 use axum::Router;
 use axum::response::Redirect;
 use axum::routing::{MethodRouter, get};
+use extract::entry_point::EntryPoint;
 use passquorum_domain::ports::{LeaderReads, Leadership, ProposeError};
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::self_service::SelfService;
 use passquorum_sites_engine::self_service::engine::Engine;
 use std::sync::Arc;
@@ -132,13 +132,13 @@ pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn Self
 /// page that changes a password (<https://w3c.github.io/webappsec-change-password-url/>).
 fn front_doors() -> Router<App> {
     let front = Router::new()
-        .route("/", get(|| async { Redirect::temporary(Door::Browser.home()) }))
+        .route("/", get(|| async { Redirect::temporary(EntryPoint::Browser.home()) }))
         .route("/.well-known/change-password", get(self_service::to_change_password));
-    Door::ALL.into_iter().fold(front, |doors, door| doors.route(door.typed(), to_door(door)))
+    EntryPoint::ALL.into_iter().fold(front, |doors, door| doors.route(door.typed(), to_door(door)))
 }
 
 /// Redirects to the front page of a door, and keeps `?dc=NAME`.
-fn to_door(door: Door) -> MethodRouter<App> {
+fn to_door(door: EntryPoint) -> MethodRouter<App> {
     get(move |computer: Computer| async move {
         Redirect::permanent(&format!("{}{}", door.home(), computer.query()))
     })

@@ -5,18 +5,18 @@
 //! an old Windows does not know 308. It keeps the domain controller that the client names.
 
 use crate::extract::computer::Computer;
-use crate::extract::door::Door;
+use crate::extract::entry_point::EntryPoint;
 use crate::page_error::PageError;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, Method, StatusCode, Uri, header};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::failure::Failure;
 
-const SELF_SERVICE: [(&str, Door); 4] = [
-    ("pmuser", Door::OldLogon),
-    ("pmuseradlds", Door::OldLogon),
-    ("pmselfservice", Door::Browser),
-    ("pmnewuser", Door::Browser),
+const SELF_SERVICE: [(&str, EntryPoint); 4] = [
+    ("pmuser", EntryPoint::OldLogon),
+    ("pmuseradlds", EntryPoint::OldLogon),
+    ("pmselfservice", EntryPoint::Browser),
+    ("pmnewuser", EntryPoint::Browser),
 ];
 const STAFF: [(&str, &str); 2] = [("pmhelpdesk", "/helpdesk/"), ("pmadmin", "/admin/")];
 

@@ -1,7 +1,7 @@
 //! The Self-Service site: a visitor chooses a task, enters their user name, and takes the steps.
 //!
 //! `GET /self-service/` lists the tasks; `/self-service/start/{task}` asks for the user name; `/self-service/step` shows and takes
-//! every step, according to the progress cookie; any other page ends the run. Two more [`door`]s offer the same pages for the small
+//! every step, according to the progress cookie; any other page ends the run. Two more [`EntryPoint`]s offer the same pages for the small
 //! window of a logon screen.
 //!
 //! The pages are the same on every node. The port [`SelfService`] carries out their requests: by the engine on a node with the realm
@@ -16,7 +16,7 @@ mod search_page;
 mod step;
 
 use crate::extract::Visit;
-use crate::extract::door::Door;
+use crate::extract::entry_point::EntryPoint;
 use axum::Router;
 use axum::extract::State;
 use axum::middleware::from_fn_with_state;
@@ -24,12 +24,14 @@ use axum::response::Redirect;
 use axum::routing::get;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_offline::record;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Spoken;
-use passquorum_sites_engine::people::openid::RETURN_PATH;
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::self_service::tasks::{LANGUAGE, PAGE_LANGUAGE, TASKS, Wanted};
-use passquorum_sites_engine::self_service::{Answer, Ask, Search, Searched, SelfService, Shown};
+use passquorum_sites_engine::methods::openid::RETURN_PATH;
+use passquorum_sites_engine::self_service::tasks::{LANGUAGE, PAGE_LANGUAGE, RequestedTask, TASKS};
+use passquorum_sites_engine::self_service::{
+    Ask, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep,
+};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
 use std::sync::Arc;
@@ -45,7 +47,7 @@ fn with_language(form: Form, visit: &Visit) -> Form {
 struct Front {
     app: App,
     port: Arc<dyn SelfService>,
-    door: Door,
+    door: EntryPoint,
 }
 
 pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
@@ -53,8 +55,8 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let returned = Router::new()
         .route(RETURN_PATH, get(returned::show))
         .route(record::PATH, get(identify::offline))
-        .with_state(front_of(Door::Browser));
-    Door::ALL.into_iter().fold(returned, |doors, door| {
+        .with_state(front_of(EntryPoint::Browser));
+    EntryPoint::ALL.into_iter().fold(returned, |doors, door| {
         let front = front_of(door);
         let start = format!("{}start/{{task}}", door.home());
         let search = format!("{}search/{{task}}", door.home());
@@ -75,45 +77,45 @@ pub(crate) async fn to_change_password(State(app): State<App>) -> Redirect {
     let is_offered =
         config.iter().flat_map(|config| &config.policies).any(|policy| policy.workflow(kind).is_some());
     let name = TASKS.iter().find(|(task, _)| *task == kind && is_offered).map(|(_, name)| *name);
-    let home = Door::Browser.home();
+    let home = EntryPoint::Browser.home();
     Redirect::to(&name.map_or_else(|| home.to_owned(), |name| format!("{home}start/{name}")))
 }
 
 impl Front {
-    async fn ask(&self, visit: &Visit, ask: Ask) -> Result<Answer, Failure> {
+    async fn ask(&self, visit: &Visit, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         self.port.ask(&visit.visitor(), ask).await
     }
 
     async fn enter(&self, visit: &Visit) -> Result<String, Failure> {
         match self.ask(visit, Ask::Enter).await? {
-            Answer::Entered { csrf } => Ok(csrf),
+            SelfServiceAnswer::Entered { csrf } => Ok(csrf),
             _ => Err(Self::other_answer()),
         }
     }
 
-    async fn begin(&self, visit: &Visit, task: Wanted, form: Form) -> Result<KeptRun, Failure> {
+    async fn begin(&self, visit: &Visit, task: RequestedTask, form: Form) -> Result<KeptRun, Failure> {
         match self.ask(visit, task.begin(with_language(form, visit))).await? {
-            Answer::Begun(run) => Ok(run),
+            SelfServiceAnswer::Begun(run) => Ok(run),
             _ => Err(Self::other_answer()),
         }
     }
 
-    async fn search(&self, visit: &Visit, form: Form) -> Result<Search, Failure> {
+    async fn search(&self, visit: &Visit, form: Form) -> Result<SearchOutcome, Failure> {
         match self.ask(visit, Ask::Search { form: with_language(form, visit) }).await? {
-            Answer::Searched(Searched(search)) => Ok(search),
+            SelfServiceAnswer::Searched(Searched(search)) => Ok(search),
             _ => Err(Self::other_answer()),
         }
     }
 
-    async fn show(&self, visit: &Visit, run: KeptRun) -> Result<Box<Shown>, Failure> {
+    async fn show(&self, visit: &Visit, run: KeptRun) -> Result<Box<ShownStep>, Failure> {
         let language = visit.spoken.texts.language().clone();
         match self.ask(visit, Ask::ShowIn { language, run }).await? {
-            Answer::Shown(shown) => Ok(shown),
+            SelfServiceAnswer::Shown(shown) => Ok(shown),
             _ => Err(Self::other_answer()),
         }
     }
 
-    async fn submit(&self, visit: &Visit, run: KeptRun, form: Form) -> Result<Answer, Failure> {
+    async fn submit(&self, visit: &Visit, run: KeptRun, form: Form) -> Result<SelfServiceAnswer, Failure> {
         let form = with_language(form, visit);
         let ask = match self.door.only() {
             Some(task) => Ask::SubmitOnly { task, run, form },

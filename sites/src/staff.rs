@@ -4,6 +4,7 @@
 //! guarded handler finds the [`Staff`] in the request's extensions, and on the Admin site also their rights. A session
 //! ends when its account becomes unusable or loses its role: see `watch`.
 
+mod entry;
 pub(crate) mod factor;
 pub(crate) mod fresh;
 pub(crate) mod kerberos;
@@ -13,8 +14,7 @@ mod watch;
 
 pub(crate) use sign_in_page::{admitted, show_sign_in, sign_in};
 
-use crate::extract::Visit;
-use crate::extract::cookies;
+use crate::extract::{Visit, cookies};
 use crate::page_error::PageError;
 use crate::view::go;
 use axum::Router;
@@ -29,10 +29,11 @@ use http::{HeaderValue, Method, header};
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::permission::{Permission, Rights};
-use passquorum_sites_engine::people::sign_in::{self, SessionCheck};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::permission::{Permission, Rights};
+use passquorum_sites_engine::staff::sign_in;
+use passquorum_sites_engine::staff::sign_in::SessionCheck;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::Staff;
 use watch::Watch;

@@ -4,7 +4,7 @@ use crate::view::branding;
 use axum::Router;
 use axum::routing::get;
 use http::header;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
 
 const FILES: [(&str, &str, &[u8]); 17] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),

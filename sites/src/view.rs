@@ -1,14 +1,13 @@
 //! From templates to responses: the shell that all pages share, field messages, and the page for a failure.
 
 pub(crate) mod branding;
-pub(crate) mod input_kind;
+pub(crate) mod flash;
+pub(crate) mod input_attributes;
 pub(crate) mod issuer_link;
 pub(crate) mod qr_code;
-pub(crate) mod said;
 
-use crate::extract::Visit;
-use crate::extract::cookies;
-use crate::extract::door::Door;
+use crate::extract::entry_point::EntryPoint;
+use crate::extract::{Visit, cookies};
 use crate::page_error::{self, PageError};
 use crate::view::branding::Branding;
 use askama::Template;
@@ -18,18 +17,17 @@ use http::{HeaderValue, Method, StatusCode, header};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::locale::{Key, Message, Texts, Value};
-use passquorum_sites_engine::people::permission::Rights;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::locale::{Key, Message, Texts, Value, text};
+use passquorum_sites_engine::staff::permission::Rights;
 use passquorum_sites_engine::visitor::csrf;
 
 /// What the shell of a page shows; every page template has it as its field `page`.
 pub(crate) struct Page {
     pub(crate) site: Site,
-    door: Door,
+    door: EntryPoint,
     pub(crate) title: String,
     pub(crate) organisation: String,
     pub(crate) branding: Branding,
@@ -41,7 +39,7 @@ pub(crate) struct Page {
     /// Who is signed in, on the sites where people sign in.
     pub(crate) signed_in: Option<String>,
     /// The languages to choose from. Empty if the page is not translated.
-    pub(crate) languages: Vec<Offer>,
+    pub(crate) languages: Vec<LanguageChoice>,
     texts: Texts,
     /// What the browser loads on reload and *Back*, if the page answers a form.
     pub(crate) address: Option<String>,
@@ -62,7 +60,7 @@ pub(crate) struct SiteMap {
 }
 
 /// A language that the visitor may choose.
-pub(crate) struct Offer {
+pub(crate) struct LanguageChoice {
     pub(crate) tag: String,
     /// The language's native name.
     pub(crate) name: String,
@@ -125,7 +123,7 @@ impl Page {
         let organisation = app.ports.organisation();
         let branding = Branding::of(app.ports.local_config().as_deref());
         let (node, node_id) = (app.settings.node_name.clone(), app.ports.consensus.node());
-        let door = Door::of(&visit.path);
+        let door = EntryPoint::of(&visit.path);
         let languages = offers(app, visit, &texts);
         Self {
             site,
@@ -259,11 +257,11 @@ impl Page {
 }
 
 /// The languages to offer for this page. Empty if the page is not translated.
-fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<Offer> {
+fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<LanguageChoice> {
     if !visit.has_languages() {
         return Vec::new();
     }
-    let offer = |offered: &Texts| Offer {
+    let offer = |offered: &Texts| LanguageChoice {
         tag: offered.language().to_string(),
         name: offered.text("language-name"),
         direction: offered.direction(),

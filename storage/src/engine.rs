@@ -16,6 +16,7 @@ pub use journal::JournalEngine;
 pub use memory::{Crash, MemoryEngine, Refusal};
 
 use std::fmt;
+use std::sync::Weak;
 use std::time::Duration;
 
 use crate::error::StoreError;
@@ -29,6 +30,25 @@ pub type Pair = (Vec<u8>, Vec<u8>);
 
 /// Receives each pair of a scan, and returns whether to continue.
 pub type Visit<'a> = &'a mut dyn FnMut(&[u8], &[u8]) -> Result<bool, StoreError>;
+
+/// The engines that a data directory can use.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum EngineKind {
+    Journal,
+    Sled,
+}
+
+/// Tells which engine holds a log, without keeping the log open.
+#[derive(Debug, Clone)]
+pub struct EngineProbe(pub(crate) Weak<dyn Engine>);
+
+impl EngineProbe {
+    /// `None` for a disk in memory, and for a closed log.
+    #[must_use]
+    pub fn kind(&self) -> Option<EngineKind> {
+        self.0.upgrade()?.kind()
+    }
+}
 
 /// How durable a batch is when `write` returns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -94,6 +114,11 @@ pub trait Engine: fmt::Debug + Send + Sync + 'static {
     /// # Errors
     /// When the engine cannot be read, or `visit` fails.
     fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError>;
+
+    /// What holds the data now, if this is the engine of a data directory.
+    fn kind(&self) -> Option<EngineKind> {
+        None
+    }
 
     /// How long a synced write takes on a simulated disk; zero on a real one.
     fn simulated_latency(&self) -> Duration {

@@ -38,7 +38,7 @@ pub mod store;
 
 pub use codec::{CodecError, Kind, decode, encode};
 pub use digest::CellsDigest;
-pub use engine::Durability;
+pub use engine::{Durability, EngineKind, EngineProbe};
 pub use error::StoreError;
 pub use log::{Durable, LogStore};
 pub use machine::{Machine, MachineError, Position};

@@ -37,11 +37,10 @@ use openraft::{
 };
 use tokio::sync::oneshot;
 
-use crate::RaftConfig;
-use crate::codec;
-use crate::engine::{Engine, Pair};
+use crate::engine::{Engine, EngineProbe, Pair};
 use crate::error::StoreError;
 use crate::records::Records;
+use crate::{RaftConfig, codec};
 use batch_writer::Operation;
 pub use durable::Durable;
 use log_cache::Shared;
@@ -91,6 +90,11 @@ impl<C: RaftConfig> LogStore<C> {
     pub fn inline(engine: Arc<dyn Engine>) -> Result<Self, StoreError> {
         let shared = Arc::new(Shared::open(engine)?);
         Ok(Self { writer: Writer::inline(Arc::clone(&shared)), shared, purge: None })
+    }
+
+    #[must_use]
+    pub fn engine(&self) -> EngineProbe {
+        EngineProbe(Arc::downgrade(&self.shared.engine))
     }
 
     /// The last entry, or the last purged one when the log is empty.

@@ -3,7 +3,7 @@
 //! ```text
 //! LOCK         held while a process uses the directory
 //! FORMAT       the version of everything beside it (see `format`)
-//! log/         log and vote; below format 7 they are in raft/ (see `engine::disk`)
+//! log/         log and vote in the journal; in sled they are in raft/ (see `engine::disk`)
 //! snapshots/   the newest snapshot of the applied state
 //! ```
 
@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::RaftConfig;
-use crate::engine::{Crash, DiskEngine, MemoryEngine};
+use crate::engine::{Crash, DiskEngine, EngineKind, MemoryEngine};
 use crate::error::StoreError;
 use crate::format::{Format, has_log, sync_directory};
 use crate::log::LogStore;
@@ -69,12 +69,13 @@ where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
     M: Machine,
 {
-    /// Opens or creates a data directory. Only the owner can access a new one.
+    /// Opens or creates a data directory. Only the owner can access a new one. The log moves to the `preferred`
+    /// engine as soon as the directory has format 7.
     ///
     /// # Errors
     /// [`StoreError::Locked`], [`StoreError::FormatTooNew`], [`StoreError::Corrupt`] or [`StoreError::Io`]. Each names
     /// the remedy.
-    pub fn open(directory: &Path) -> Result<Self, StoreError> {
+    pub fn open(directory: &Path, preferred: EngineKind) -> Result<Self, StoreError> {
         DirBuilder::new()
             .recursive(true)
             .mode(0o700)
@@ -85,7 +86,7 @@ where
         if snapshots.try_exists().map_err(StoreError::io("look for", &snapshots))? && !has_log(directory)? {
             return Err(StoreError::corrupt("log", format!("{} has none", directory.display())));
         }
-        let raft = DiskEngine::open(directory, Arc::clone(&format), lock)?;
+        let raft = DiskEngine::open(directory, preferred, Arc::clone(&format), lock)?;
         let snapshots = SnapshotStore::directory(&snapshots)?;
         sync_directory(directory)?;
         Self::assemble(LogStore::threaded(Arc::new(raft))?, snapshots, format)
@@ -102,7 +103,7 @@ where
 
     /// Creates a data directory with this state, as if a snapshot had replaced all earlier entries. The first member of
     /// a cluster that replaces another one starts with it. `last` is the last entry in the state, in a term that `node`
-    /// leads.
+    /// leads. The member's first start moves the log to its preferred engine.
     ///
     /// # Errors
     /// [`StoreError::Refused`] if the directory already contains a member; otherwise as [`Store::open`].
@@ -113,7 +114,7 @@ where
         machine: M,
         membership: openraft::Membership<u64, C::Node>,
     ) -> Result<(), StoreError> {
-        let mut store = Self::open(directory)?;
+        let mut store = Self::open(directory, EngineKind::Sled)?;
         if store.log.last_log_id().is_some() || store.state.last_applied().is_some() {
             return Err(StoreError::Refused(format!("{} already contains a member", directory.display())));
         }

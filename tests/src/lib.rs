@@ -12,7 +12,6 @@
 
 pub mod faults;
 pub mod http_request;
-pub mod https;
 pub mod ports;
 pub mod rig;
 pub mod wait;

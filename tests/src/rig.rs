@@ -2,11 +2,13 @@
 
 pub mod axe;
 pub mod browser;
+mod chromium;
 pub mod cluster;
 pub mod command_line;
 pub mod controllers;
 pub mod etcd;
 pub mod haproxy;
+pub mod https;
 pub mod laptop;
 pub mod mail;
 pub mod openid;

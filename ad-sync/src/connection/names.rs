@@ -26,7 +26,7 @@ use tokio::time::timeout;
 const HEAD_START: Duration = Duration::from_millis(250);
 
 /// The most controllers to use of one DNS answer. It limits how long a request can search for one, whatever DNS says.
-const MOST: usize = 12;
+const MAX_CONTROLLERS: usize = 12;
 /// The most controllers to know of a domain when looking for the one that a user's computer names.
 const MOST_KNOWN: usize = 2000;
 
@@ -115,7 +115,7 @@ impl Names {
                 }
             }
         }
-        match self.domain_controllers(domain, ALL, MOST).await {
+        match self.domain_controllers(domain, ALL, MAX_CONTROLLERS).await {
             Ok(all) => found.extend(all),
             Err(error) if found.is_empty() => return Err(error),
             Err(error) => {
@@ -127,7 +127,7 @@ impl Names {
 
     /// Only the controllers of this site.
     pub(crate) async fn of_site(&self, domain: &str, site: &AdSite) -> Result<Vec<Address>, NamesError> {
-        self.domain_controllers(domain, &format!("_ldap._tcp.{site}._sites.dc._msdcs"), MOST).await
+        self.domain_controllers(domain, &format!("_ldap._tcp.{site}._sites.dc._msdcs"), MAX_CONTROLLERS).await
     }
 
     /// Every controller of a domain, in any order.

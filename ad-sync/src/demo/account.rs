@@ -4,7 +4,7 @@ use super::domain::{Rules, User};
 use super::password::{PasswordHash, is_complex};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{AccountStatus, DomainPasswordRules, RulesSource, UserRecord, UserRef};
-use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::ports::{BarredReason, DirectoryReason, PasswordCheck};
 use passquorum_domain::types::time::Timestamp;
 
@@ -62,7 +62,7 @@ impl User {
     pub(super) fn held_profile(&self) -> HeldProfile {
         let value = self.profile.clone().map(|sealed| ProfileValue { sealed, digest: self.profile_digest });
         let version = Some(self.profile_version);
-        HeldProfile::in_one(value, Place { attribute: PROFILE_ATTRIBUTE.to_owned(), version })
+        HeldProfile::in_one(value, AttributeVersion { attribute: PROFILE_ATTRIBUTE.to_owned(), version })
     }
 
     pub(super) fn put_profile(&mut self, value: Option<ProfileValue>) {

@@ -9,7 +9,7 @@ use futures::{StreamExt as _, stream};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::Address;
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, Entropy};
-use passquorum_domain::state::controllers::{Answers, Sighting};
+use passquorum_domain::state::controllers::{Answers, ControllerObservation};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::controller::probe::{self, Question};
 use passquorum_rules::controller::published::Version;
@@ -81,7 +81,7 @@ impl Controllers {
         &self,
         asked: Option<&Version>,
         entropy: &dyn Entropy,
-    ) -> Result<Vec<Sighting>, DirectoryError> {
+    ) -> Result<Vec<ControllerObservation>, DirectoryError> {
         // One bind first: with an outdated password, a logon at every controller would lock the access account.
         self.pool.check("list the controllers").await?;
         let list = self.pool.run("list the controllers", Prefer::First, |lease| async move {
@@ -92,7 +92,7 @@ impl Controllers {
         let sight = |listed: Listed| async move {
             let answers = async { Some(self.answers(&listed.host, logon, asked?, entropy).await) };
             let (report, answers) = tokio::join!(self.report(&listed), answers);
-            Sighting { name: listed.host, report, answers }
+            ControllerObservation { name: listed.host, report, answers }
         };
         Ok(stream::iter(listed).map(sight).buffered(AT_A_TIME).collect().await)
     }

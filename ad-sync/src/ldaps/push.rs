@@ -8,7 +8,7 @@
 
 use crate::connection::{Change, Connection, dn_of, filter};
 use crate::error::{self, Fault};
-use crate::pool::{Controller, Pool};
+use crate::pool::{Pool, PooledController};
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, PushReport};
 use std::collections::BTreeMap;
@@ -192,7 +192,7 @@ impl Pushes {
     }
 
     /// Asks a controller to fetch the change. Returns `false` when it is the one that made it.
-    async fn push_to(&self, target: &Arc<Controller>, push: &Push) -> Result<bool, DirectoryError> {
+    async fn push_to(&self, target: &Arc<PooledController>, push: &Push) -> Result<bool, DirectoryError> {
         let fetch = |connection: Connection| async move {
             if own_settings(&connection).await?.eq_ignore_ascii_case(&push.from) {
                 return Ok(false);
@@ -205,7 +205,7 @@ impl Pushes {
         self.targets.run_only_on(target, OPERATION, |lease| fetch(lease.connection)).await
     }
 
-    fn note(&self, target: &Controller, outcome: Result<(), DirectoryError>) {
+    fn note(&self, target: &PooledController, outcome: Result<(), DirectoryError>) {
         let mut seen = self.seen();
         let before = seen.targets.remove(&target.name).map(|before| (before.silent, before.failing));
         let (silent, mut failing) = before.unwrap_or_default();

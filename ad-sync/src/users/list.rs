@@ -22,7 +22,7 @@ pub(crate) struct List {
     base: DistinguishedName,
     filter: String,
     /// The place where the next page begins.
-    place: Place,
+    place: ListPosition,
     empty: u32,
     /// Whether to read when each password was set and expires.
     expiry: bool,
@@ -33,7 +33,7 @@ pub(crate) struct List {
 /// computes it for each user, so it is read only on request.
 const EXPIRY: &str = "msDS-UserPasswordExpiryTimeComputed";
 
-enum Place {
+enum ListPosition {
     Begin,
     After(Vec<u8>),
     End,
@@ -47,7 +47,7 @@ impl List {
         listing: &Listing,
         profiles: &ProfileAttributes,
     ) -> Result<Self, Fault> {
-        let (mut conditions, mut place) = (Vec::new(), Place::Begin);
+        let (mut conditions, mut place) = (Vec::new(), ListPosition::Begin);
         if let Some(group) = &listing.member_of {
             conditions.push(members(connection, group).await?);
         }
@@ -61,7 +61,7 @@ impl List {
             }
             HavingProfile::InFormerAttribute => match profiles.former() {
                 Some(former) => conditions.push(profile::in_attribute(former)),
-                None => place = Place::End,
+                None => place = ListPosition::End,
             },
             HavingProfile::MadeUnderOthers(digest) => {
                 let made = profiles.names().map(|name| profile::made_under_others(name, digest));
@@ -84,10 +84,10 @@ impl List {
         &mut self,
         origin: (ConnectionId, &str),
     ) -> Result<Option<Vec<ListedUser>>, Fault> {
-        let cookie = match std::mem::replace(&mut self.place, Place::End) {
-            Place::Begin => Vec::new(),
-            Place::After(cookie) => cookie,
-            Place::End => return Ok(None),
+        let cookie = match std::mem::replace(&mut self.place, ListPosition::End) {
+            ListPosition::Begin => Vec::new(),
+            ListPosition::After(cookie) => cookie,
+            ListPosition::End => return Ok(None),
         };
         let always = ["objectGUID", "sAMAccountName", "whenCreated"];
         let of_password = [EXPIRY, "pwdLastSet", "userAccountControl"].into_iter().filter(|_| self.expiry);
@@ -96,7 +96,7 @@ impl List {
         let page =
             self.connection.page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE, cookie).await?;
         if !page.cookie.is_empty() {
-            self.place = Place::After(page.cookie);
+            self.place = ListPosition::After(page.cookie);
         }
         if page.entries.is_empty() {
             self.empty += 1;

@@ -13,7 +13,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue, RequirementsDigest};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue, RequirementsDigest};
 use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::types::blob::Blob;
 use std::sync::Arc;
@@ -84,7 +84,7 @@ impl ProfileAttributes {
 struct Held {
     present: Option<ProfileValue>,
     former: Option<ProfileValue>,
-    places: Vec<Place>,
+    places: Vec<AttributeVersion>,
 }
 
 impl Held {
@@ -95,7 +95,7 @@ impl Held {
 
     fn into_profile(self, attributes: &ProfileAttributes) -> HeldProfile {
         let mut places = self.places.into_iter();
-        let nowhere = || Place { attribute: attributes.present.clone(), version: None };
+        let nowhere = || AttributeVersion { attribute: attributes.present.clone(), version: None };
         let next = places.next().unwrap_or_else(nowhere);
         let at = match (&self.present, &self.former) {
             (None, Some(_)) => places.next().unwrap_or_else(nowhere),
@@ -119,7 +119,7 @@ async fn held(
         [value] => decode(value).map(Some),
         _ => Err(DirectoryReason::ForeignValue),
     };
-    let place = |(name, number): (&str, _)| Place {
+    let place = |(name, number): (&str, _)| AttributeVersion {
         attribute: name.to_owned(),
         version: versions::of(&entry, number),
     };

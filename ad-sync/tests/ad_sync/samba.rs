@@ -6,7 +6,7 @@ use crate::people::{CONNECTION, Layout, dn, fixture, one, password};
 use passquorum_ad_sync::{Names, ProfileAttributes, conformance, ldaps};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{LoginName, RulesSource, UserRef};
-use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::ports::{
     BarredReason, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, PasswordCheck,
 };
@@ -97,8 +97,9 @@ async fn a_foreign_value_is_never_overwritten(samba: &DomainController, director
     samba.modify(&ldif).await;
     let frank = one(directory, "frank").await.user;
     let profile = Blob::from(vec![1, 2, 3]).into();
-    let held =
-        |value| HeldProfile::in_one(value, Place { attribute: "comment".to_owned(), version: Some(0) });
+    let held = |value| {
+        HeldProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version: Some(0) })
+    };
     let outcomes = [
         directory.read_profile(&frank).await.map(|_| ()),
         directory.write_profile(&frank, &held(None), Some(&profile)).await,

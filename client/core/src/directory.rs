@@ -6,7 +6,7 @@ use uuid::Uuid;
 /// The result codes of LDAP for a name that leads to no object here: referral, no such object, invalid syntax.
 pub const NOT_HERE: [u32; 3] = [10, 32, 34];
 /// The most entries that a search needs to return. More are dropped, which is no error.
-pub const MOST: usize = 500;
+pub const MAX_ENTRIES: usize = 500;
 pub(crate) const ANY: &str = "(objectClass=*)";
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

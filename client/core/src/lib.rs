@@ -25,8 +25,8 @@ pub mod texts;
 #[cfg(test)]
 mod tests;
 
+pub use passquorum_offline::challenge_state::Moment;
 pub use passquorum_offline::code::{Challenge, Response};
-pub use passquorum_offline::keeper::Moment;
 pub use uuid::Uuid;
 
 /// The computer's clocks and its source of secret random bytes.

@@ -1,6 +1,6 @@
 //! The client's log: two files of bounded size. Several processes may write to it at once.
 
-use crate::settings::Settings;
+use crate::settings::{Level, Settings};
 use crate::store;
 use std::fmt::Display;
 use std::fs;
@@ -13,26 +13,6 @@ use time::macros::format_description;
 pub const FILE_SIZE: u64 = 1024 * 1024;
 /// The most characters of one message.
 const LONGEST: usize = 1000;
-
-/// Each level includes those before it.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    None,
-    Error,
-    Warning,
-    #[default]
-    Info,
-    All,
-}
-
-impl Level {
-    pub(crate) const NAMES: &str = "None, Error, Warning, Info or All";
-
-    pub(crate) fn named(name: &str) -> Option<Self> {
-        let levels = [Self::None, Self::Error, Self::Warning, Self::Info, Self::All];
-        levels.into_iter().find(|level| format!("{level:?}").eq_ignore_ascii_case(name))
-    }
-}
 
 /// The default writes nothing.
 #[derive(Debug, Clone, Default)]

@@ -9,9 +9,9 @@ use crate::qr::Qr;
 use crate::store::StoreError;
 use crate::sync::OwnKeys;
 use crate::texts::Text;
+use passquorum_offline::challenge_state::{ChallengeState, Moment, Paused};
+pub use passquorum_offline::challenge_state::{End, Refusal};
 use passquorum_offline::code::{Challenge, CodeError, Response};
-pub use passquorum_offline::keeper::{End, Refusal};
-use passquorum_offline::keeper::{Keeper, Moment, Paused};
 use passquorum_offline::pairing::Pairing;
 use passquorum_offline::record;
 use uuid::Uuid;
@@ -160,7 +160,7 @@ fn broken(error: impl ToString) -> Refused {
 }
 
 struct Step<'a> {
-    keeper: &'a mut Keeper,
+    keeper: &'a mut ChallengeState,
     own: &'a OwnKeys,
     pairing: &'a Pairing,
     now: Moment,
@@ -244,7 +244,7 @@ impl Client<'_> {
         let user = user.ok_or(Refused::NeverLoggedOn)?;
         let mut keeper = match files.load(FILE) {
             // An empty keeper accepts no response.
-            Ok(None) | Err(StoreError::Damaged(_)) => Keeper::default(),
+            Ok(None) | Err(StoreError::Damaged(_)) => ChallengeState::default(),
             Ok(Some(keeper)) => keeper,
             Err(error) => return Err(broken(error)),
         };

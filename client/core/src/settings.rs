@@ -3,7 +3,6 @@
 //! A platform reads them into [`Values`], from TOML or from the registry. All checks are here.
 
 use crate::language::{Language, Texts};
-use crate::log::Level;
 use crate::texts::Text;
 use passquorum_text::with_lookalike;
 use std::collections::BTreeMap;
@@ -319,6 +318,26 @@ impl Reader<'_> {
         };
         let bypass = self.text("ProxyBypass").map(|list| bypass(&list)).unwrap_or_default();
         Some(ProxySettings { place, bypass, direct_fallback: self.is_on("ProxyDirectFallback") })
+    }
+}
+
+/// Each level includes those before it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    None,
+    Error,
+    Warning,
+    #[default]
+    Info,
+    All,
+}
+
+impl Level {
+    pub(crate) const NAMES: &str = "None, Error, Warning, Info or All";
+
+    pub(crate) fn named(name: &str) -> Option<Self> {
+        let levels = [Self::None, Self::Error, Self::Warning, Self::Info, Self::All];
+        levels.into_iter().find(|level| format!("{level:?}").eq_ignore_ascii_case(name))
     }
 }
 

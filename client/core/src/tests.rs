@@ -8,9 +8,9 @@ mod reminder;
 mod settings;
 mod sync;
 
-use crate::log::{Level, Log};
+use crate::log::Log;
 use crate::offline::{CachedLogons, LogonError, Prompt};
-use crate::settings::Settings;
+use crate::settings::{Level, Settings};
 use crate::store::Store;
 use crate::sync::{Outcome, SyncError};
 use crate::{Challenge, Client, Machine, Moment};

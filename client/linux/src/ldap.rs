@@ -1,7 +1,7 @@
 //! The directory, through OpenLDAP's tools, signed and sealed with Kerberos.
 
 use crate::{Failure, ldif, tool};
-use passquorum_client::directory::{Directory, DirectoryError, Entry, MOST, NOT_HERE, Scope, Search};
+use passquorum_client::directory::{Directory, DirectoryError, Entry, MAX_ENTRIES, NOT_HERE, Scope, Search};
 use std::ffi::OsString;
 use std::process::Command;
 use std::{fs, io};
@@ -153,7 +153,7 @@ impl Ldap<'_> {
         };
         let mut search = self.command("ldapsearch");
         search
-            .args(["-LLL", "-z", &MOST.to_string(), "-s", scope, "-b", base, "--", filter])
+            .args(["-LLL", "-z", &MAX_ENTRIES.to_string(), "-s", scope, "-b", base, "--", filter])
             .args(attributes);
         let found = tool::run(&mut search, "")?;
         Ok(ldif::entries(match found.code {

@@ -11,7 +11,7 @@ use std::net::{TcpStream, ToSocketAddrs as _};
 use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
-const PATIENCE: Duration = Duration::from_secs(2);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 pub(crate) fn url() -> Result<(), Failure> {
     print(choose(&Computer::read()?)?)
@@ -40,7 +40,7 @@ pub(crate) fn choose(computer: &Computer) -> Result<String, Failure> {
 
 /// In threads, since the lookup of a name has no time limit.
 fn first_open(urls: &[String]) -> Option<&String> {
-    let end = Instant::now() + PATIENCE;
+    let end = Instant::now() + CONNECT_TIMEOUT;
     let try_one = |url: &String| {
         let ((sender, answer), target) = (mpsc::channel(), Target::parse(url));
         std::thread::spawn(move || {
@@ -57,7 +57,7 @@ fn first_open(urls: &[String]) -> Option<&String> {
 
 fn connects(host: &str, port: u16) -> bool {
     let mut addresses = (host, port).to_socket_addrs().into_iter().flatten();
-    addresses.any(|address| TcpStream::connect_timeout(&address, PATIENCE).is_ok())
+    addresses.any(|address| TcpStream::connect_timeout(&address, CONNECT_TIMEOUT).is_ok())
 }
 
 fn proxy(settings: &Settings, url: &str) -> Result<Option<String>, Failure> {

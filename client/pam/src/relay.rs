@@ -16,7 +16,7 @@ const PROGRAM: &str = "/usr/bin/passquorum-client";
 const SCREENS: [&str; 3] = ["console", "dialog", "field"];
 const LANGUAGE: [&str; 4] = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
 /// How long the program may be silent. The user's time does not count.
-const PATIENCE: Duration = Duration::from_secs(90);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(90);
 const LONGEST_MESSAGE: usize = 16 * 1024;
 
 /// With the numbers of `security/_pam_types.h`.
@@ -86,7 +86,7 @@ fn screen<'o>(options: &[&'o str], service: &str) -> Option<&'o str> {
 fn run(host: &mut impl Host, screen: &str, hold: Duration) -> io::Result<Outcome> {
     // Unlike a pipe, a socket does not end the host by SIGPIPE.
     let (socket, theirs) = UnixStream::pair()?;
-    socket.set_read_timeout(Some(PATIENCE))?;
+    socket.set_read_timeout(Some(IDLE_TIMEOUT))?;
     let mut program = Command::new(PROGRAM)
         .args(["pam", screen])
         .env_clear()

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use crate::site::Site;
-use crate::toolkit::{self, Focus, Layout, Object, Place};
+use crate::toolkit::{self, Focus, Layout, Object, ScreenArea};
 
 /// A greeter has no window manager, so the link has to keep its own place when the screen changes.
 const TICK: Duration = Duration::from_millis(250);
@@ -69,7 +69,7 @@ impl Link {
                 }
             },
             State::Shown => {
-                self.frame.place(Place::Bottom);
+                self.frame.place(ScreenArea::Bottom);
                 self.frame.set_visible(true);
                 self.frame.raise();
             }

@@ -101,7 +101,7 @@ pub(crate) fn fuzz(data: &[u8]) {
 }
 
 #[cfg(test)]
-#[path = "../../../fuzz/replay.rs"]
+#[path = "../../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

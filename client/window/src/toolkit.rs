@@ -8,7 +8,7 @@ mod gtk;
 mod object;
 pub(crate) mod webkit;
 
-pub(crate) use gtk::{Focus, Layout, Place, every, run, set_right_to_left, start};
+pub(crate) use gtk::{Focus, Layout, ScreenArea, every, run, set_right_to_left, start};
 pub(crate) use object::Object;
 
 use std::ffi::{CStr, CString, c_char, c_int, c_void};

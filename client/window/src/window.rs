@@ -8,8 +8,8 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use crate::site::Site;
-use crate::toolkit::{self, Focus, Layout, Object, Place, webkit};
-use crate::words::{self, Trouble, Words};
+use crate::toolkit::{self, Focus, Layout, Object, ScreenArea, webkit};
+use crate::words::{self, WindowError, Words};
 use crate::{log, tunnel};
 
 /// What is below the title bar.
@@ -28,7 +28,7 @@ impl Pages {
         self.stack.set_text(c"visible-child-name", name);
     }
 
-    fn report(&self, trouble: &Trouble) {
+    fn report(&self, trouble: &WindowError) {
         self.heading.set_text(c"label", trouble.heading);
         self.advice.set_text(c"label", trouble.advice);
         self.show("trouble");
@@ -82,7 +82,7 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
     });
 
     hold_keyboard(&frame);
-    frame.place(Place::Centre);
+    frame.place(ScreenArea::Centre);
     frame.set_visible(true);
     toolkit::run();
     Ok(())

@@ -5,12 +5,12 @@ pub(crate) struct Words {
     pub(crate) close: &'static str,
     pub(crate) retry: &'static str,
     pub(crate) connecting: &'static str,
-    pub(crate) unreachable: Trouble,
-    pub(crate) untrusted: Trouble,
+    pub(crate) unreachable: WindowError,
+    pub(crate) untrusted: WindowError,
     pub(crate) offline: &'static str,
 }
 
-pub(crate) struct Trouble {
+pub(crate) struct WindowError {
     pub(crate) heading: &'static str,
     pub(crate) advice: &'static str,
 }
@@ -20,11 +20,11 @@ const ENGLISH: Words = Words {
     close: "Close",
     retry: "Try again",
     connecting: "Connecting…",
-    unreachable: Trouble {
+    unreachable: WindowError {
         heading: "The password site cannot be reached",
         advice: "Check that this computer is connected to your organisation's network.",
     },
-    untrusted: Trouble {
+    untrusted: WindowError {
         heading: "The connection is not secure",
         advice: "This computer does not trust the site's certificate. Use another network, or tell your helpdesk.",
     },
@@ -37,11 +37,11 @@ const GERMAN: Words = Words {
     close: "Schließen",
     retry: "Erneut versuchen",
     connecting: "Verbindung wird hergestellt …",
-    unreachable: Trouble {
+    unreachable: WindowError {
         heading: "Die Passwort-Website ist nicht erreichbar",
         advice: "Prüfen Sie, ob dieser Computer mit dem Netzwerk Ihrer Organisation verbunden ist.",
     },
-    untrusted: Trouble {
+    untrusted: WindowError {
         heading: "Die Verbindung ist nicht sicher",
         advice: "Dieser Computer vertraut dem Zertifikat der Website nicht. Verwenden Sie ein anderes Netzwerk \
                  oder wenden Sie sich an den Helpdesk.",
@@ -55,11 +55,11 @@ const ARABIC: Words = Words {
     close: "إغلاق",
     retry: "إعادة المحاولة",
     connecting: "جارٍ الاتصال…",
-    unreachable: Trouble {
+    unreachable: WindowError {
         heading: "تعذّر الوصول إلى موقع كلمات المرور",
         advice: "تحقّق من اتصال هذا الحاسوب بشبكة مؤسستك.",
     },
-    untrusted: Trouble {
+    untrusted: WindowError {
         heading: "الاتصال غير آمن",
         advice: "لا يثق هذا الحاسوب بشهادة الموقع. استخدم شبكة أخرى أو أبلغ مكتب المساعدة.",
     },

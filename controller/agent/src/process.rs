@@ -2,7 +2,7 @@
 
 use crate::agent::Agent;
 use crate::config::Config;
-use crate::platform::{Ldap, Machine};
+use crate::platform::{SambaHost, SambaLdap};
 use passquorum_local::event::Event;
 use passquorum_local::folder::{Folder, Item};
 use std::fs::{File, TryLockError};
@@ -45,8 +45,8 @@ pub(crate) fn once(config: &Config) -> io::Result<()> {
     Ok(())
 }
 
-fn agent(config: &Config) -> Agent<Ldap, Machine> {
-    Agent::new(config.clone(), Ldap::new(config), Machine::new(config))
+fn agent(config: &Config) -> Agent<SambaLdap, SambaHost> {
+    Agent::new(config.clone(), SambaLdap::new(config), SambaHost::new(config))
 }
 
 fn repeat(pause: Duration, stop: &Receiver<()>, mut work: impl FnMut()) {

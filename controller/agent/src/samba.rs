@@ -36,12 +36,12 @@ pub(crate) fn serve(config: &Path, run: fn(&Path, &Receiver<()>) -> io::Result<(
     run(config, &stopped)
 }
 
-pub(crate) struct Ldap {
+pub(crate) struct SambaLdap {
     socket: String,
     connection: Option<LdapConn>,
 }
 
-impl Ldap {
+impl SambaLdap {
     pub(crate) fn new(config: &Config) -> Self {
         Self { socket: config.socket.clone().unwrap_or_else(|| SOCKET.into()), connection: None }
     }
@@ -63,7 +63,7 @@ impl Ldap {
     }
 }
 
-impl Directory for Ldap {
+impl Directory for SambaLdap {
     fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
         let Search { base, depth, kind, attributes } = search;
         self.with_connection(|connection| {
@@ -107,21 +107,21 @@ impl Directory for Ldap {
     }
 }
 
-pub(crate) struct Machine {
+pub(crate) struct SambaHost {
     /// False if `testparm` may read the settings of another Samba than ours.
     finds_smb_conf: bool,
     /// The value of `check password script`, and when it was read.
     script: Option<(Option<String>, Instant)>,
 }
 
-impl Machine {
+impl SambaHost {
     pub(crate) fn new(config: &Config) -> Self {
         let is_default = config.socket.as_ref().is_none_or(|socket| socket == SOCKET);
         Self { finds_smb_conf: is_default || std::env::var_os("SMB_CONF_PATH").is_some(), script: None }
     }
 }
 
-impl Host for Machine {
+impl Host for SambaHost {
     fn filter_is_active(&mut self) -> Result<Option<bool>, Problem> {
         if self.finds_smb_conf
             && self.script.as_ref().is_none_or(|(_, at)| at.elapsed() > BETWEEN_LOOKS_AT_SMB_CONF)

@@ -28,12 +28,12 @@ pub(crate) fn serve(config: &Path, run: fn(&Path, &Receiver<()>) -> io::Result<(
     })
 }
 
-pub(crate) struct Ldap {
+pub(crate) struct WindowsLdap {
     host: String,
     connection: Option<Connection>,
 }
 
-impl Ldap {
+impl WindowsLdap {
     pub(crate) fn new(config: &Config) -> Self {
         Self { host: config.socket.clone().unwrap_or_else(|| "localhost".into()), connection: None }
     }
@@ -49,7 +49,7 @@ impl Ldap {
     }
 }
 
-impl Directory for Ldap {
+impl Directory for WindowsLdap {
     fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
         let Search { base, depth, kind, attributes } = search;
         let scope =
@@ -74,15 +74,15 @@ impl Directory for Ldap {
     }
 }
 
-pub(crate) struct Machine;
+pub(crate) struct WindowsHost;
 
-impl Machine {
+impl WindowsHost {
     pub(crate) fn new(_: &Config) -> Self {
         Self
     }
 }
 
-impl Host for Machine {
+impl Host for WindowsHost {
     fn filter_is_active(&mut self) -> Result<Option<bool>, Problem> {
         Ok(Some(filter_mark::is_set()))
     }

@@ -75,7 +75,8 @@ impl NodeExtensions {
         if !ended.status.success() {
             return Err(stopped(ended.status));
         }
-        let (answer, lines): sandbox::Said = serde_json::from_slice(&ended.output).map_err(stopped)?;
+        let (answer, lines): sandbox::SandboxOutput =
+            serde_json::from_slice(&ended.output).map_err(stopped)?;
         *printed = lines;
         Ok(answer?)
     }

@@ -2,16 +2,16 @@
 //! realm's database from its embedded store. Trouble with either is logged and shown by `history status`; it never
 //! stops the node.
 
-mod care;
+mod admin;
 pub mod fill;
 mod upkeep;
 
 use crate::host::data_dir::DataDir;
 use crate::http::client;
 use async_trait::async_trait;
-use fill::{Filler, Progress};
+use fill::{FillProgress, Filler};
 use passquorum_domain::config::{HistoryDatabase, PersonalData};
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
 use passquorum_domain::ports::{Clock, Consensus as _, Vault};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -113,9 +113,9 @@ impl NodeHistory {
         let filled = async {
             loop {
                 match self.filler.fill().await? {
-                    Progress::More => {}
-                    Progress::Done => return Ok(true),
-                    Progress::Waiting => return Ok(false),
+                    FillProgress::More => {}
+                    FillProgress::Done => return Ok(true),
+                    FillProgress::Waiting => return Ok(false),
                 }
             }
         };
@@ -149,9 +149,9 @@ impl History for NodeHistory {
     async fn read(
         &self,
         selection: &Selection,
-        before: Option<Place>,
+        before: Option<Offset>,
         most: usize,
-    ) -> Result<Vec<(Place, Entry)>> {
+    ) -> Result<Vec<(Offset, Entry)>> {
         if before.is_none() {
             match (self.catch_up().await, self.database()?) {
                 (filled, None) => filled?,

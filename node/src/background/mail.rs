@@ -50,18 +50,18 @@ const LOOK: Duration = Duration::from_secs(1);
 /// The part of a claim that remains when an attempt is cut off, to commit its outcome.
 const MARGIN: Span = Span::seconds(2);
 /// How long a server may take when no other server can replace it (RFC 5321, 4.5.3.2).
-const PATIENCE: Span = Span::minutes(10);
+const DATA_TIMEOUT: Span = Span::minutes(10);
 /// How long the leader tries to commit an outcome.
-const INSIST: Span = Span::minutes(10);
+const COMMIT_TIMEOUT: Span = Span::minutes(10);
 
 /// The result of handing a mail to one server.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Handed {
+pub enum SendOutcome {
     Taken,
     /// The server refused the mail for good, with this code.
     Refused(u16),
     /// The server may accept the mail later, or another server may accept it now.
-    NotNow(Setback),
+    NotNow(TransientError),
     /// The server has the whole mail, but has not said whether it accepts it.
     Unanswered,
 }
@@ -72,7 +72,7 @@ pub struct Delivery(AtomicBool);
 
 impl Delivery {
     /// Call this when the last line of the mail is sent.
-    pub fn is_made(&self) {
+    pub fn mark_sent(&self) {
         self.0.store(true, Ordering::Relaxed);
     }
 
@@ -83,27 +83,27 @@ impl Delivery {
 
 /// Why a server did not accept a mail for now.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Setback {
+pub struct TransientError {
     /// What every node learns.
     pub trouble: MailTrouble,
     /// What this node logs.
     pub why: String,
 }
 
-impl Setback {
+impl TransientError {
     pub fn new(trouble: MailTrouble, why: impl Into<String>) -> Self {
         Self { trouble, why: why.into() }
     }
 }
 
-impl From<Setback> for Handed {
-    fn from(setback: Setback) -> Self {
+impl From<TransientError> for SendOutcome {
+    fn from(setback: TransientError) -> Self {
         Self::NotNow(setback)
     }
 }
 
 /// An account at a mail server with its decrypted password.
-pub struct Account<'a> {
+pub struct SmtpAccount<'a> {
     pub user: &'a str,
     /// The password, or the secret of the OAuth client.
     pub password: SecretString,
@@ -115,19 +115,19 @@ pub struct Account<'a> {
 #[async_trait]
 pub trait Transport: Send + Sync {
     /// May be cancelled at any point.
-    async fn hand(
+    async fn send(
         &self,
         server: &MailServer,
-        account: Option<Account<'_>>,
+        account: Option<SmtpAccount<'_>>,
         settings: &MailSettings,
         looks: &Looks,
         mail: &Mail,
         delivery: &Delivery,
-    ) -> Handed;
+    ) -> SendOutcome;
 }
 
 /// What the duty needs.
-pub struct Postman {
+pub struct MailSender {
     pub node: NodeId,
     pub leadership: watch::Receiver<Leadership>,
     /// The states that this node has applied.
@@ -143,7 +143,7 @@ pub struct Postman {
     pub transport: Arc<dyn Transport>,
 }
 
-impl Postman {
+impl MailSender {
     pub async fn run(self) {
         let places = Arc::new(Semaphore::new(AT_A_TIME as usize));
         let this = Arc::new(self);
@@ -266,7 +266,7 @@ impl Postman {
             let share = Duration::from_millis(ends.since(self.clock.now()).0 / left.max(1));
             left = left.saturating_sub(1);
             let delivery = Delivery::default();
-            let mut handing = self.transport.hand(server, account, settings, looks, mail, &delivery);
+            let mut handing = self.transport.send(server, account, settings, looks, mail, &delivery);
             let handed = match timeout(share, &mut handing).await {
                 Ok(handed) => handed,
                 Err(_) if left == 0 || delivery.was_made() => {
@@ -278,13 +278,13 @@ impl Postman {
                 Err(_) => silent(),
             };
             match handed {
-                Handed::Taken => return Ok(MailResult::Sent),
-                Handed::Unanswered => return Err(MailTrouble::Unanswered),
-                Handed::Refused(code) => {
+                SendOutcome::Taken => return Ok(MailResult::Sent),
+                SendOutcome::Unanswered => return Err(MailTrouble::Unanswered),
+                SendOutcome::Refused(code) => {
                     tracing::warn!(server = server.address(), code, "a mail server refused a mail");
                     refusal = refusal.or(Some(MailResult::Refused { code }));
                 }
-                Handed::NotNow(setback) => {
+                SendOutcome::NotNow(setback) => {
                     let (server, why) = (server.address(), setback.why);
                     tracing::warn!(server, why, "a mail server did not accept a mail for now");
                     is_put_off |= setback.trouble != MailTrouble::Unreachable;
@@ -302,12 +302,12 @@ impl Postman {
     /// the mail meanwhile. Other mails need not wait for this one.
     async fn wait_on(
         &self,
-        handing: impl Future<Output = Handed>,
+        handing: impl Future<Output = SendOutcome>,
         delivery: &Delivery,
         hold: &mut Hold,
-    ) -> Handed {
+    ) -> SendOutcome {
         let pause = if delivery.was_made() { QueuedMail::LONGEST_PAUSE } else { hold.next_pause };
-        let waited = self.clock.now().plus(PATIENCE);
+        let waited = self.clock.now().plus(DATA_TIMEOUT);
         let claim = MailClaim { term: hold.term, until: waited.plus(pause) };
         let may_prolong = self.states.borrow().level() >= FeatureLevel::SEVENTH;
         if may_prolong && self.commit(Action::ClaimMail { id: hold.id, claim }).await.is_ok() {
@@ -316,21 +316,21 @@ impl Postman {
         // The claim that an earlier slow server needed may be long enough already.
         if hold.prolonged.is_some_and(|claim| claim.until >= waited.plus(QueuedMail::ATTEMPT)) {
             hold.place = None;
-            if let Ok(handed) = timeout(Duration::from_millis(PATIENCE.0), handing).await {
+            if let Ok(handed) = timeout(Duration::from_millis(DATA_TIMEOUT.0), handing).await {
                 return handed;
             }
         }
-        if delivery.was_made() { Handed::Unanswered } else { silent() }
+        if delivery.was_made() { SendOutcome::Unanswered } else { silent() }
     }
 
-    fn account<'a>(&self, server: &'a MailServer) -> Result<Option<Account<'a>>, &'static str> {
+    fn account<'a>(&self, server: &'a MailServer) -> Result<Option<SmtpAccount<'a>>, &'static str> {
         let Some(login) = &server.login else { return Ok(None) };
         let context = MailServer::context(&server.host, &login.user, login.oauth.as_ref());
         let opened = self.keyring.open(Purpose::MailAccount, &context, &login.password);
         let clear = opened.map_err(|_| "the password of its account cannot be decrypted")?;
         let text =
             std::str::from_utf8(&clear).map_err(|_| "the password of its account is not valid text")?;
-        Ok(Some(Account {
+        Ok(Some(SmtpAccount {
             user: &login.user,
             password: SecretString::from(Zeroizing::new(text.to_owned()).as_str()),
             oauth: login.oauth.as_ref(),
@@ -363,7 +363,7 @@ impl Postman {
     /// Commits the end of an attempt. It keeps trying for long, because without that record the mail would be sent
     /// again or would be suspected of crashing nodes.
     async fn insist(&self, end: Action) -> Result<(), NotCommitted> {
-        let give_up = self.clock.now().plus(INSIST);
+        let give_up = self.clock.now().plus(COMMIT_TIMEOUT);
         loop {
             match self.commit(end.clone()).await {
                 Err(NotCommitted::NotNow(_)) if self.clock.now() < give_up => sleep(LOOK).await,
@@ -393,8 +393,8 @@ struct Hold {
     place: Option<OwnedSemaphorePermit>,
 }
 
-fn silent() -> Handed {
-    Setback::new(MailTrouble::Silent, "it did not answer in time").into()
+fn silent() -> SendOutcome {
+    TransientError::new(MailTrouble::Silent, "it did not answer in time").into()
 }
 
 /// Why a command had no effect.

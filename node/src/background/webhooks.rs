@@ -41,7 +41,7 @@ use tokio::time::{sleep, timeout};
 const PASSED_OVER: u64 = 1_000;
 
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Timing {
+pub(crate) struct WebhookTiming {
     /// How long new records wait for further ones, to be sent together.
     pub(crate) gathering: Duration,
     /// The time limit from connecting to the head of the answer.
@@ -53,7 +53,7 @@ pub(crate) struct Timing {
     pub(crate) gone_pause: Duration,
 }
 
-impl Default for Timing {
+impl Default for WebhookTiming {
     fn default() -> Self {
         Self {
             gathering: Duration::from_secs(1),
@@ -65,7 +65,7 @@ impl Default for Timing {
     }
 }
 
-impl Timing {
+impl WebhookTiming {
     /// How long to wait after this many failures in a row, the last one for this reason.
     fn pause(&self, failures: u32, why: &NotTaken) -> Duration {
         let doubled = 2_u32.saturating_pow(failures.saturating_sub(1));
@@ -126,7 +126,7 @@ enum Next {
 }
 
 /// What the duty needs.
-pub(crate) struct Messenger {
+pub(crate) struct WebhookSender {
     pub(crate) node: NodeId,
     pub(crate) leadership: watch::Receiver<Leadership>,
     pub(crate) states: watch::Receiver<Arc<State>>,
@@ -136,7 +136,7 @@ pub(crate) struct Messenger {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) entropy: Arc<dyn Entropy>,
     pub(crate) names: Arc<dyn LogonNames>,
-    pub(crate) timing: Timing,
+    pub(crate) timing: WebhookTiming,
 }
 
 /// A receiver, with the authorities that may sign its certificate.
@@ -182,7 +182,7 @@ fn configured(state: &State) -> &[Webhook] {
     state.config().map_or(&[], |config| &config.general.webhooks)
 }
 
-impl Messenger {
+impl WebhookSender {
     pub(crate) async fn run(self) {
         let this = Arc::new(self);
         let mut leadership = this.leadership.clone();
@@ -309,7 +309,7 @@ impl Messenger {
                 if progress.trouble().is_some() {
                     tracing::info!(webhook = webhook.name, "a webhook accepts messages again");
                 }
-                if batch.records.len() == WebhookBatch::MOST { Next::More } else { Next::News }
+                if batch.records.len() == WebhookBatch::MAX_RECORDS { Next::More } else { Next::News }
             }
             Err(why) => {
                 self.note_failure(webhook, progress, &why, is_counted).await;

@@ -57,6 +57,7 @@ use clap::{Args, Parser, Subcommand};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_domain::types::time::Span;
 use secrecy::SecretString;
 use std::path::PathBuf;
@@ -228,6 +229,9 @@ pub struct NewNodeArgs {
     /// 0.0.0.0]
     #[arg(long, value_name = "URL")]
     pub site_url: Option<SiteUrl>,
+    /// What holds this node's log: journal or sled [default: journal, but sled below feature level 7]
+    #[arg(long)]
+    pub engine: Option<StorageEngine>,
 }
 
 /// `init`.

@@ -8,10 +8,9 @@ use http_body_util::Full;
 use passquorum_domain::types::error_code::ErrorCode;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use std::fmt;
-use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
+use std::{fmt, io};
 use tokio::net::UnixStream;
 
 const DEADLINE: Duration = Duration::from_secs(60);
@@ -34,7 +33,7 @@ const IF_NOT_FOUND: [(&str, &str); 9] = [
 
 /// An error answer of the API (`application/problem+json`, RFC 9457).
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-pub struct Problem {
+pub struct ApiProblem {
     pub status: u16,
     #[serde(default)]
     pub code: String,
@@ -46,7 +45,7 @@ pub struct Problem {
     pub problems: Vec<passquorum_domain::config::Problem>,
 }
 
-impl Problem {
+impl ApiProblem {
     /// Reads an error answer. An unreadable one still gives a text to show.
     #[must_use]
     pub fn read(status: StatusCode, body: &[u8]) -> Self {
@@ -77,7 +76,7 @@ impl Problem {
     }
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for ApiProblem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.code.as_str() {
             "" => f.write_str(&self.detail)?,
@@ -114,7 +113,7 @@ pub enum ClientError {
         source: io::Error,
     },
     #[error("{0}")]
-    Refused(Problem),
+    Refused(ApiProblem),
     #[error(transparent)]
     Ask(#[from] AskError),
     #[error("the node did not answer within {} seconds; read its log, and run: passquorum doctor --check", DEADLINE.as_secs())]
@@ -172,7 +171,7 @@ impl Client {
         if answer.status().is_success() {
             Ok(answer)
         } else {
-            Err(ClientError::Refused(Problem::read(answer.status(), answer.body()).at(path)))
+            Err(ClientError::Refused(ApiProblem::read(answer.status(), answer.body()).at(path)))
         }
     }
 
@@ -205,7 +204,7 @@ impl Client {
             return Ok(Download(answer));
         }
         let answer = timely(async { Ok(answer.whole().await?) }).await?;
-        Err(ClientError::Refused(Problem::read(answer.status(), answer.body())))
+        Err(ClientError::Refused(ApiProblem::read(answer.status(), answer.body())))
     }
 
     /// Finds out why no node answers on the socket.
@@ -291,10 +290,10 @@ mod tests {
         let body =
             br#"{"type":"urn:x","title":"t","status":422,"detail":"2 fields","code":"PQ-INVALID-CONFIG",
             "remedy":"Correct it.","problems":[{"field":"a.b","message":"use 1"}]}"#;
-        let problem = Problem::read(StatusCode::UNPROCESSABLE_ENTITY, body);
+        let problem = ApiProblem::read(StatusCode::UNPROCESSABLE_ENTITY, body);
         assert_eq!(problem.to_string(), "PQ-INVALID-CONFIG: 2 fields\n  a.b: use 1\nCorrect it.");
         assert!(!problem.is_temporary());
-        let other = Problem::read(StatusCode::SERVICE_UNAVAILABLE, b"<html>");
+        let other = ApiProblem::read(StatusCode::SERVICE_UNAVAILABLE, b"<html>");
         assert!(other.is_temporary());
         assert_eq!(other.to_string(), "the node answered 503 Service Unavailable");
     }

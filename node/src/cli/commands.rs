@@ -2,7 +2,6 @@
 
 mod backup;
 mod breaches;
-mod brought;
 mod config;
 mod confirm;
 mod connection;
@@ -16,6 +15,7 @@ mod first_steps;
 mod fleet;
 mod history;
 mod init;
+mod input_file;
 mod join;
 mod keys;
 mod mail;
@@ -48,6 +48,7 @@ use crate::server::compose::StartError;
 use crate::server::supervise::Failed;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::time::Timestamp;
+use passquorum_sites::ManualPage;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::io::Write;
@@ -130,22 +131,22 @@ where
 
 /// Runs the command line and returns the exit code. Messages for the operator go to standard error.
 #[must_use]
-pub fn run(cli: Cli) -> Exit {
+pub fn run(cli: Cli, manual: &'static [ManualPage]) -> Exit {
     match Runtime::new() {
-        Ok(runtime) => runtime.block_on(dispatch(cli)),
+        Ok(runtime) => runtime.block_on(dispatch(cli, manual)),
         Err(error) => {
-            tell(&format!("passquorum: cannot start a thread on this host: {error}"));
+            log(&format!("passquorum: cannot start a thread on this host: {error}"));
             Exit::Failed
         }
     }
 }
 
-async fn dispatch(cli: Cli) -> Exit {
+async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> Exit {
     let done = match cli.command {
         Command::Demo(args) => demo::run(args).await,
         Command::Init(args) => init::run(args).await,
         Command::Join(args) => join::run(args).await,
-        Command::Run(args) => run::run(&args).await,
+        Command::Run(args) => run::run(&args, manual).await,
         Command::Status(args) => return ended(status::run(&args).await),
         Command::Token(command) => token::run(command).await,
         Command::Node(command) => node::run(command).await,
@@ -187,14 +188,14 @@ fn ended(done: Result<Exit, Failure>) -> Exit {
     match done {
         Ok(exit) => exit,
         Err(failure) => {
-            tell(&format!("passquorum: {}", failure.message));
+            log(&format!("passquorum: {}", failure.message));
             failure.exit
         }
     }
 }
 
 /// Prints a message for the operator on standard error.
-fn tell(line: &str) {
+fn log(line: &str) {
     // Standard error is closed, so this cannot be reported.
     let _ = writeln!(std::io::stderr(), "{line}");
 }
@@ -203,7 +204,7 @@ fn tell(line: &str) {
 fn tell_warnings(changed: &Value) {
     let warnings = changed.get("warnings").and_then(Value::as_array).into_iter().flatten();
     for warning in warnings.filter_map(Value::as_str) {
-        tell(&format!("warning: {}", plain(warning)));
+        log(&format!("warning: {}", plain(warning)));
     }
 }
 

@@ -12,13 +12,13 @@ mod plan;
 pub(crate) mod reader;
 mod words;
 
-pub use plan::{Connection, Plan};
+pub use plan::{Connection, ImportPlan};
 pub use reader::NotReadable;
 
 use serde::Serialize;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Item {
+pub struct FormerSetting {
     /// The name of its file.
     pub file: String,
     /// Its path in the file: the names of all elements down to this one, numbered where a name repeats.
@@ -36,11 +36,11 @@ pub struct Item {
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
 pub struct Inventory {
     /// Elements that the plan takes over.
-    pub taken: Vec<Item>,
+    pub taken: Vec<FormerSetting>,
     /// Recognised elements that have to be set in another way or are not needed.
-    pub by_hand: Vec<Item>,
+    pub by_hand: Vec<FormerSetting>,
     /// Elements that are not recognised, and not taken over.
-    pub unknown: Vec<Item>,
+    pub unknown: Vec<FormerSetting>,
 }
 
 impl Inventory {

@@ -13,9 +13,10 @@ use crate::keys::token::JoinTokenText;
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
-use passquorum_domain::ports::{JoinGrant, JoinRequest, SUPPORTED_LEVEL};
+use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE, SUPPORTED_LEVEL};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::net::{Net as _, TcpNet};
 use passquorum_raft::{PeerIdentity, PeerTls};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
@@ -50,7 +51,7 @@ pub(crate) enum JoinError {
     #[error(transparent)]
     Ask(#[from] AskError),
     #[error("{0}")]
-    Refused(crate::cli::client::Problem),
+    Refused(crate::cli::client::ApiProblem),
     #[error("{0} sent an answer that this program cannot read")]
     BadAnswer(String),
 }
@@ -60,6 +61,7 @@ pub(crate) async fn join(
     server: &SiteUrl,
     token: &JoinTokenText,
     request: &JoinRequest,
+    engine: Option<StorageEngine>,
 ) -> Result<JoinGrant, JoinError> {
     let name = server.authority();
     let work = async {
@@ -71,7 +73,11 @@ pub(crate) async fn join(
         let stream = connector.connect(sni, tcp).await.map_err(untrusted)?;
         let bad_answer = || JoinError::BadAnswer(name.clone());
         let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| bad_answer())?);
-        let request = Request::post("/api/v1/join")
+        let mut request = Request::post("/api/v1/join");
+        if let Some(engine) = engine {
+            request = request.header(STORAGE_ENGINE, engine.to_string());
+        }
+        let request = request
             .header(http::header::HOST, &name)
             .header(http::header::CONTENT_TYPE, "application/json")
             .header(SUPPORTED_LEVEL, FeatureLevel::CURRENT.number())
@@ -81,7 +87,7 @@ pub(crate) async fn join(
         if answer.status().is_success() {
             serde_json::from_slice(answer.body()).map_err(|_| bad_answer())
         } else {
-            Err(JoinError::Refused(crate::cli::client::Problem::read(answer.status(), answer.body())))
+            Err(JoinError::Refused(crate::cli::client::ApiProblem::read(answer.status(), answer.body())))
         }
     };
     tokio::time::timeout(DEADLINE, work).await.unwrap_or_else(|_| Err(JoinError::NoAnswer(name.clone())))

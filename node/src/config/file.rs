@@ -8,8 +8,8 @@ mod write;
 pub use write::render;
 
 use super::{
-    AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, SiteCertificate, SiteConnections,
-    SiteUrl, Timing, VoterPolicy, span,
+    AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming, SiteCertificate,
+    SiteConnections, SiteUrl, VoterPolicy, span,
 };
 use crate::host::data_dir::DataDir;
 use passquorum_text::with_lookalike;
@@ -113,6 +113,7 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
     let site_connections = reader.site_connections();
     let drain = reader.optional("site.drain", within(Duration::ZERO, MINUTE, "use 0s to 60s, such as 5s"));
     let timing = reader.timing();
+    let engine = reader.optional("storage.engine", from_text);
     let voters = reader.voters();
     let default = LogSettings::default();
     let format = reader.optional("log.format", |text| match text.to_ascii_lowercase().as_str() {
@@ -156,6 +157,7 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
                 site_connections,
                 drain: drain.unwrap_or_default(),
                 timing,
+                engine,
                 voters,
                 log,
                 otlp,
@@ -298,9 +300,9 @@ impl Reader {
         Some(LogFileSettings { path, most_bytes: most_mib as u64 * MIB, keep })
     }
 
-    fn timing(&mut self) -> Timing {
-        let default = Timing::default();
-        let timing = Timing {
+    fn timing(&mut self) -> RaftTiming {
+        let default = RaftTiming::default();
+        let timing = RaftTiming {
             heartbeat: self.millis("raft.heartbeat_ms", default.heartbeat),
             election_min: self.millis("raft.election_min_ms", default.election_min),
             election_max: self.millis("raft.election_max_ms", default.election_max),
@@ -367,6 +369,7 @@ mod tests {
         config.site_locales = Some("/locales".into());
         config.breached_passwords = Some("/breached".into());
         config.site_connections = SiteConnections { in_all: 100, per_source: 10 };
+        config.engine = "Sled".parse().ok();
         config.drain = Duration::from_secs(5);
         config.voters = VoterPolicy {
             stabilisation: Duration::ZERO,

@@ -15,7 +15,7 @@ use passquorum_domain::directory::{AdSite, DistinguishedName};
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
-use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, Verification};
+use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, CallerVerification};
 use passquorum_domain::policy::password_rules::{
     BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
     SequenceRule, SymmetryRule, UserProperty,
@@ -265,8 +265,8 @@ fn reads() -> impl Strategy<Value = BTreeSet<UserAttribute>> {
     names.prop_map(|names| names.into_iter().map(|name| name.parse().unwrap()).collect())
 }
 
-fn around() -> impl Strategy<Value = Around> {
-    (reads(), any::<bool>()).prop_map(|(reads, asks)| Around {
+fn around() -> impl Strategy<Value = Hooks> {
+    (reads(), any::<bool>()).prop_map(|(reads, asks)| Hooks {
         script: "fn post_load(run) {\n    refuse('No');\n}\n".to_owned(),
         reads,
         command: asks.then(|| "ask".parse().unwrap()),
@@ -339,7 +339,7 @@ fn asking_what_is_there(mut policy: ManagementPolicy) -> ManagementPolicy {
         let questions = u32::try_from(there(asked.from).count()).ok().filter(|count| *count > 0)?;
         let may_keep = policy.qa.keep_mandatory_answers || !asked.from.include(QuestionKind::Mandatory);
         let how = if may_keep { asked.how } else { CallerCheck::OperatorTypes };
-        Some(Verification { questions, how, ..asked })
+        Some(CallerVerification { questions, how, ..asked })
     });
     policy
 }
@@ -423,7 +423,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
         prop::sample::select(vec![PersonalData::Shown, PersonalData::DisplayName, PersonalData::Hidden]);
     let identifier = proptest::option::of(("[a-z][a-zA-Z0-9-]{0,9}", text()));
     let shown = btree_set(prop::sample::select(ShownAttribute::ALL.to_vec()), 0..3);
-    let search = proptest::option::of((1_u32..=PersonSearch::MOST, shown));
+    let search = proptest::option::of((1_u32..=PersonSearch::MAX_USERS, shown));
     let logon = (any::<bool>(), identifier, search).prop_map(|(list_domains, identifier, search)| {
         let identifier = identifier.map(|(attribute, label)| LogonIdentifier { attribute, label });
         let search = search.map(|(most, shown)| PersonSearch { most, shown });

@@ -42,8 +42,8 @@ pub(super) struct AdministratorsFile {
 pub(super) struct AdministratorFile {
     pub(super) connection: String,
     pub(super) group: DistinguishedName,
-    #[serde(default, skip_serializing_if = "AdminRoleName::is_full")]
-    pub(super) role: AdminRoleName,
+    #[serde(default, skip_serializing_if = "TreeAdminRole::is_full")]
+    pub(super) role: TreeAdminRole,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) policies: Vec<String>,
 }
@@ -51,7 +51,7 @@ pub(super) struct AdministratorFile {
 /// What a group of administrators may do.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(super) enum AdminRoleName {
+pub(super) enum TreeAdminRole {
     #[default]
     Full,
     ReadOnly,
@@ -60,7 +60,7 @@ pub(super) enum AdminRoleName {
     PolicyAdministrator,
 }
 
-impl AdminRoleName {
+impl TreeAdminRole {
     fn is_full(&self) -> bool {
         *self == Self::Full
     }

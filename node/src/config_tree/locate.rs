@@ -35,7 +35,7 @@ pub(super) fn line_of(text: &str, field: &str) -> Option<usize> {
 
 /// The names of a tree's files, in the order of the configuration.
 #[derive(Default)]
-pub(super) struct Places {
+pub(super) struct FileNames {
     pub(super) connections: Vec<String>,
     pub(super) policies: Vec<PolicyPlaces>,
 }
@@ -47,7 +47,7 @@ pub(super) struct PolicyPlaces {
     pub(super) workflows: Vec<String>,
 }
 
-impl Places {
+impl FileNames {
     /// The file and the field in it that a problem of the configuration is about.
     pub(super) fn of(&self, field: &str) -> (String, String) {
         if let Some((index, rest)) = item(field, "connections") {
@@ -117,7 +117,11 @@ fn item<'a>(field: &'a str, list: &str) -> Option<(usize, &'a str)> {
 }
 
 /// A problem of the configuration as a problem of its file.
-pub(super) fn located(places: &Places, problem: &Problem, text_of: impl Fn(&str) -> String) -> TreeProblem {
+pub(super) fn located(
+    places: &FileNames,
+    problem: &Problem,
+    text_of: impl Fn(&str) -> String,
+) -> TreeProblem {
     let (file, field) = places.of(&problem.field);
     let line = line_of(&text_of(&file), &field);
     TreeProblem { file, line, message: format!("{field}: {}", problem.message) }

@@ -2,6 +2,7 @@
 
 use super::locate::line_at;
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::settings;
 use std::ops::Range;
 use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};
@@ -21,20 +22,19 @@ pub(super) enum Notation {
 
 /// The notation of one file. A list on the way to a value stands for each of its items.
 pub(super) struct Form {
+    /// The name by which the descriptions of settings know the file. They say which of its values are lengths of time.
+    file: Option<&'static str>,
     notes: &'static [(&'static str, Notation)],
     /// The order in which the first release wrote the fields of a table, so that an upgrade changes no line of a tree under version
     /// control. Later fields follow.
     order: &'static [(&'static str, &'static [&'static str])],
 }
 
-pub(super) const PLAIN: Form = Form { notes: &[], order: &[] };
+pub(super) const PLAIN: Form = Form { file: None, notes: &[], order: &[] };
 
 pub(super) const GENERAL: Form = Form {
+    file: Some("general.toml"),
     notes: &[
-        ("session", Notation::Time),
-        ("certificate_life", Notation::Time),
-        ("source_limit.duration", Notation::Time),
-        ("source_limit.reset_after", Notation::Time),
         ("mirror.connection", Notation::Alias),
         ("leavers.connection", Notation::Alias),
         ("history.database.password", Notation::Kept),
@@ -58,6 +58,7 @@ pub(super) const GENERAL: Form = Form {
 };
 
 pub(super) const MAIL: Form = Form {
+    file: Some("mail.toml"),
     notes: &[
         ("texts", Notation::Filled),
         ("servers.authorities", Notation::Filled),
@@ -66,37 +67,39 @@ pub(super) const MAIL: Form = Form {
     order: &[("", &["sender", "sender_name", "language", "administrators"])],
 };
 
-pub(super) const WEBHOOKS: Form = Form { notes: &[("webhooks.secret", Notation::Kept)], order: &[] };
+pub(super) const WEBHOOKS: Form =
+    Form { file: Some("webhooks.toml"), notes: &[("webhooks.secret", Notation::Kept)], order: &[] };
 
 pub(super) const FACTORS: Form = Form {
+    file: Some("factors.toml"),
     notes: &[
         ("radius.servers.secret", Notation::Kept),
-        ("radius.servers.timeout", Notation::Time),
         ("providers.password", Notation::Kept),
-        ("providers.timeout", Notation::Time),
-        ("providers.life", Notation::Time),
         ("issuers.secret", Notation::Kept),
         ("issuers.groups.connection", Notation::Alias),
         ("staff.kerberos.connection", Notation::Alias),
         ("staff.emergency.connection", Notation::Alias),
-        ("staff.fresh_for", Notation::Time),
     ],
     order: &[],
 };
 
 pub(super) const PASSWORDS: Form = Form {
+    file: Some("passwords.toml"),
     notes: &[("controllers.connection", Notation::Alias), ("policies.scope.connection", Notation::Alias)],
     order: &[],
 };
 
 pub(super) const WORKFLOW: Form = Form {
+    file: None,
     notes: &[("activities.AuthenticationMethods.privileged.groups.connection", Notation::Alias)],
     order: &[],
 };
 
-pub(super) const GROUPS: Form = Form { notes: &[("groups.connection", Notation::Alias)], order: &[] };
+pub(super) const GROUPS: Form =
+    Form { file: None, notes: &[("groups.connection", Notation::Alias)], order: &[] };
 
 pub(super) const CONNECTION: Form = Form {
+    file: Some("connections/NAME.toml"),
     notes: &[("endpoint.ldaps.bind_password", Notation::Kept)],
     order: &[(
         "endpoint.ldaps",
@@ -105,14 +108,12 @@ pub(super) const CONNECTION: Form = Form {
 };
 
 pub(super) const POLICY: Form = Form {
+    file: Some("policies/NAME/policy.toml"),
     notes: &[
-        ("lockout.duration", Notation::Time),
-        ("lockout.reset_after", Notation::Time),
         ("scope.connection", Notation::Alias),
         ("helpdesk.groups", Notation::Filled),
         ("helpdesk.groups.connection", Notation::Alias),
         ("helpdesk.denied.connection", Notation::Alias),
-        ("helpdesk.verification.valid_for", Notation::Time),
         ("enforcement.registration.except.connection", Notation::Alias),
         ("enforcement.password_expiry.except.connection", Notation::Alias),
     ],
@@ -120,9 +121,14 @@ pub(super) const POLICY: Form = Form {
 };
 
 impl Form {
+    fn notations(&self) -> Vec<(String, Notation)> {
+        let times = self.file.into_iter().flat_map(settings::times_in).map(|path| (path, Notation::Time));
+        times.chain(self.notes.iter().map(|(path, notation)| ((*path).to_owned(), *notation))).collect()
+    }
+
     /// Writes the values of a document as people read them. `alias` names a connection by its id.
     pub(super) fn write(&self, document: &mut Table, alias: impl Fn(&str) -> String) {
-        for (path, notation) in self.notes {
+        for (path, notation) in &self.notations() {
             each_holder(document, path, &mut |table, field| {
                 let Some(value) = table.get_mut(field) else { return };
                 match (notation, &*value) {
@@ -167,7 +173,7 @@ impl Form {
         // A text that is no TOML is refused when it is read.
         let Ok(document) = DeTable::parse(text) else { return read };
         let mut edits: Vec<(Range<usize>, String)> = Vec::new();
-        for (path, notation) in self.notes {
+        for (path, notation) in &self.notations() {
             each_value(document.get_ref(), path, "", &mut |field, value| {
                 let edit = match (notation, value.get_ref().as_str()) {
                     (Notation::Filled, _) => return,

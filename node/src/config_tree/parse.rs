@@ -3,10 +3,10 @@
 
 use super::content::content;
 use super::files::{
-    AdminRoleName, AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile,
-    PolicyFile, RolesFile, TreeFile, WebhooksFile,
+    AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile, PolicyFile, RolesFile,
+    TreeAdminRole, TreeFile, WebhooksFile,
 };
-use super::locate::{Places, PolicyPlaces, line_of, located};
+use super::locate::{FileNames, PolicyPlaces, line_of, located};
 use super::notation::{self, Form};
 use super::{
     Described, FACTORS_FILE, FORMAT, HEAD, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree, TreeProblem,
@@ -75,7 +75,7 @@ struct Reader<'a> {
     /// Where files lie whose list cannot be read.
     unknown: Vec<String>,
     aliases: Vec<(String, ConnectionId)>,
-    places: Places,
+    places: FileNames,
     problems: Vec<TreeProblem>,
 }
 
@@ -87,7 +87,7 @@ impl<'a> Reader<'a> {
             read: BTreeSet::new(),
             unknown: Vec::new(),
             aliases: Vec::new(),
-            places: Places::default(),
+            places: FileNames::default(),
             problems: Vec::new(),
         }
     }
@@ -394,7 +394,7 @@ impl<'a> Reader<'a> {
     ) -> Option<AdminRole> {
         let field = format!("{at}.policies");
         let role = match file.role {
-            AdminRoleName::PolicyAdministrator => {
+            TreeAdminRole::PolicyAdministrator => {
                 let mut named = BTreeSet::new();
                 for name in &file.policies {
                     let found = policies.iter().find(|policy| policy.name == *name);
@@ -407,10 +407,10 @@ impl<'a> Reader<'a> {
                 }
                 return Some(AdminRole::PolicyAdministrator(named));
             }
-            AdminRoleName::Full => AdminRole::Full,
-            AdminRoleName::ReadOnly => AdminRole::ReadOnly,
-            AdminRoleName::Auditor => AdminRole::Auditor,
-            AdminRoleName::Responder => AdminRole::Responder,
+            TreeAdminRole::Full => AdminRole::Full,
+            TreeAdminRole::ReadOnly => AdminRole::ReadOnly,
+            TreeAdminRole::Auditor => AdminRole::Auditor,
+            TreeAdminRole::Responder => AdminRole::Responder,
         };
         if !file.policies.is_empty() {
             let message = format!("{field}: only the role policy-administrator names policies");

@@ -2,8 +2,8 @@
 //! only as names in a list.
 
 use super::files::{
-    AdminRoleName, AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile,
-    PolicyFile, RolesFile, TreeFile, WebhooksFile,
+    AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile, PolicyFile, RolesFile,
+    TreeAdminRole, TreeFile, WebhooksFile,
 };
 use super::notation::{self, Form};
 use super::{
@@ -122,11 +122,11 @@ impl Writer<'_> {
     fn administrator(&self, administrators: &AdministratorGroup) -> AdministratorFile {
         let AdministratorGroup { connection, group, role } = administrators;
         let (role, policies) = match role {
-            AdminRole::Full => (AdminRoleName::Full, None),
-            AdminRole::ReadOnly => (AdminRoleName::ReadOnly, None),
-            AdminRole::Auditor => (AdminRoleName::Auditor, None),
-            AdminRole::Responder => (AdminRoleName::Responder, None),
-            AdminRole::PolicyAdministrator(policies) => (AdminRoleName::PolicyAdministrator, Some(policies)),
+            AdminRole::Full => (TreeAdminRole::Full, None),
+            AdminRole::ReadOnly => (TreeAdminRole::ReadOnly, None),
+            AdminRole::Auditor => (TreeAdminRole::Auditor, None),
+            AdminRole::Responder => (TreeAdminRole::Responder, None),
+            AdminRole::PolicyAdministrator(policies) => (TreeAdminRole::PolicyAdministrator, Some(policies)),
         };
         let name = |id| self.config.policy(id).map_or_else(|| id.to_string(), |policy| policy.name.clone());
         let alias = self.config.connection(*connection).map(|connection| connection.alias.clone());

@@ -4,6 +4,7 @@ use crate::host::key_protection::{KeyProtection, ProtectionError};
 use passquorum_domain::ports::{Clock, Entropy};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::net::{Net, TcpNet};
+use passquorum_sites::ManualPage;
 use rand::RngCore as _;
 use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -17,6 +18,8 @@ pub struct Env {
     pub net: Arc<dyn Net>,
     /// How the host protects the node's private keys.
     pub protection: KeyProtection,
+    /// The pages that the Admin site shows.
+    pub manual: &'static [ManualPage],
 }
 
 impl Env {
@@ -28,7 +31,7 @@ impl Env {
         let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
         let credentials = std::env::var_os("CREDENTIALS_DIRECTORY");
         let protection = KeyProtection::of_host(credentials.as_deref(), Arc::clone(&entropy))?;
-        Ok(Self { clock: Arc::new(SystemClock), entropy, net: Arc::new(TcpNet), protection })
+        Ok(Self { clock: Arc::new(SystemClock), entropy, net: Arc::new(TcpNet), protection, manual: &[] })
     }
 }
 

@@ -2,7 +2,7 @@
 //! clients, so only the total applies to it. The sites limit each client behind a proxy.
 
 use crate::config::SiteConnections;
-use passquorum_domain::rate_limit::{Limit, Place, Places, Refusals, Source};
+use passquorum_domain::rate_limit::{Limit, Permit, Refusals, Source, SourceSemaphore};
 use passquorum_raft::refuse;
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -12,7 +12,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 /// The limits for connections.
 pub struct ConnectionLimiter {
     room: Arc<Semaphore>,
-    places: Arc<Places>,
+    places: Arc<SourceSemaphore>,
     trusted: BTreeSet<IpAddr>,
     refusals: Arc<Refusals>,
 }
@@ -20,14 +20,14 @@ pub struct ConnectionLimiter {
 /// A place for one connection, as long as this is held.
 pub(crate) struct Admitted {
     _room: OwnedSemaphorePermit,
-    _place: Option<Place>,
+    _place: Option<Permit>,
 }
 
 impl ConnectionLimiter {
     #[must_use]
     pub fn new(most: SiteConnections, trusted: BTreeSet<IpAddr>, refusals: Arc<Refusals>) -> Self {
         let room = Arc::new(Semaphore::new(most.in_all));
-        Self { room, places: Places::of_each_source(most.per_source), trusted, refusals }
+        Self { room, places: SourceSemaphore::of_each_source(most.per_source), trusted, refusals }
     }
 
     /// Waits until the total allows another connection. `None` would mean that the semaphore is closed, which never

@@ -29,7 +29,7 @@ use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyCareError, Mem
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
-use passquorum_raft::{Cluster, Leadership, PeerTls, Renewed, TlsError};
+use passquorum_raft::{Cluster, Leadership, PeerTls, RenewedCertificate, TlsError};
 use rustls::sign::CertifiedKey;
 use std::sync::Arc;
 use std::time::Duration;
@@ -122,17 +122,17 @@ pub struct Renewal {
     pub clock: Arc<dyn Clock>,
     /// The validity of the current certificate and the time of its renewal. The lock is held during a renewal, so
     /// that only one runs at a time.
-    pub plan: Mutex<Plan>,
+    pub plan: Mutex<RenewalPlan>,
 }
 
 /// The validity of the current certificate, and the time of its renewal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Plan {
+pub struct RenewalPlan {
     due: Timestamp,
     valid: Validity,
 }
 
-impl Plan {
+impl RenewalPlan {
     /// The certificate in use is a temporary one that the realm should replace.
     const OVERDUE: Self =
         Self { due: Timestamp(0), valid: Validity { from: Timestamp(0), until: Timestamp(0) } };
@@ -246,7 +246,7 @@ impl Renewal {
         pair.save(&self.folder)?;
         self.put_in_use(usable);
         let valid = pair.valid;
-        *plan = Plan::of(valid, entropy);
+        *plan = RenewalPlan::of(valid, entropy);
         tracing::info!(ends_at_ms = valid.until.0, "renewed the node's certificate");
         Ok(valid.until)
     }
@@ -262,21 +262,21 @@ impl Renewal {
         let pair = key.certified(&certificate, &self.folder)?;
         self.put_in_use(self.prepare(&pair)?);
         // Each failed attempt signs a new one. If the clock is wrong now, the next certificate has the right dates.
-        *plan = Plan::OVERDUE;
+        *plan = RenewalPlan::OVERDUE;
         tracing::warn!(
             "the node's certificate has expired and there is no leader to renew it; using one that this node signed until there is"
         );
         Ok(())
     }
 
-    fn prepare(&self, pair: &TlsPair) -> Result<(Renewed, Arc<CertifiedKey>), RenewalError> {
+    fn prepare(&self, pair: &TlsPair) -> Result<(RenewedCertificate, Arc<CertifiedKey>), RenewalError> {
         let chain = pair.chain(&self.authority);
         let for_peers = self.peers.prepare(&chain, &pair.key)?;
         let for_site = certified("the node's certificate", chain.as_bytes(), pair.key.as_bytes())?;
         Ok((for_peers, for_site))
     }
 
-    fn put_in_use(&self, (for_peers, for_site): (Renewed, Arc<CertifiedKey>)) {
+    fn put_in_use(&self, (for_peers, for_site): (RenewedCertificate, Arc<CertifiedKey>)) {
         self.peers.put_in_use(for_peers);
         self.site.put_in_use(for_site);
     }

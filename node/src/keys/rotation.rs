@@ -20,10 +20,8 @@ use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::realm_keys::SealedValue;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::ids::{NodeId, RealmId, RequestId};
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::ids::{KeyedHash, NodeId, RealmId, RequestId};
+use passquorum_domain::types::sealed::{Purpose, Sealed};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
@@ -43,7 +41,7 @@ pub struct KeyArrival {
 
 impl KeyArrival {
     /// Follows the state until the signal to stop.
-    pub async fn run(self, keys: Arc<RealmKeyCare>, mut states: watch::Receiver<Arc<State>>, mut stop: Stop) {
+    pub async fn run(self, keys: Arc<KeyRotation>, mut states: watch::Receiver<Arc<State>>, mut stop: Stop) {
         let mut seen = None;
         loop {
             let state = Arc::clone(&states.borrow_and_update());
@@ -96,7 +94,7 @@ impl KeyArrival {
 }
 
 /// The operations on the realm's keys.
-pub struct RealmKeyCare {
+pub struct KeyRotation {
     /// Commits the commands.
     pub consensus: Arc<dyn Consensus>,
     pub keyring: Arc<Keyring>,
@@ -132,7 +130,7 @@ impl From<StepError> for KeyCareError {
     }
 }
 
-impl RealmKeyCare {
+impl KeyRotation {
     fn node(&self) -> NodeId {
         self.consensus.node()
     }
@@ -304,8 +302,8 @@ fn new_wraps(state: &State, wraps: Vec<(NodeId, KeyWrap)>) -> Result<NewWraps, V
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::alone::Alone;
     use crate::host::env::{SystemClock, SystemEntropy};
+    use crate::host::fake_consensus::FakeConsensus;
     use crate::keys::bootstrap::Bootstrap;
     use crate::keys::node_keys::NewKeys;
     use passquorum_domain::config::{
@@ -323,9 +321,9 @@ mod tests {
     const ONE: NodeId = NodeId(1);
 
     struct World {
-        care: RealmKeyCare,
+        care: KeyRotation,
         arrival: KeyArrival,
-        cluster: Arc<Alone>,
+        cluster: Arc<FakeConsensus>,
     }
 
     impl World {
@@ -341,7 +339,7 @@ mod tests {
             };
             let bootstrap =
                 Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
-            let cluster = Arc::new(Alone::default());
+            let cluster = Arc::new(FakeConsensus::default());
             cluster.propose(bootstrap.command).await.unwrap().unwrap();
             let realm = cluster.local().realm().unwrap().id;
             let world = Self::on(cluster, Arc::new(bootstrap.keyring), realm, keys.wrap);
@@ -351,8 +349,8 @@ mod tests {
             world
         }
 
-        fn on(cluster: Arc<Alone>, keyring: Arc<Keyring>, realm: RealmId, own: WrapKey) -> Self {
-            let care = RealmKeyCare {
+        fn on(cluster: Arc<FakeConsensus>, keyring: Arc<Keyring>, realm: RealmId, own: WrapKey) -> Self {
+            let care = KeyRotation {
                 consensus: Arc::clone(&cluster) as _,
                 keyring: Arc::clone(&keyring),
                 clock: Arc::new(SystemClock),
@@ -483,7 +481,7 @@ mod tests {
         state.restore_cell(CellKey::Keys, Cell::Keys(keys)).unwrap();
         assert!(is_held_up(&state));
         assert!(matches!(next_step(&state), Step::Reseal(_, 2)));
-        world.care.consensus = Arc::new(Alone::with(state));
+        world.care.consensus = Arc::new(FakeConsensus::with(state));
         assert!(matches!(world.care.rotate(Actor::Realm).await, Err(StepError::TooManyKeys)));
     }
 }

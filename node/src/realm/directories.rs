@@ -270,8 +270,8 @@ impl Containers for RealmDirectories {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::alone::Alone;
     use crate::host::env::{SystemClock, SystemEntropy};
+    use crate::host::fake_consensus::FakeConsensus;
     use crate::keys::bootstrap::Bootstrap;
     use crate::keys::node_keys::NewKeys;
     use passquorum_ad_sync::demo;
@@ -293,7 +293,7 @@ mod tests {
         }
     }
 
-    async fn realm() -> (Arc<Alone>, Arc<dyn Vault>) {
+    async fn realm() -> (Arc<FakeConsensus>, Arc<dyn Vault>) {
         let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
         let keys = NewKeys::generate(&SystemEntropy).unwrap();
         let first = NewNode {
@@ -305,12 +305,12 @@ mod tests {
         let mut config = RealmConfig::empty();
         config.connections.push(connection("comment"));
         let bootstrap = Bootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
-        let cluster = Arc::new(Alone::default());
+        let cluster = Arc::new(FakeConsensus::default());
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
         (cluster, Arc::new(bootstrap.keyring))
     }
 
-    async fn change(cluster: &Alone, change: ConfigChange) {
+    async fn change(cluster: &FakeConsensus, change: ConfigChange) {
         let base = cluster.local().config().unwrap().revision;
         let command = Command {
             request: RequestId::Internal(fresh_uuid(&SystemEntropy)),

@@ -10,13 +10,13 @@
 
 use async_trait::async_trait;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::rate_limit::{Limit, Places, Refusals, Source, Window};
+use passquorum_domain::rate_limit::{Limit, Refusals, Source, SourceSemaphore, Window};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 use passquorum_raft::{Cluster, Gateway, GatewayError, MAX_STEP, Repeat, refuse};
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::self_service::{Answer, Ask, SelfService};
+use passquorum_sites_engine::self_service::{Ask, SelfService, SelfServiceAnswer};
 use passquorum_sites_engine::visitor::Visitor;
 use passquorum_storage::codec::{self, Kind};
 use std::sync::Arc;
@@ -35,7 +35,7 @@ pub struct Voters(pub Arc<Cluster>);
 
 #[async_trait]
 impl SelfService for Voters {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure> {
+    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         let repeat = if ask.is_repeatable() { Repeat::Harmless } else { Repeat::Never };
         let bytes = Zeroizing::new(codec::encode(ASK, &(visitor, &ask)).map_err(Failure::internal)?);
         drop(ask);
@@ -50,23 +50,24 @@ impl SelfService for Voters {
             };
             Failure::new(code).because(error)
         })?;
-        codec::decode::<Result<Answer, Failure>>(ANSWER, &answer).map_err(Failure::internal)?
+        codec::decode::<Result<SelfServiceAnswer, Failure>>(ANSWER, &answer).map_err(Failure::internal)?
     }
 }
 
 /// The failure in an answer, even if the run can continue.
-fn failure(answer: &Result<Answer, Failure>) -> Option<&Failure> {
+fn failure(answer: &Result<SelfServiceAnswer, Failure>) -> Option<&Failure> {
     match answer {
-        Err(failure) | Ok(Answer::Failed { failure, .. } | Answer::Again { shown: Err(failure), .. }) => {
-            Some(failure)
-        }
+        Err(failure)
+        | Ok(
+            SelfServiceAnswer::Failed { failure, .. } | SelfServiceAnswer::Again { shown: Err(failure), .. },
+        ) => Some(failure),
         Ok(_) => None,
     }
 }
 
 /// Whether a voter can currently serve no request, because it has no quorum or its clock is wrong.
 fn is_cut_off(answer: &[u8]) -> bool {
-    let answer = codec::decode::<Result<Answer, Failure>>(ANSWER, answer);
+    let answer = codec::decode::<Result<SelfServiceAnswer, Failure>>(ANSWER, answer);
     let failure = answer.as_ref().ok().and_then(failure);
     failure.is_some_and(|failure| matches!(failure.code, ErrorCode::NoQuorum | ErrorCode::ClockSkew))
 }
@@ -75,7 +76,7 @@ fn is_cut_off(answer: &[u8]) -> bool {
 pub struct Visitors {
     work: Arc<dyn SelfService>,
     can_serve: Box<dyn Fn() -> bool + Send + Sync>,
-    places: Arc<Places<(NodeId, Source)>>,
+    places: Arc<SourceSemaphore<(NodeId, Source)>>,
     steps: Window<(NodeId, Source)>,
     clock: Arc<dyn Clock>,
     refusals: Arc<Refusals>,
@@ -92,14 +93,14 @@ impl Visitors {
         Self {
             work,
             can_serve: Box::new(can_serve),
-            places: Places::of_each_source(AT_A_TIME),
+            places: SourceSemaphore::of_each_source(AT_A_TIME),
             steps: Window::new(STEPS, STEPS_WITHIN),
             clock,
             refusals,
         }
     }
 
-    async fn serve(&self, by_way_of: NodeId, ask: &[u8]) -> Result<Answer, Failure> {
+    async fn serve(&self, by_way_of: NodeId, ask: &[u8]) -> Result<SelfServiceAnswer, Failure> {
         let read = codec::decode::<(Visitor, Ask)>(ASK, ask);
         let (visitor, ask) = read.map_err(|error| Failure::new(ErrorCode::BadInput).because(error))?;
         let source = (by_way_of, Source::from(visitor.source()));
@@ -146,10 +147,10 @@ mod tests {
     #[test]
     fn a_voter_without_the_others_is_told_from_one_that_refuses() {
         let is_cut_off =
-            |answer: Result<Answer, Failure>| is_cut_off(&codec::encode(ANSWER, &answer).unwrap());
+            |answer: Result<SelfServiceAnswer, Failure>| is_cut_off(&codec::encode(ANSWER, &answer).unwrap());
         let cut_off = |code| is_cut_off(Err(Failure::new(code)));
         assert!(cut_off(ErrorCode::NoQuorum) && cut_off(ErrorCode::ClockSkew));
         assert!(!cut_off(ErrorCode::Locked) && !cut_off(ErrorCode::UnknownOutcome));
-        assert!(!is_cut_off(Ok(Answer::Entered { csrf: String::new() })));
+        assert!(!is_cut_off(Ok(SelfServiceAnswer::Entered { csrf: String::new() })));
     }
 }

@@ -20,11 +20,11 @@ use crate::http::connection_limiter::ConnectionLimiter;
 use crate::http::services::NetworkServices;
 use crate::http::{admin_socket, listener};
 use crate::keys::certifier::RealmCertifier;
-use crate::keys::key_care::NodeKeyCare;
+use crate::keys::key_admin::NodeKeyAdmin;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, KeysError, NodeKeys};
-use crate::keys::renewal::{Plan, Renewal};
-use crate::keys::rotation::{KeyArrival, RealmKeyCare};
+use crate::keys::renewal::{Renewal, RenewalPlan};
+use crate::keys::rotation::{KeyArrival, KeyRotation};
 use crate::keys::site_tls::{SiteTls, SiteTlsError};
 use crate::realm::admission::{Learners, RealmAdmission};
 use crate::realm::bundles::RealmBundles;
@@ -49,7 +49,7 @@ use http::{HeaderValue, Method, header};
 use passquorum_ad_sync::Names;
 use passquorum_ad_sync::mirror::{Mirror, MirrorStatus, Timing};
 use passquorum_domain::ports::history::{History, NoHistory};
-use passquorum_domain::ports::history_care::HistoryCare;
+use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{
     BreachList, Consensus, Directories, Extensions, Membership, MembershipError, NoBreachList,
 };
@@ -57,6 +57,7 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::RealmTooOld;
 use passquorum_domain::types::ids::NodeId;
+use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::{Cluster, PeerTls, coded, storage_code};
 use passquorum_sites::{LocaleError, Locales, Ports, SiteSettings, Sites};
 use passquorum_storage::StoreError;
@@ -111,6 +112,7 @@ pub struct Node {
     pub(crate) health: Arc<Health>,
     pub(crate) stopper: Stopper,
     pub(crate) drain: Duration,
+    pub(crate) engine: Option<StorageEngine>,
     pub(crate) extensions: Arc<NodeExtensions>,
     pub(crate) tasks: JoinSet<&'static str>,
     pub(crate) _claim: PidFile,
@@ -157,9 +159,9 @@ impl Node {
             peers: peer_tls,
             site: Arc::clone(&site_tls),
             clock: Arc::clone(&env.clock),
-            plan: Mutex::new(Plan::of(keys.tls.valid, env.entropy.as_ref())),
+            plan: Mutex::new(RenewalPlan::of(keys.tls.valid, env.entropy.as_ref())),
         });
-        let key_care = Arc::new(RealmKeyCare {
+        let key_admin = Arc::new(KeyRotation {
             consensus: Arc::clone(&cluster) as _,
             keyring: Arc::clone(&keyring),
             clock: Arc::clone(&env.clock),
@@ -185,7 +187,7 @@ impl Node {
             keyring: &keyring,
             certifier: &certifier,
             renewal: &renewal,
-            key_care: &key_care,
+            key_admin: &key_admin,
             env: &env,
             locales: &locales,
             breaches: &breaches,
@@ -221,16 +223,26 @@ impl Node {
         if let Some(duties) = duties {
             duties.begin(&mut tasks, &stop);
             let arrival = KeyArrival { realm: identity.realm, own: keys.wrap, keyring };
-            let arrival = arrival.run(Arc::clone(&key_care), cluster.states(), stop.clone());
+            let arrival = arrival.run(Arc::clone(&key_admin), cluster.states(), stop.clone());
             tasks.spawn(named("the key ring", arrival));
-            let rotation = key_care.run(cluster.leadership(), stop.clone());
+            let rotation = key_admin.run(cluster.leadership(), stop.clone());
             tasks.spawn(named("the rotation of keys", rotation));
         }
         tasks.spawn(named("the certificates", renewal.run(env.entropy, stop)));
         let (site, peers) = (config.site_url.as_str(), config.cluster_address.as_str());
         tracing::info!(node = %identity.node, role = %identity.role, site, peers, "the node is running");
         let drain = config.drain;
-        Ok(Self { data: config.data, cluster, health, stopper, drain, extensions, tasks, _claim: claim })
+        Ok(Self {
+            data: config.data,
+            engine: config.engine,
+            cluster,
+            health,
+            stopper,
+            drain,
+            extensions,
+            tasks,
+            _claim: claim,
+        })
     }
 
     /// Applies the realm's logging rules, and logs the audit.
@@ -288,7 +300,7 @@ struct Parts<'a> {
     keyring: &'a Arc<Keyring>,
     certifier: &'a Arc<RealmCertifier>,
     renewal: &'a Arc<Renewal>,
-    key_care: &'a Arc<RealmKeyCare>,
+    key_admin: &'a Arc<KeyRotation>,
     env: &'a Env,
     locales: &'a Locales,
     breaches: &'a Arc<dyn BreachList>,
@@ -307,7 +319,7 @@ impl Parts<'_> {
         &self,
         directories: Arc<dyn Directories>,
         extensions: Arc<dyn Extensions>,
-        history: Arc<impl History + HistoryCare + 'static>,
+        history: Arc<impl History + HistoryAdmin + 'static>,
     ) -> Ports {
         let env = self.env;
         Ports {
@@ -321,7 +333,7 @@ impl Parts<'_> {
             entropy: Arc::clone(&env.entropy),
             services: Arc::new(NetworkServices),
             history: Arc::clone(&history) as _,
-            history_care: history,
+            history_admin: history,
             membership: Arc::clone(self.cluster) as Arc<dyn Membership>,
             admission: Arc::new(RealmAdmission {
                 consensus: Arc::clone(self.consensus),
@@ -337,9 +349,9 @@ impl Parts<'_> {
                 Arc::clone(&env.clock),
                 Arc::clone(&env.entropy),
             )),
-            key_care: Arc::new(NodeKeyCare {
+            key_admin: Arc::new(NodeKeyAdmin {
                 renewal: Arc::clone(self.renewal),
-                keys: Arc::clone(self.key_care),
+                keys: Arc::clone(self.key_admin),
                 entropy: Arc::clone(&env.entropy),
             }),
             upgrades: Arc::clone(self.cluster) as _,
@@ -357,6 +369,7 @@ impl Parts<'_> {
         settings.locales = self.locales.clone();
         settings.trusted_proxies = self.config.trusted_proxies.iter().copied().collect();
         settings.requests_per_source = self.config.site_connections.per_source;
+        settings.manual = self.env.manual;
         settings
     }
 

@@ -4,11 +4,10 @@
 use crate::host::stop::Stop;
 use passquorum_domain::ports::{ClusterStatus, Consensus};
 use std::fmt::Write as _;
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
+use std::{fs, io};
 
 const LOOK: Duration = Duration::from_secs(1);
 
@@ -77,7 +76,7 @@ fn write(path: &Path, text: &str) -> io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::alone::Alone;
+    use crate::host::fake_consensus::FakeConsensus;
     use crate::host::stop;
 
     #[tokio::test]
@@ -85,7 +84,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("Local.storage");
         let (stopper, stop) = stop::channel();
-        let kept = tokio::spawn(keep(path.clone(), "n<1>".into(), Arc::new(Alone::default()), stop));
+        let kept = tokio::spawn(keep(path.clone(), "n<1>".into(), Arc::new(FakeConsensus::default()), stop));
         let says = |role: &str| {
             let line = format!("<setting name=\"role\" value=\"{role}\" />");
             fs::read_to_string(&path).is_ok_and(|text| text.contains(&line) && text.contains("\"n&lt;1>\""))

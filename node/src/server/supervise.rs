@@ -10,7 +10,8 @@ use passquorum_domain::ports::{Consensus as _, Membership as _};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::{Ticket, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_raft::Phase;
+use passquorum_domain::types::storage_engine::{JournalTooEarly, StorageEngine};
+use passquorum_raft::{Cluster, Phase};
 use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -52,6 +53,8 @@ pub enum Failed {
         ErrorCode::ProgramTooOld.remedy()
     )]
     ProgramTooOld,
+    #[error(transparent)]
+    Engine(#[from] JournalTooEarly),
     /// The disk refused an operation, or its data is damaged.
     #[error("{code}: {} ({why}) {}", code.meaning(), code.remedy())]
     Storage {
@@ -72,6 +75,19 @@ impl Failed {
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         matches!(self, Self::Storage { code: ErrorCode::DiskFailed, .. })
+    }
+}
+
+/// Returns if the realm's feature level does not allow the chosen engine. A new node replays the realm's earlier levels, so the level
+/// counts only once the node has applied its own admission, and while it has not moved its log.
+async fn refused_engine(cluster: &Cluster, chosen: Option<StorageEngine>) -> JournalTooEarly {
+    let (mut states, node) = (cluster.states(), cluster.node());
+    let level = states.wait_for(|state| state.instance(node).is_some()).await.map(|state| state.level());
+    let is_in_use =
+        cluster.status().members.iter().any(|member| member.id == node && member.engine == chosen);
+    match level.ok().zip(chosen).map(|(level, engine)| engine.check(level)) {
+        Some(Err(refusal)) if !is_in_use => refusal,
+        _ => std::future::pending().await,
     }
 }
 
@@ -99,6 +115,7 @@ impl Node {
                 tracing::info!(signal = name, "the node stops");
                 None
             }
+            refused = refused_engine(&self.cluster, self.engine) => Some(refused.into()),
             ended = self.tasks.join_next() => Some(Failed::Task(match ended {
                 Some(Ok(name)) => name.to_owned(),
                 Some(Err(error)) => error.to_string(),

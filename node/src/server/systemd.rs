@@ -9,12 +9,11 @@ use crate::telemetry::health::Health;
 use async_trait::async_trait;
 use passquorum_domain::ports::{Consensus as _, LogPositions};
 use passquorum_raft::Cluster;
-use std::env;
-use std::io;
 use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::sync::Arc;
 use std::time::Duration;
+use std::{env, io};
 
 /// How often the node is checked if there is no watchdog.
 const LOOK: Duration = Duration::from_secs(2);
@@ -56,7 +55,7 @@ impl Manager {
         Ok(Self { socket, watchdog })
     }
 
-    fn tell(&self, news: &str) {
+    fn notify(&self, news: &str) {
         if let Err(error) = self.socket.send(news.as_bytes()) {
             tracing::warn!(%error, "cannot report the node's status to systemd");
         }
@@ -72,17 +71,17 @@ pub(crate) async fn keep_notified(
 ) {
     // Three checks fit into the watchdog's time, so that a late one does no harm.
     let pause = manager.watchdog.map_or(LOOK, |watchdog| watchdog / 3).min(LOOK);
-    manager.tell("READY=1");
+    manager.notify("READY=1");
     let mut told = String::new();
     loop {
         let now = health.readiness().to_string();
         if now != told {
-            manager.tell(&format!("STATUS={now}"));
+            manager.notify(&format!("STATUS={now}"));
             told = now;
         }
         if manager.watchdog.is_some() {
             if probe.is_alive(pause).await {
-                manager.tell("WATCHDOG=1");
+                manager.notify("WATCHDOG=1");
             } else {
                 tracing::error!(
                     "the node makes no progress; it does not notify systemd's watchdog, which will restart it"
@@ -94,7 +93,7 @@ pub(crate) async fn keep_notified(
             () = stop.stopped() => break,
         }
     }
-    manager.tell("STOPPING=1\nSTATUS=the node is stopping");
+    manager.notify("STOPPING=1\nSTATUS=the node is stopping");
 }
 
 /// Checks Raft and the disk.
@@ -106,7 +105,7 @@ pub(crate) struct ProgressProbe {
 }
 
 /// The disk may pause for this many checks.
-const PATIENCE: u32 = 5;
+const MAX_STALLED_CHECKS: u32 = 5;
 
 impl ProgressProbe {
     pub(crate) fn of(cluster: Arc<Cluster>) -> Self {
@@ -126,15 +125,15 @@ impl LivenessProbe for ProgressProbe {
         let now = self.cluster.status().log;
         self.stuck = stuck(self.stuck, self.seen, now);
         self.seen = now;
-        self.stuck <= PATIENCE && self.cluster.answers(within).await
+        self.stuck <= MAX_STALLED_CHECKS && self.cluster.answers(within).await
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::alone::Alone;
     use crate::host::env::{SystemClock, SystemEntropy};
+    use crate::host::fake_consensus::FakeConsensus;
     use crate::host::stop;
     use crate::keys::keyring::Keyring;
     use passquorum_ad_sync::mirror::MirrorStatus;
@@ -156,7 +155,7 @@ mod tests {
         let (_, mirrored) = watch::channel(MirrorStatus::Waiting);
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
         let refusals = Refusals::new(Arc::new(SystemClock));
-        let (alone, tls) = (Arc::new(Alone::default()), crate::keys::site_tls::tests::any());
+        let (alone, tls) = (Arc::new(FakeConsensus::default()), crate::keys::site_tls::tests::any());
         Arc::new(Health::new(alone, keyring, Role::Voter, [mirrored.clone(), mirrored], refusals, tls))
     }
 
@@ -216,7 +215,7 @@ mod tests {
     fn a_name_in_the_abstract_namespace_is_reached_too() {
         let name = format!("passquorum-test-{}", std::process::id());
         let socket = UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&name).unwrap()).unwrap();
-        Manager::at(&format!("@{name}"), None).unwrap().tell("READY=1");
+        Manager::at(&format!("@{name}"), None).unwrap().notify("READY=1");
         let mut buffer = [0; 16];
         let length = socket.recv(&mut buffer).unwrap();
         assert_eq!(&buffer[..length], b"READY=1");
@@ -229,10 +228,10 @@ mod tests {
         let mut moves = |now: LogPositions| {
             seen.0 = stuck(seen.0, seen.1, now);
             seen.1 = now;
-            seen.0 <= PATIENCE
+            seen.0 <= MAX_STALLED_CHECKS
         };
         assert!((0..20).all(|_| moves(at(5, 5))), "nothing waits");
-        assert!((0..PATIENCE).all(|_| moves(at(6, 5))), "it may pause");
+        assert!((0..MAX_STALLED_CHECKS).all(|_| moves(at(6, 5))), "it may pause");
         assert!(!moves(at(7, 5)) || !moves(at(7, 5)), "not for ever");
         assert!(moves(at(9, 6)), "and goes on");
     }

@@ -31,12 +31,12 @@ pub(crate) async fn follow(node: NodeId, mut states: watch::Receiver<Arc<State>>
         }
         let state = states.borrow_and_update().clone();
         let joined = state.instance(node).map(|own| own.joined_at);
-        last = tell(&state, last, joined);
+        last = log_records(&state, last, joined);
     }
 }
 
 /// Logs the records after the given one that are newer than the node's joining. Returns the number of the last one.
-fn tell(state: &State, after: u64, joined: Option<Timestamp>) -> u64 {
+fn log_records(state: &State, after: u64, joined: Option<Timestamp>) -> u64 {
     let new: Vec<_> = state.audit().rev().take_while(|record| record.seq > after).collect();
     let of_its_time = |record: &&AuditRecord| joined.is_some_and(|joined| joined <= record.at);
     new.into_iter().rev().filter(of_its_time).for_each(line);
@@ -96,7 +96,7 @@ mod tests {
             let lines = tempfile::NamedTempFile::new().unwrap();
             let file = Arc::new(lines.reopen().unwrap());
             let subscriber = tracing_subscriber::fmt().with_writer(file).with_ansi(false).finish();
-            let last = tracing::subscriber::with_default(subscriber, || tell(&state, seen, joined));
+            let last = tracing::subscriber::with_default(subscriber, || log_records(&state, seen, joined));
             assert_eq!(last, before(&state));
             std::fs::read_to_string(lines.path()).unwrap()
         };

@@ -271,6 +271,7 @@ mod tests {
             applied: Some(10),
             lag: Some(0),
             answers: None,
+            engine: None,
         };
         ClusterStatus {
             node: NodeId(1),

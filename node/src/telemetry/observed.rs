@@ -32,7 +32,7 @@ use tracing::field::Empty;
 use tracing::{Instrument as _, Span};
 
 /// Writes the result of a call into its span.
-fn tell(span: &Span, result: &'static str) {
+fn record_result(span: &Span, result: &'static str) {
     span.record("result", result);
     if result != OK {
         span.record("error", result);
@@ -98,7 +98,7 @@ impl Consensus for ObservedConsensus {
             Ok(Err(rejection)) => rejection.code().as_str(),
             Err(error) => error.code().as_str(),
         };
-        tell(&span, result);
+        record_result(&span, result);
         self.metrics.count_proposal(result, began.elapsed());
         if let Ok(outcome) = &answer {
             self.count(counted, outcome);
@@ -174,7 +174,7 @@ impl ObservedDirectory {
         );
         let answer = call.instrument(span.clone()).await;
         let result = answer.as_ref().map_or_else(|error| error.reason.code().as_str(), |_| OK);
-        tell(&span, result);
+        record_result(&span, result);
         self.metrics.count_directory(operation, result, began.elapsed());
         answer
     }

@@ -11,9 +11,9 @@
 mod collector;
 mod fields;
 mod layer;
+mod outage_log;
 mod queue;
 mod sender;
-mod trouble;
 
 pub use collector::CollectorError;
 
@@ -27,13 +27,13 @@ use crate::config::OtlpSettings;
 use collector::Collector;
 use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::resource::v1::Resource;
+use outage_log::OutageLog;
 use passquorum_raft::PeerIdentity;
 use queue::Counts;
 use sender::Sender;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::oneshot;
-use trouble::Trouble;
 
 /// The target of trace spans. They do not appear in the log lines.
 pub(crate) const TRACE: &str = "passquorum_trace";
@@ -73,7 +73,7 @@ impl Exporter {
         let (stop_logs, logs_stopped) = oneshot::channel();
         let (stop_traces, traces_stopped) = oneshot::channel();
         let (told, ended) = oneshot::channel();
-        let trouble = Arc::new(Trouble::new(Arc::clone(&counts)));
+        let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
         let sender = |signal, inbox| {
             let (collector, counts) = (Arc::clone(&collector), Arc::clone(&counts));
             Sender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&trouble))

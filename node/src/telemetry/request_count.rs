@@ -85,9 +85,9 @@ fn site_of(path: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::alone::Alone;
     use crate::host::data_dir::DataDir;
     use crate::host::env::{SystemClock, SystemEntropy};
+    use crate::host::fake_consensus::FakeConsensus;
     use crate::keys::keyring::Keyring;
     use crate::telemetry::health::Health;
     use crate::telemetry::metrics::gauges::Surroundings;
@@ -115,7 +115,7 @@ mod tests {
         let refusals = Refusals::new(Arc::new(SystemClock));
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
         let tls = crate::keys::site_tls::tests::any();
-        let (alone, role) = (Arc::new(Alone::default()), Role::Voter);
+        let (alone, role) = (Arc::new(FakeConsensus::default()), Role::Voter);
         let health = Arc::new(Health::new(
             alone,
             keyring,

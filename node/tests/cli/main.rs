@@ -13,6 +13,7 @@ mod disks;
 mod doctor;
 mod drill;
 mod earlier;
+mod engines;
 mod history;
 mod joined;
 mod keys;

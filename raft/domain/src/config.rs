@@ -36,18 +36,17 @@ mod webhooks;
 pub use bundled::{BundledQuestion, BundledWorkflows, MissingQuestions};
 pub use difference::{FieldDifference, ObjectChange, ObjectDifference, differences, summary};
 pub use entered::{NamedObject, WRITE_A_BASE};
-pub use fault::{Fault, InvalidField, Named, Things};
+pub use fault::{Fault, InvalidField, Named, Unit};
 pub use general::{GeneralSettings, MirrorSettings};
 pub use history::{HistoryDatabase, HistorySettings};
 pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, ShownAttribute};
-pub use looks::{Accent, Colour, Logo, LogoFault, Looks, LowContrast, Mode, NotAColour, Picture};
+pub use looks::{Accent, Colour, ColourScheme, Logo, LogoFault, Looks, LowContrast, NotAColour, Picture};
 pub use offline::OfflineSettings;
 pub use personal_data::{PersonalData, masked};
-pub use reports::{ReportKind, ReportSettings};
+pub use reports::{PeriodDirection, ReportKind, ReportSettings};
 pub use sharing::ConnectionUse;
 pub use undo::{CannotUndo, undone};
 
-use self::checker::Checker;
 use self::fault::between;
 use crate::config::admin_role::AdministratorGroup;
 use crate::directory::{AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DistinguishedName};
@@ -304,8 +303,8 @@ impl RealmConfig {
             check.text("general.logon.identifier.label", &identifier.label, 1..=100);
         }
         if let Some(search) = &self.general.logon.search {
-            if !(1..=PersonSearch::MOST).contains(&search.most) {
-                check.add("general.logon.search.most".to_owned(), between(1, 20, Things::People));
+            if !(1..=PersonSearch::MAX_USERS).contains(&search.most) {
+                check.add("general.logon.search.most".to_owned(), between(1, 20, Unit::People));
             }
             if self.general.personal_data == PersonalData::Hidden {
                 check.add("general.logon.search".to_owned(), Fault::HiddenNames);
@@ -317,7 +316,7 @@ impl RealmConfig {
         check.leavers("general.leavers", &self.general.leavers);
         check.passwords("general.passwords", self);
         check.offline(&self.general);
-        check.reports(&self.general);
+        check.reports(&self.general.reports);
         check.history(&self.general.history);
         check.at_most_100("general.monitors", self.general.monitors.len());
         check.at_most_100("general.logging", self.general.logging.len());
@@ -365,6 +364,15 @@ fn remove<T>(items: &mut Vec<T>, field: &str, which: impl Fn(&T) -> bool) -> Res
         return Err(vec![InvalidField { field: field.to_owned(), fault: Fault::NotThere }]);
     }
     Ok(())
+}
+
+/// Collects the problems of a configuration. Each part adds its checks beside its fields.
+struct Checker {
+    known: BTreeSet<ConnectionId>,
+    /// Whether the realm has mail servers.
+    sends_mail: bool,
+    factors: Box<factors::FactorSettings>,
+    problems: Vec<InvalidField>,
 }
 
 #[cfg(test)]

@@ -122,7 +122,7 @@ pub fn names(data: &[u8]) {
 }
 
 #[cfg(test)]
-#[path = "../../../fuzz/replay.rs"]
+#[path = "../../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

@@ -7,10 +7,11 @@ mod bundles;
 pub mod connection_point;
 mod container;
 mod directory;
+mod directory_error;
 mod extensions;
 pub mod history;
-pub mod history_care;
-mod key_care;
+pub mod history_admin;
+mod key_admin;
 mod leadership;
 mod object_query;
 mod points;
@@ -24,14 +25,14 @@ pub use breaches::{BreachList, BreachListError, NoBreachList};
 pub use bundles::{Bundle, BundleError, Bundles, Fingerprint, NotAFingerprint, Signer};
 pub use container::{Container, ContainerError, Fence, Held, Mark};
 pub use directory::{
-    BarredReason, Candidate, CheckOutcome, ControllerCheck, Directories, Directory, DirectoryError,
-    DirectoryReason, Found, HavingProfile, Listing, PasswordCheck, PushReport, ResetOptions, Retry,
-    UserPages,
+    BarredReason, Candidate, CheckOutcome, ControllerCheck, Directories, Directory, Found, HavingProfile,
+    Listing, PasswordCheck, PushReport, ResetOptions, UserPages,
 };
+pub use directory_error::{DirectoryError, DirectoryReason, Retry};
 pub use extensions::{
     Answered, ExtensionError, Extensions, Phase, Printed, PrintedLine, Ran, ScriptFault, ScriptInput,
 };
-pub use key_care::{KeyCare, KeyCareError};
+pub use key_admin::{KeyAdmin, KeyCareError};
 pub use leadership::{LeaderRead, LeaderReads, Leadership};
 pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
@@ -49,6 +50,7 @@ use crate::types::address::HostPort;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
+use crate::types::storage_engine::StorageEngine;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -225,6 +227,9 @@ pub struct MemberStatus {
     /// `None` until then.
     #[serde(default)]
     pub answers: Option<bool>,
+    /// The engine that it last reported to this node. Programs of earlier releases report none.
+    #[serde(default)]
+    pub engine: Option<StorageEngine>,
 }
 
 /// A member's part in the cluster.
@@ -325,6 +330,8 @@ pub fn fresh_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
 /// The header in which a joining node reports the feature level that it supports. It cannot go in the body, since older
 /// voters refuse unknown fields there.
 pub const SUPPORTED_LEVEL: &str = "passquorum-supported-level";
+/// The header in which it names its storage engine, if its operator has chosen one.
+pub const STORAGE_ENGINE: &str = "passquorum-storage-engine";
 
 /// What a joining node sends.
 #[derive(Clone, Serialize, Deserialize)]

@@ -3,12 +3,12 @@
 //! Nothing of this is replicated: each node counts for itself, in memory. Invariants: memory is bounded, and the
 //! time comes in from outside. The caller of this module refuses the request and chooses the answer.
 
-mod places;
 mod refusals;
+mod source_semaphore;
 mod window;
 
-pub use places::{Place, Places};
 pub use refusals::{Limit, Refusals};
+pub use source_semaphore::{Permit, SourceSemaphore};
 pub use window::Window;
 
 use std::net::IpAddr;

@@ -8,6 +8,7 @@ pub mod feature_level;
 pub mod ids;
 pub mod language;
 pub mod sealed;
+pub mod storage_engine;
 pub mod time;
 pub mod translations;
 pub mod utc;

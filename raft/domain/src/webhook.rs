@@ -53,7 +53,7 @@ pub struct Webhook {
 
 impl Webhook {
     /// The maximum number of webhooks. Each costs the leader a connection and a check of every audit record.
-    pub const MOST: usize = 8;
+    pub const MAX_PER_REALM: usize = 8;
 
     /// What the secret is bound to.
     #[must_use]

@@ -2,14 +2,15 @@
 //! reads such a state from the disk of a stopped member.
 
 use crate::cluster::error::StartError;
-use crate::integrity::books::{self, Condemnation};
+use crate::integrity::store;
+use crate::integrity::store::ExpulsionReason;
 use crate::replication::state_machine::Replica;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::storage::RaftStateMachine as _;
 use openraft::{CommittedLeaderId, LogId, Membership, RaftLogReader as _, StorageError};
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::{Store, StoreError};
+use passquorum_storage::{EngineKind, Store, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
@@ -43,11 +44,12 @@ fn failed(error: StorageError<u64>) -> StoreError {
 /// # Errors
 /// Returns [`StartError`] if the storage is damaged, in use, or must not be used.
 pub async fn survey(directory: &Path) -> Result<Survivor, StartError> {
-    let Store { mut log, mut state } = Store::<TypeConfig, Replica>::open(directory)?;
-    match books::standing(&log.records())? {
+    let Store { mut log, mut state } =
+        Store::<TypeConfig, Replica>::open(directory, EngineKind::of(directory)?)?;
+    match store::standing(&log.records())? {
         None => {}
-        Some(Condemnation::Diverged(index)) => return Err(StartError::Diverged { index }),
-        Some(Condemnation::Outdated) => return Err(StartError::Outdated),
+        Some(ExpulsionReason::Diverged(index)) => return Err(StartError::Diverged { index }),
+        Some(ExpulsionReason::Outdated) => return Err(StartError::Outdated),
     }
     let last = log.last_log_id().max(state.last_applied());
     while state.last_applied() < last {

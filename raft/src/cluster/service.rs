@@ -1,6 +1,6 @@
 //! Serves the requests of peers.
 
-use crate::integrity::books::Condemnation;
+use crate::integrity::store::ExpulsionReason;
 use crate::member::{Member, served_as};
 use crate::membership::upgrade;
 use crate::transport::client::Connected;
@@ -53,6 +53,10 @@ impl Service for Member {
 
     fn role(&self) -> Role {
         self.role()
+    }
+
+    fn ping_answer(&self) -> Vec<u8> {
+        self.own_engine().map(|engine| engine.to_string().into_bytes()).unwrap_or_default()
     }
 
     async fn borrow(&self, stream: Connected) -> io::Result<()> {
@@ -160,7 +164,7 @@ impl Service for Member {
             Request::Gateway => self.dispatcher.pass(peer.node, Zeroizing::new(payload)).await.into_answer(),
             // The transport handles these requests itself.
             Request::Ping | Request::Lend => Ok(Vec::new()),
-            Request::Digests => self.tell().into_answer(),
+            Request::Digests => self.digest_report().into_answer(),
             Request::Introduce => {
                 let introduction = Introduction::from_peer(&payload)?;
                 let recognition: Recognition =
@@ -186,7 +190,7 @@ impl Service for Member {
                 .into_answer()
             }
             Request::Expel => {
-                self.condemn(Condemnation::Outdated).await;
+                self.condemn(ExpulsionReason::Outdated).await;
                 Done.into_answer()
             }
         }

@@ -1,9 +1,9 @@
 //! Regularly asks all voters for their state digests and clocks, and acts if this member is the one that is wrong.
 
 use crate::duties::absences::{Absences, News};
-use crate::integrity::books::Condemnation;
 use crate::integrity::clock::{self, ClockStanding};
 use crate::integrity::evidence::Evidence;
+use crate::integrity::store::ExpulsionReason;
 use crate::integrity::verdict::{DigestComparison, Finding, Verdict};
 use crate::member::{Lead, Member};
 use crate::replication::state_machine::SCHEME;
@@ -26,7 +26,7 @@ const HEARTBEATS: u32 = 32;
 /// The time limit for a member's answer in a round.
 const ANSWER: Duration = Duration::from_secs(2);
 /// How many rounds a difference may stay undecided while a voter does not answer.
-const PATIENCE: u32 = 12;
+const MAX_UNDECIDED_ROUNDS: u32 = 12;
 /// The time limit for a diverged leader to transfer leadership.
 const HAND_OVER: Duration = Duration::from_secs(5);
 
@@ -62,7 +62,7 @@ pub(crate) async fn run(member: Weak<Member>) {
             asked.into_iter().filter_map(|(node, heard)| Some((node, heard.ok()?))).collect();
         member.compare_clocks(&heard).await;
         let said = heard.into_iter().map(|(node, told)| (node, told.digests)).collect();
-        let verdict = member.judge(&said, undecided >= PATIENCE);
+        let verdict = member.judge(&said, undecided >= MAX_UNDECIDED_ROUNDS);
         if verdict.agreed.is_some() {
             let _changed = member.integrity.checked.send_if_modified(|checked| {
                 let grown = verdict.agreed > *checked;
@@ -103,7 +103,7 @@ pub(crate) async fn take_notes(member: Weak<Member>) {
 
 impl Member {
     /// The answer to a peer's round.
-    pub(crate) fn tell(&self) -> DigestReport {
+    pub(crate) fn digest_report(&self) -> DigestReport {
         DigestReport { at: self.clock.now(), digests: self.digests() }
     }
 
@@ -235,7 +235,7 @@ impl Member {
         if matches!(self.lead(), Lead::Here) {
             self.give_up_leadership().await;
         }
-        self.condemn(Condemnation::Diverged(*index)).await;
+        self.condemn(ExpulsionReason::Diverged(*index)).await;
     }
 
     async fn give_up_leadership(&self) {
@@ -247,7 +247,7 @@ impl Member {
     }
 
     /// Records durably that this member must not take part again.
-    pub(crate) async fn condemn(&self, standing: Condemnation) {
+    pub(crate) async fn condemn(&self, standing: ExpulsionReason) {
         self.integrity.stop_serving();
         if let Err(error) = self.integrity.books.condemn(standing).await {
             tracing::error!(

@@ -20,7 +20,7 @@ struct Since {
 }
 
 impl Since {
-    fn look(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
+    fn observe(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
         if self.looked.is_none_or(|looked| now.saturating_duration_since(looked) > HELD_UP) {
             self.members.clear();
         }
@@ -54,12 +54,12 @@ impl FailureDetector {
 
     /// Records the members that are close to the leader's log now.
     pub(crate) fn keep_up(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
-        self.kept_up.look(now, seen);
+        self.kept_up.observe(now, seen);
     }
 
     /// Records the members that do not answer now.
     pub(crate) fn fall_silent(&mut self, now: Instant, seen: &BTreeSet<NodeId>) {
-        self.silent.look(now, seen);
+        self.silent.observe(now, seen);
     }
 
     /// Whether a member has been close to the log without interruption for at least this long.

@@ -8,11 +8,11 @@
 //! which it had confirmed. Voters answer before they take part themselves, so that a whole realm can start at once. A single
 //! voter has no other to ask, and no voter knows a new member.
 
-use crate::integrity::books::Condemnation;
+use crate::integrity::store::ExpulsionReason;
 use crate::member::Member;
 use crate::transport::request::Request;
 use crate::wire::introduction::{Introduction, Recognition};
-use crate::wire::roster::Roster;
+use crate::wire::member_list::MemberList;
 use futures::future::join_all;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
@@ -28,7 +28,7 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
     let (mut roster, mut welcomed) = match member.upgrade() {
         Some(member) => {
             let by_log =
-                member.raft.with_raft_state(|state| Roster::of(state.membership_state.effective())).await;
+                member.raft.with_raft_state(|state| MemberList::of(state.membership_state.effective())).await;
             let Ok(mut roster) = by_log else { return };
             match member.integrity.books.roster().await {
                 Ok(Some(told)) => _ = roster.learn(told),
@@ -74,7 +74,7 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
                         %voter, ?objection,
                         "this node's disk lacks data that it had confirmed to a voter: it is an old copy"
                     );
-                    member.condemn(Condemnation::Outdated).await;
+                    member.condemn(ExpulsionReason::Outdated).await;
                     return;
                 }
                 Err(error) => {
@@ -103,8 +103,8 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
 
 impl Member {
     /// The members of the realm, as far as this member knows for certain. `None` if it has stopped.
-    pub(crate) async fn roster(&self) -> Option<Roster> {
-        self.raft.with_raft_state(|state| Roster::of(state.membership_state.committed())).await.ok()
+    pub(crate) async fn roster(&self) -> Option<MemberList> {
+        self.raft.with_raft_state(|state| MemberList::of(state.membership_state.committed())).await.ok()
     }
 
     /// Lets this member take part.

@@ -9,7 +9,7 @@ use crate::wire::digests::DigestReport;
 use crate::wire::introduction::{Introduction, Recognition};
 use crate::wire::{
     Announcement, Answered, Change, Changed, Done, Message, PreVoteRequest, PreVoteResponse, Proposed,
-    ReadPoint, Renew, Renewed, Report, SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength,
+    ReadPoint, Renew, RenewalOutcome, Report, SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength,
     Supported,
 };
 use futures::FutureExt;
@@ -106,7 +106,7 @@ pub fn peer_messages(data: &[u8]) {
         131 => message::<PreVoteResponse>(payload),
         132 => message::<Announcement>(payload),
         133 => message::<Renew>(payload),
-        134 => message::<Renewed>(payload),
+        134 => message::<RenewalOutcome>(payload),
         135 => message::<Answered>(payload),
         136 => message::<Supported>(payload),
         _ => {}

@@ -119,6 +119,11 @@ impl Member {
                 applied: reached,
                 lag: last_log.zip(reached).map(|(last, reached)| last.saturating_sub(reached)),
                 answers: answers.get(&id).copied(),
+                engine: if id == self.node {
+                    self.own_engine()
+                } else {
+                    self.engines.borrow().get(&id).copied().flatten()
+                },
             }
         });
         ClusterStatus {

@@ -10,7 +10,7 @@ use crate::member::{Lead, Member};
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
 use crate::transport::request::Request;
-use crate::wire::{Renew, Renewed};
+use crate::wire::{Renew, RenewalOutcome};
 use passquorum_domain::ports::{MembershipError, ProposeError};
 use passquorum_domain::state::State;
 use passquorum_domain::state::command::Action;
@@ -28,18 +28,18 @@ impl Member {
         loop {
             let answer = match self.lead() {
                 Lead::Here => Ok(self.renew_here(self.node, &renew).await),
-                Lead::Nowhere => Ok(Renewed::NotLeader),
+                Lead::Nowhere => Ok(RenewalOutcome::NotLeader),
                 Lead::At { node, address } => {
                     let within = deadline.saturating_duration_since(Instant::now());
                     self.peer(node, address).ask(Request::Renew, &renew, within).await
                 }
             };
             match answer {
-                Ok(Renewed::Certified(certificate)) => return Ok(certificate),
-                Ok(Renewed::Failed(error)) => return Err(error),
+                Ok(RenewalOutcome::Certified(certificate)) => return Ok(certificate),
+                Ok(RenewalOutcome::Failed(error)) => return Err(error),
                 Err(PeerError::Call(CallError::Busy)) => return Err(ProposeError::Busy.into()),
                 // Repeating the request does no harm: a lost certificate is useless without its key.
-                Ok(Renewed::NotLeader) | Err(_) => {}
+                Ok(RenewalOutcome::NotLeader) | Err(_) => {}
             }
             if !self.wait_to_retry(deadline).await {
                 return Err(ProposeError::NoQuorum.into());
@@ -48,13 +48,13 @@ impl Member {
     }
 
     /// Certifies a node as the leader.
-    pub(crate) async fn renew_here(&self, node: NodeId, renew: &Renew) -> Renewed {
+    pub(crate) async fn renew_here(&self, node: NodeId, renew: &Renew) -> RenewalOutcome {
         if !self.leads() {
-            return Renewed::NotLeader;
+            return RenewalOutcome::NotLeader;
         }
         match self.certify(node, renew).await {
-            Ok(certificate) => Renewed::Certified(certificate),
-            Err(error) => Renewed::Failed(error),
+            Ok(certificate) => RenewalOutcome::Certified(certificate),
+            Err(error) => RenewalOutcome::Failed(error),
         }
     }
 

@@ -197,7 +197,7 @@ impl Peers {
     pub(crate) async fn borrow(&self, stream: Connected) -> io::Result<()> {
         let lender = stream.peer.node;
         // Dropped after the queue, so that it sees the closed queue.
-        let _loan = Loan(self);
+        let _loan = ReverseStreamGuard(self);
         let (calls, mut queue) = mpsc::channel(QUEUE);
         // This ends the earlier connection from the same voter.
         self.links().insert((lender, LENT), Link { address: String::new(), calls });
@@ -224,9 +224,9 @@ impl Peers {
 const LENT: Class = Class::Forward;
 
 /// Removes a voter's connection from the list when it ends.
-struct Loan<'a>(&'a Peers);
+struct ReverseStreamGuard<'a>(&'a Peers);
 
-impl Drop for Loan<'_> {
+impl Drop for ReverseStreamGuard<'_> {
     fn drop(&mut self) {
         self.0.links().retain(|_, link| !link.calls.is_closed());
         self.0.count_lenders();

@@ -4,7 +4,7 @@
 
 use super::refuse::refuse;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::rate_limit::{Limit, Place, Places, Refusals, Source, Window};
+use passquorum_domain::rate_limit::{Limit, Permit, Refusals, Source, SourceSemaphore, Window};
 use passquorum_domain::types::time::Span;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ const FAILURES_WITHIN: Span = Span::seconds(1);
 /// Decides which connections may start their handshake.
 pub(crate) struct HandshakeLimiter {
     handshakes: Arc<Semaphore>,
-    places: Arc<Places>,
+    places: Arc<SourceSemaphore>,
     failures: Window,
     refusals: Arc<Refusals>,
     clock: Arc<dyn Clock>,
@@ -32,14 +32,14 @@ pub(crate) struct HandshakeLimiter {
 pub(crate) struct Admitted {
     source: Source,
     _room: OwnedSemaphorePermit,
-    _place: Place,
+    _place: Permit,
 }
 
 impl HandshakeLimiter {
     pub(crate) fn new(refusals: Arc<Refusals>, clock: Arc<dyn Clock>) -> Arc<Self> {
         Arc::new(Self {
             handshakes: Arc::new(Semaphore::new(HANDSHAKES)),
-            places: Places::of_each_source(OF_ONE_SOURCE),
+            places: SourceSemaphore::of_each_source(OF_ONE_SOURCE),
             failures: Window::new(FAILURES, FAILURES_WITHIN),
             refusals,
             clock,

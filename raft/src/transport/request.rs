@@ -22,7 +22,7 @@ pub(crate) enum Request {
     ReadIndex,
     /// Asks for the leader's view of the cluster.
     Report,
-    /// Asks whether the connection still works.
+    /// Asks whether the connection still works. The answer names the storage engine.
     Ping,
     /// Asks for the digests of the state and the time.
     Digests,

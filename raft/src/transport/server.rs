@@ -52,6 +52,9 @@ pub(crate) trait Service: Send + Sync + 'static {
 
     fn role(&self) -> Role;
 
+    /// Unlike other answers, this one is given in every phase of the member.
+    fn ping_answer(&self) -> Vec<u8>;
+
     /// Sends this node's requests over a connection that a voter has opened, until it ends.
     async fn borrow(&self, stream: Connected) -> io::Result<()>;
 
@@ -241,7 +244,7 @@ async fn read_requests(
         let (service, answers) = (Arc::clone(service), answers.clone());
         under_way.spawn(async move {
             let answer = match request {
-                Request::Ping => Ok(Vec::new()),
+                Request::Ping => Ok(service.ping_answer()),
                 _ => service.serve(&peer, role, request, payload).await,
             };
             // This fails only if the connection has ended, and then the caller knows it.

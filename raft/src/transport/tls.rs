@@ -19,9 +19,8 @@ use rustls::version::TLS13;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
-use std::fmt;
-use std::io;
 use std::sync::Arc;
+use std::{fmt, io};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 
 /// The name and version of the protocol in the handshake (ALPN).
@@ -37,7 +36,7 @@ pub struct PeerTls {
 }
 
 /// A renewed certificate that is ready for use.
-pub struct Renewed(Arc<Configs>);
+pub struct RenewedCertificate(Arc<Configs>);
 
 struct Configs {
     client: Arc<ClientConfig>,
@@ -112,7 +111,7 @@ impl PeerTls {
     /// # Errors
     /// They cannot be used, the authority did not sign the certificate, it is not valid now, or it names another
     /// node.
-    pub fn prepare(&self, chain: &str, key: &str) -> Result<Renewed, TlsError> {
+    pub fn prepare(&self, chain: &str, key: &str) -> Result<RenewedCertificate, TlsError> {
         let (found, configs) = configure(chain, key, &self.authority, &self.provider, &self.time)?;
         if found != self.identity {
             return Err(TlsError::OtherIdentity { found, needed: self.identity.uri() });
@@ -128,11 +127,11 @@ impl PeerTls {
         .build()
         .map_err(unusable)?;
         verifier.verify_server_cert(own, others, &name, &[], now).map_err(unusable)?;
-        Ok(Renewed(Arc::new(configs)))
+        Ok(RenewedCertificate(Arc::new(configs)))
     }
 
     /// Uses a renewed certificate, starting with the next handshake. Open connections do not change.
-    pub fn put_in_use(&self, Renewed(configs): Renewed) {
+    pub fn put_in_use(&self, RenewedCertificate(configs): RenewedCertificate) {
         self.configs.store(configs);
     }
 

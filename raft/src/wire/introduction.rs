@@ -1,7 +1,7 @@
 //! What a member reports about itself before it takes part, and the answer.
 
+use super::member_list::MemberList;
 use crate::wire::incarnation::Incarnations;
-use crate::wire::roster::Roster;
 use openraft::{LeaderId, LogId, Vote};
 use serde::{Deserialize, Serialize};
 
@@ -36,7 +36,7 @@ pub(crate) struct Introduction {
 }
 
 /// The answer: the list of members, or an objection.
-pub(crate) type Recognition = Result<Roster, Objection>;
+pub(crate) type Recognition = Result<MemberList, Objection>;
 
 /// Why a peer objects to a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

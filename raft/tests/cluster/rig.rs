@@ -148,7 +148,12 @@ impl Disk {
         match self {
             Self::Memory(disk) => Store::memory(disk).unwrap(),
             // The previous member may still hold the directory's lock.
-            Self::Directory(path) => eventually("the directory is free", || Store::open(path).ok()).await,
+            Self::Directory(path) => {
+                eventually("the directory is free", || {
+                    Store::open(path, passquorum_storage::EngineKind::Journal).ok()
+                })
+                .await
+            }
         }
     }
 }

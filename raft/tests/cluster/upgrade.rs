@@ -104,7 +104,7 @@ async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
     state.restore_cell(CellKey::Level, Cell::Level(too_high())).unwrap();
     let reached = Reached { term: 1, index: 1 };
     passquorum_raft::found(folder.path(), state, NodeId(1), "host:1", reached).await.unwrap();
-    let refused = Store::open(folder.path()).err().unwrap();
+    let refused = Store::open(folder.path(), passquorum_storage::EngineKind::Journal).err().unwrap();
     assert!(matches!(refused, StoreError::FormatTooNew { .. }), "{refused}");
     assert!(coded(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
 }

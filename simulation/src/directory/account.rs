@@ -1,12 +1,11 @@
 //! One account of the simulated domain, with its passwords, lockout and logons. The passwords are in clear, since nothing survives the run.
 
-use super::domain::Rules;
 use passquorum_domain::directory::{
     AccountStatus, DistinguishedName, DomainPasswordRules, RulesSource, UserRecord, UserRef,
 };
-use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::ports::{BarredReason, DirectoryReason, PasswordCheck};
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::time::{Span, Timestamp};
 
 #[derive(Debug, Clone)]
 pub struct User {
@@ -37,7 +36,7 @@ pub struct User {
 
 /// The result of a password check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(super) enum PasswordVerdict {
     Right,
     Wrong,
     /// The password was not checked.
@@ -46,7 +45,7 @@ pub(super) enum Verdict {
 
 impl User {
     pub(super) fn held_profile(&self) -> HeldProfile {
-        let place = Place { attribute: "profile".to_owned(), version: Some(self.profile_version) };
+        let place = AttributeVersion { attribute: "profile".to_owned(), version: Some(self.profile_version) };
         HeldProfile::in_one(self.profile.clone(), place)
     }
 
@@ -120,29 +119,29 @@ impl User {
     }
 
     /// Checks a password, and counts a wrong one.
-    pub(super) fn try_password(&mut self, password: &str, rules: &Rules, now: Timestamp) -> Verdict {
+    pub(super) fn try_password(&mut self, password: &str, rules: &Rules, now: Timestamp) -> PasswordVerdict {
         if self.is_locked(rules, now) {
-            return Verdict::Locked;
+            return PasswordVerdict::Locked;
         }
         if self.passwords.first().is_some_and(|present| present == password) {
             self.unlock();
-            return Verdict::Right;
+            return PasswordVerdict::Right;
         }
         let forgotten = self.locked.is_some() || now.since(self.wrong.1) >= rules.lockout_duration;
         let count = if forgotten { 1 } else { self.wrong.0 + 1 };
         self.wrong = (count, now);
         self.locked = (count >= rules.lockout_threshold).then_some(now);
-        Verdict::Wrong
+        PasswordVerdict::Wrong
     }
 
     /// The result of a logon after the password check.
-    pub(super) fn logon(&self, verdict: Verdict) -> PasswordCheck {
+    pub(super) fn logon(&self, verdict: PasswordVerdict) -> PasswordCheck {
         match verdict {
-            Verdict::Wrong => PasswordCheck::Wrong,
-            Verdict::Locked => PasswordCheck::Barred(BarredReason::Locked),
-            Verdict::Right if self.disabled => PasswordCheck::Barred(BarredReason::Disabled),
-            Verdict::Right if self.password_set.is_none() => PasswordCheck::RightButMustChange,
-            Verdict::Right => PasswordCheck::Right,
+            PasswordVerdict::Wrong => PasswordCheck::Wrong,
+            PasswordVerdict::Locked => PasswordCheck::Barred(BarredReason::Locked),
+            PasswordVerdict::Right if self.disabled => PasswordCheck::Barred(BarredReason::Disabled),
+            PasswordVerdict::Right if self.password_set.is_none() => PasswordCheck::RightButMustChange,
+            PasswordVerdict::Right => PasswordCheck::Right,
         }
     }
 
@@ -182,4 +181,17 @@ fn is_complex(password: &str, account: &str) -> bool {
         + has(|c| c.is_numeric())
         + has(|c| !c.is_alphanumeric());
     classes >= 3 && !password.to_lowercase().contains(&account.to_lowercase())
+}
+
+/// The domain's password and lockout policy.
+#[derive(Debug, Clone)]
+pub struct Rules {
+    /// The minimum length of a password.
+    pub min_length: u32,
+    /// How many of the last passwords, including the present one, cannot be used again.
+    pub history: u32,
+    /// The number of wrong passwords that lock an account.
+    pub lockout_threshold: u32,
+    /// How long an account stays locked. Also the time after which wrong passwords no longer count.
+    pub lockout_duration: Span,
 }

@@ -1,24 +1,10 @@
 //! The content of the simulated domain: users by `objectGUID`, groups, and the domain's rules.
 
-use super::account::User;
+use super::account::{Rules, User};
 use passquorum_domain::directory::{
     Computer, ComputerName, DistinguishedName, LoginName, ObjectGuid, implicit_upn,
 };
-use passquorum_domain::types::time::Span;
 use std::collections::{BTreeMap, BTreeSet};
-
-/// The domain's password and lockout policy.
-#[derive(Debug, Clone)]
-pub struct Rules {
-    /// The minimum length of a password.
-    pub min_length: u32,
-    /// How many of the last passwords, including the present one, cannot be used again.
-    pub history: u32,
-    /// The number of wrong passwords that lock an account.
-    pub lockout_threshold: u32,
-    /// How long an account stays locked. Also the time after which wrong passwords no longer count.
-    pub lockout_duration: Span,
-}
 
 #[derive(Debug, Clone)]
 pub struct Domain {

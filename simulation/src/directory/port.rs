@@ -1,6 +1,6 @@
 //! Implements the `Directory` port for the simulated directory.
 
-use super::account::{User, Verdict};
+use super::account::{PasswordVerdict, User};
 use super::{Domain, Kind, Note, SimulatedDirectory};
 use crate::ledger::Change;
 use async_trait::async_trait;
@@ -243,9 +243,9 @@ impl Directory for SimulatedDirectory {
         self.call("change password", Kind::Changes(guid), move |domain, now, note: Note<'_>| {
             let user = domain.users.get_mut(&guid).ok_or(DirectoryReason::NotFound)?;
             match user.try_password(&old, &domain.rules, now) {
-                Verdict::Right => user.set_password(&new, &domain.rules, now)?,
-                Verdict::Wrong => return Err(DirectoryReason::WrongPassword),
-                Verdict::Locked => return Err(DirectoryReason::AccountLocked),
+                PasswordVerdict::Right => user.set_password(&new, &domain.rules, now)?,
+                PasswordVerdict::Wrong => return Err(DirectoryReason::WrongPassword),
+                PasswordVerdict::Locked => return Err(DirectoryReason::AccountLocked),
             }
             note.made(guid, Change::Replaced(new));
             Ok(())

@@ -1,5 +1,6 @@
 //! Draws the commands of simulated users and nodes from the seed, including repeated and outdated ones.
 
+use crate::invariant::lockout_bound::{LOCK, THRESHOLD};
 use passquorum_domain::authentication::lockout::{AttemptTarget, LockoutSettings};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
@@ -23,10 +24,6 @@ use rand::rngs::SmallRng;
 use rand::seq::SliceRandom as _;
 use uuid::Uuid;
 
-/// The lockout threshold of the simulated policy.
-pub const THRESHOLD: u32 = 5;
-/// The duration of its locks.
-pub const LOCK: Span = Span::minutes(15);
 /// The maximum age of a repeated command. A leader refuses commands that are over a minute old, and much older ones would look as if
 /// clocks had been set back.
 const OLDEST_REPETITION: Span = Span::minutes(5);

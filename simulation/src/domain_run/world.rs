@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 
 /// The statistics of a clean run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Report {
+pub struct RunStatistics {
     /// Commands in the log.
     pub commands: u32,
     /// Crashes of replicas.
@@ -32,7 +32,7 @@ pub enum Failure {
     Store(#[from] StoreError),
 }
 
-pub fn run(seed: u64, commands: u32) -> Result<Report, Failure> {
+pub fn run(seed: u64, commands: u32) -> Result<RunStatistics, Failure> {
     let mut rng = SmallRng::seed_from_u64(seed);
     let mut workload = Workload::new(SmallRng::seed_from_u64(rng.r#gen()));
     let mut log = vec![workload.first()];
@@ -67,7 +67,7 @@ pub fn run(seed: u64, commands: u32) -> Result<Report, Failure> {
         let what = "replicas that applied the same log differ".to_owned();
         return Err(Broken::new("same-log-same-state", what).into());
     }
-    Ok(Report { commands, crashes })
+    Ok(RunStatistics { commands, crashes })
 }
 
 fn revision_of(replica: &Replica) -> Revision {

@@ -2,7 +2,7 @@
 //! audit has already dropped old records.
 
 use super::{Broken, audit_chain};
-use crate::history::{Answer, Operation, Written};
+use crate::history::{Answer, Operation, PutOutcome};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::AuditEvent;
 use std::collections::BTreeMap;
@@ -20,7 +20,7 @@ pub fn check(state: &State, history: &[Operation]) -> Result<(), Broken> {
         }
     }
     for operation in history {
-        let Some(Answer::Put(Written::Ok { revision })) = operation.result else { continue };
+        let Some(Answer::Put(PutOutcome::Ok { revision })) = operation.result else { continue };
         let key = operation.op.key();
         let found = records.get(&(key, revision)).copied().unwrap_or(0);
         if found != 1 {

@@ -1,4 +1,4 @@
-//! Invariant: no user gets more than [`MailCode::MOST`] codes within an hour. Every run is shorter than that by any node's clock.
+//! Invariant: no user gets more than [`MailCode::MAX_SENT`] codes within an hour. Every run is shorter than that by any node's clock.
 
 use super::Broken;
 use crate::ledger::{Evidence, Fact};
@@ -11,8 +11,9 @@ pub fn check(evidence: &Evidence) -> Result<(), Broken> {
         let Fact::CodeKept(subject, _) = fact else { continue };
         let count = codes.entry(*subject).or_insert(0);
         *count += 1;
-        if *count > MailCode::MOST {
-            let what = format!("{count} codes were made for {subject:?}, and {} are allowed", MailCode::MOST);
+        if *count > MailCode::MAX_SENT {
+            let what =
+                format!("{count} codes were made for {subject:?}, and {} are allowed", MailCode::MAX_SENT);
             return Err(Broken::new("codes-bounded", what));
         }
     }

@@ -2,11 +2,11 @@
 //! plain list of the allowed attempts, independent of the production counters.
 
 use super::Broken;
-use crate::domain_run::workload::{LOCK, THRESHOLD};
+use passquorum_domain::types::time::{Span, Timestamp};
+
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Outcome;
-use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 
 /// The allowed attempts since the last success, by target.
@@ -47,3 +47,9 @@ impl LockoutBound {
         Ok(())
     }
 }
+
+/// The lockout threshold of the simulated policy.
+pub const THRESHOLD: u32 = 5;
+
+/// The duration of its locks.
+pub const LOCK: Span = Span::minutes(15);

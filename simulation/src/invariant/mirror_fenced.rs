@@ -16,7 +16,7 @@ const NAME: &str = "mirror-fenced";
 const ANY_LEADER: NodeId = NodeId(0);
 
 #[derive(Debug)]
-pub struct Written {
+pub struct MirrorWrite {
     pub by: NodeId,
     pub fence: Fence,
     pub document: Blob,
@@ -24,11 +24,11 @@ pub struct Written {
 
 /// All writes, in the order in which they took effect.
 #[derive(Default)]
-pub struct Fences(Vec<Written>);
+pub struct Fences(Vec<MirrorWrite>);
 
 impl Fences {
     /// Checks the fence of a write.
-    pub fn observe(&mut self, written: Written) -> Result<(), Broken> {
+    pub fn observe(&mut self, written: MirrorWrite) -> Result<(), Broken> {
         let (now, by) = (written.fence, written.by);
         let last = self.0.last().map(|last| (last.fence, last.by));
         self.0.push(written);
@@ -43,7 +43,7 @@ impl Fences {
     }
 
     #[must_use]
-    pub fn written(&self) -> &[Written] {
+    pub fn written(&self) -> &[MirrorWrite] {
         &self.0
     }
 }
@@ -86,8 +86,8 @@ impl Shown {
     }
 
     /// Checks that a document shows a state that existed, and its leader.
-    pub fn judge(&self, written: &Written) -> Result<(), Broken> {
-        let Written { by, fence, document } = written;
+    pub fn judge(&self, written: &MirrorWrite) -> Result<(), Broken> {
+        let MirrorWrite { by, fence, document } = written;
         let broken = |what: &str| Broken::new(NAME, format!("node {by} wrote under {fence} {what}"));
         let shown: Projection = serde_json::from_slice(document.as_bytes())
             .map_err(|error| broken(&format!("no document: {error}")))?;

@@ -5,7 +5,7 @@ use super::form::{Form, Page};
 use super::sites::Sites;
 use super::witness::RUN;
 use crate::ledger::{MARK, Run};
-use crate::node::SimulatedNode;
+use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use axum::body::Body;
 use axum::response::Response;

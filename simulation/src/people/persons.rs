@@ -1,7 +1,7 @@
 //! The simulated users, and the secrets that each of them knows. A user may have several browsers.
 
 use super::realm;
-use crate::directory::Controller;
+use crate::directory::SimulatedController;
 use passquorum_domain::directory::{NameError, ObjectGuid};
 use rand::Rng as _;
 use rand::rngs::SmallRng;
@@ -22,7 +22,7 @@ pub(super) struct Person {
 
 /// All users.
 pub(super) struct Persons {
-    controller: Arc<Controller>,
+    controller: Arc<SimulatedController>,
     people: Mutex<Vec<Person>>,
     /// All objects that ever existed.
     ever: Mutex<Vec<ObjectGuid>>,
@@ -33,7 +33,7 @@ pub(super) struct Persons {
 impl Persons {
     /// All users of the domain except the operator, whose name and account never change.
     #[must_use]
-    pub(super) fn of(controller: Arc<Controller>) -> Self {
+    pub(super) fn of(controller: Arc<SimulatedController>) -> Self {
         let people = controller.with(|domain| {
             let person = |(guid, user): (&ObjectGuid, &crate::directory::User)| Person {
                 guid: *guid,

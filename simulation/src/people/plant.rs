@@ -1,5 +1,6 @@
 //! Planted bugs in the ports of the sites. They test that the invariants notice them. The code under test stays unchanged.
 
+use crate::plant::{Plant, SitesPlant};
 use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict};
 use passquorum_domain::planted;
@@ -16,43 +17,21 @@ use std::time::Duration;
 use tokio::time::sleep;
 use zeroize::Zeroizing;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Plant {
-    /// An attempt is counted after the answer is checked.
-    CountAfterCheck,
-    /// A reset changes the account that has the name now, not the object that was found.
-    ResetByName,
-    /// A code by mail is valid in every run of its user.
-    CodeOfAnyRun,
-    /// Any text is accepted as a code.
-    AnyCode,
-    /// A mail that a server refused for now is reported as sent.
-    LoseMail,
-    /// Mails are sent without a claim.
-    SendUnclaimed,
-    /// The realm does not remember that a run has ended.
-    ForgetEnds,
-    /// The challenge for a passkey is the same in every run.
-    ChallengeOfAnyRun,
-    /// The realm confirms that it remembers a password, and does not.
-    ForgetPasswords,
-}
-
 /// Whether a bug can only show in a realm that sends mail.
-pub(super) fn needs_mail(plant: crate::plant::Plant) -> bool {
+pub(super) fn needs_mail(plant: Plant) -> bool {
     match plant {
-        crate::plant::Plant::People(plant) => match plant {
-            Plant::CountAfterCheck
-            | Plant::ResetByName
-            | Plant::ChallengeOfAnyRun
-            | Plant::ForgetPasswords => false,
-            Plant::CodeOfAnyRun
-            | Plant::AnyCode
-            | Plant::LoseMail
-            | Plant::SendUnclaimed
-            | Plant::ForgetEnds => true,
+        Plant::People(plant) => match plant {
+            SitesPlant::CountAfterCheck
+            | SitesPlant::ResetByName
+            | SitesPlant::ChallengeOfAnyRun
+            | SitesPlant::ForgetPasswords => false,
+            SitesPlant::CodeOfAnyRun
+            | SitesPlant::AnyCode
+            | SitesPlant::LoseMail
+            | SitesPlant::SendUnclaimed
+            | SitesPlant::ForgetEnds => true,
         },
-        crate::plant::Plant::Domain(plant) => matches!(
+        Plant::Domain(plant) => matches!(
             plant,
             planted::Plant::ReuseCode | planted::Plant::ReusePasscode | planted::Plant::EndlessCodes
         ),
@@ -61,17 +40,17 @@ pub(super) fn needs_mail(plant: crate::plant::Plant) -> bool {
 }
 
 /// Whether a bug can only show in a realm with factors.
-pub(super) fn needs_factors(plant: crate::plant::Plant) -> bool {
+pub(super) fn needs_factors(plant: Plant) -> bool {
     use planted::Plant::{RepeatExchange, ReuseAppCode, ReuseRecoveryCode};
     matches!(
         plant,
-        crate::plant::Plant::People(Plant::ChallengeOfAnyRun)
-            | crate::plant::Plant::Domain(ReuseAppCode | ReuseRecoveryCode | RepeatExchange)
+        Plant::People(SitesPlant::ChallengeOfAnyRun)
+            | Plant::Domain(ReuseAppCode | ReuseRecoveryCode | RepeatExchange)
     )
 }
 
 /// Adds a bug to the consensus port, if one is planted.
-pub(super) fn with_bug(inner: Arc<dyn Consensus>, plant: Option<Plant>) -> Arc<dyn Consensus> {
+pub(super) fn with_bug(inner: Arc<dyn Consensus>, plant: Option<SitesPlant>) -> Arc<dyn Consensus> {
     match plant {
         Some(plant) => Arc::new(BuggyConsensus { inner, plant }),
         None => inner,
@@ -80,7 +59,7 @@ pub(super) fn with_bug(inner: Arc<dyn Consensus>, plant: Option<Plant>) -> Arc<d
 
 struct BuggyConsensus {
     inner: Arc<dyn Consensus>,
-    plant: Plant,
+    plant: SitesPlant,
 }
 
 impl BuggyConsensus {
@@ -102,14 +81,16 @@ impl Consensus for BuggyConsensus {
     async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
         match command.action {
             Action::CountAttempt { target: target @ AttemptTarget::User(_), .. }
-                if self.plant == Plant::CountAfterCheck =>
+                if self.plant == SitesPlant::CountAfterCheck =>
             {
                 Ok(self.count_later(command, target))
             }
-            Action::ClaimMail { .. } if self.plant == Plant::SendUnclaimed => Ok(Ok(Effect::Done)),
-            Action::EndSession { .. } if self.plant == Plant::ForgetEnds => Ok(Ok(Effect::Done)),
-            Action::RememberPasswords { .. } if self.plant == Plant::ForgetPasswords => Ok(Ok(Effect::Done)),
-            Action::SpendMailCode { .. } if self.plant == Plant::AnyCode => {
+            Action::ClaimMail { .. } if self.plant == SitesPlant::SendUnclaimed => Ok(Ok(Effect::Done)),
+            Action::EndSession { .. } if self.plant == SitesPlant::ForgetEnds => Ok(Ok(Effect::Done)),
+            Action::RememberPasswords { .. } if self.plant == SitesPlant::ForgetPasswords => {
+                Ok(Ok(Effect::Done))
+            }
+            Action::SpendMailCode { .. } if self.plant == SitesPlant::AnyCode => {
                 match self.inner.propose(command).await {
                     Ok(Err(Rejection::TokenInvalid)) => Ok(Ok(Effect::Done)),
                     other => other,
@@ -137,7 +118,7 @@ impl Consensus for BuggyConsensus {
 }
 
 /// A vault that ignores the run when it hashes a code by mail, or when it derives a passkey's challenge.
-pub(super) struct AnyRun(pub(super) Arc<dyn Vault>, pub(super) Plant);
+pub(super) struct AnyRun(pub(super) Arc<dyn Vault>, pub(super) SitesPlant);
 
 impl Vault for AnyRun {
     fn seal(&self, purpose: Purpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
@@ -156,7 +137,7 @@ impl Vault for AnyRun {
     fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
         let rest = match self.1 {
             // The data starts with the id of the run.
-            Plant::CodeOfAnyRun => data.get(16..).filter(|_| purpose == Purpose::MailCode),
+            SitesPlant::CodeOfAnyRun => data.get(16..).filter(|_| purpose == Purpose::MailCode),
             _ => data.windows(9).find(|part| part == b"\"passkey "),
         };
         self.0.keyed_hash(purpose, rest.unwrap_or(data))

@@ -7,15 +7,12 @@ use async_trait::async_trait;
 use passquorum_domain::config::Looks;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::mail::{Mail, MailServer, MailSettings, MailTrouble};
-use passquorum_node::background::mail::{Account, Delivery, Handed, Setback, Transport};
+use passquorum_node::background::mail::{Delivery, SendOutcome, SmtpAccount, TransientError, Transport};
 use rand::Rng as _;
 use rand::rngs::SmallRng;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::time::sleep;
-
-/// The host names of the servers, in the order of their use.
-pub(super) const SERVERS: [&str; 2] = ["mx1.sim.example", "mx2.sim.example"];
 
 /// After this time a node gives up waiting for an answer.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
@@ -83,30 +80,30 @@ pub(super) fn code_in(mail: &Mail) -> Option<String> {
 
 #[async_trait]
 impl Transport for Post {
-    async fn hand(
+    async fn send(
         &self,
         server: &MailServer,
-        _: Option<Account<'_>>,
+        _: Option<SmtpAccount<'_>>,
         _: &MailSettings,
         _: &Looks,
         mail: &Mail,
         _: &Delivery,
-    ) -> Handed {
+    ) -> SendOutcome {
         self.ledger.note(Fact::Offered(server.host.clone(), mail.message_id.clone()));
         let Fate { after, is_taken, is_answered } = self.draw();
         sleep(after).await;
         if !is_taken {
             return if self.loses {
-                Handed::Taken
+                SendOutcome::Taken
             } else {
-                Setback::new(MailTrouble::PutOff(451), "it answered 451").into()
+                TransientError::new(MailTrouble::PutOff(451), "it answered 451").into()
             };
         }
         self.take(mail);
         if !is_answered {
             sleep(ANSWER_TIMEOUT).await;
-            return Handed::Unanswered;
+            return SendOutcome::Unanswered;
         }
-        Handed::Taken
+        SendOutcome::Taken
     }
 }

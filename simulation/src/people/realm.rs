@@ -1,6 +1,5 @@
 //! The configuration of the realm in a run with users, and the domain with their accounts.
 
-use super::post::SERVERS;
 use crate::directory::{Domain, Rules, User};
 use crate::ledger::MARK;
 use passquorum_domain::authentication::lockout::LockoutSettings;
@@ -235,3 +234,6 @@ pub(super) fn no_code(rng: &mut SmallRng) -> String {
 pub(super) fn answer(rng: &mut SmallRng) -> String {
     format!("{MARK} {:016x}", rng.next_u64())
 }
+
+/// The host names of the servers, in the order of their use.
+pub(super) const SERVERS: [&str; 2] = ["mx1.sim.example", "mx2.sim.example"];

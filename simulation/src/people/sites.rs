@@ -1,26 +1,27 @@
 //! Builds the sites of each node from real ports, as the node's program does, and the mail sender if the realm sends mail. Requests
 //! run as jobs on the node and end with its process.
 
-use super::keys::RealmKeys;
-use super::plant::{AnyRun, Plant, with_bug};
+use super::plant::{AnyRun, with_bug};
 use super::post::Post;
 use super::realm::CONNECTION;
 use super::services::OutsideServices;
 use super::witness::Witness;
-use crate::directory::Controller;
+use crate::directory::SimulatedController;
+use crate::keys::RealmKeys;
 use crate::ledger::Ledger;
-use crate::node;
+use crate::plant::SitesPlant;
+use crate::stage::node;
 use async_trait::async_trait;
 use axum::Router;
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::NoHistory;
-use passquorum_domain::ports::{Consensus, KeyCare, KeyCareError, NoBreachList, Vault, VaultError};
+use passquorum_domain::ports::{Consensus, KeyAdmin, KeyCareError, NoBreachList, Vault, VaultError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_node::background::backup::RealmBackups;
 use passquorum_node::background::extensions::NoExtensions;
-use passquorum_node::background::mail::Postman;
+use passquorum_node::background::mail::MailSender;
 use passquorum_node::keys::certifier::RealmCertifier;
 use passquorum_node::realm::admission::RealmAdmission;
 use passquorum_node::realm::bundles::RealmBundles;
@@ -30,21 +31,21 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 pub(super) struct Sites {
-    pub(super) controller: Arc<Controller>,
+    pub(super) controller: Arc<SimulatedController>,
     pub(super) ledger: Arc<Ledger>,
     pub(super) keys: RealmKeys,
     /// The mail servers, if the realm sends mail.
     pub(super) post: Option<Arc<Post>>,
     pub(super) services: OutsideServices,
-    pub(super) plant: Option<Plant>,
+    pub(super) plant: Option<SitesPlant>,
     routers: Mutex<BTreeMap<NodeId, Router>>,
 }
 
 /// Keys and certificates do not change in a run.
-struct NoKeyCare;
+struct NoKeyAdmin;
 
 #[async_trait]
-impl KeyCare for NoKeyCare {
+impl KeyAdmin for NoKeyAdmin {
     async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyCareError> {
         Err(VaultError::NoKey.into())
     }
@@ -61,12 +62,12 @@ impl KeyCare for NoKeyCare {
 impl Sites {
     #[must_use]
     pub(super) fn new(
-        controller: Arc<Controller>,
+        controller: Arc<SimulatedController>,
         ledger: Arc<Ledger>,
         keys: RealmKeys,
         post: Option<Arc<Post>>,
         services: OutsideServices,
-        plant: Option<Plant>,
+        plant: Option<SitesPlant>,
     ) -> Self {
         Self { controller, ledger, keys, post, services, plant, routers: Mutex::default() }
     }
@@ -78,7 +79,7 @@ impl Sites {
     }
 
     /// Opens the sites of a new process, and returns its mail sender and its tasks. Without the realm key there is none of these.
-    pub(super) fn open(&self, ports: &node::Ports) -> (Option<Postman>, Option<DailyTasks>) {
+    pub(super) fn open(&self, ports: &node::Ports) -> (Option<MailSender>, Option<DailyTasks>) {
         let (sites, postman) = self.build(ports).ok().unzip();
         let (leadership, reads) = (ports.cluster.leadership(), Arc::clone(&ports.cluster));
         let tasks = sites.as_ref().map(|sites| sites.daily_tasks(leadership, reads));
@@ -89,14 +90,17 @@ impl Sites {
         (postman.flatten(), tasks)
     }
 
-    fn build(&self, ports: &node::Ports) -> Result<(passquorum_sites::Sites, Option<Postman>), VaultError> {
+    fn build(
+        &self,
+        ports: &node::Ports,
+    ) -> Result<(passquorum_sites::Sites, Option<MailSender>), VaultError> {
         let keyring = Arc::new(self.keys.ring(&ports.entropy)?);
         let consensus: Arc<dyn Consensus> = Arc::new(Witness {
             inner: with_bug(Arc::clone(&ports.cluster) as _, self.plant),
             ledger: Arc::clone(&self.ledger),
             vault: Arc::clone(&keyring) as _,
         });
-        let postman = self.post.as_ref().map(|post| Postman {
+        let postman = self.post.as_ref().map(|post| MailSender {
             node: ports.node,
             leadership: ports.cluster.leadership(),
             states: ports.cluster.states(),
@@ -128,7 +132,7 @@ impl Sites {
         ));
         let bundles = Arc::new(RealmBundles { consensus: Arc::clone(&consensus), certifier });
         let mut vault: Arc<dyn Vault> = keyring;
-        if let Some(plant @ (Plant::CodeOfAnyRun | Plant::ChallengeOfAnyRun)) = self.plant {
+        if let Some(plant @ (SitesPlant::CodeOfAnyRun | SitesPlant::ChallengeOfAnyRun)) = self.plant {
             vault = Arc::new(AnyRun(vault, plant));
         }
         let sites = Ports {
@@ -141,13 +145,13 @@ impl Sites {
             membership: Arc::clone(&ports.cluster) as _,
             admission,
             backups,
-            key_care: Arc::new(NoKeyCare),
+            key_admin: Arc::new(NoKeyAdmin),
             breaches: Arc::new(NoBreachList),
             extensions: Arc::new(NoExtensions),
             bundles,
             services: Arc::new(self.services.clone()),
             history: Arc::new(NoHistory),
-            history_care: Arc::new(NoHistory),
+            history_admin: Arc::new(NoHistory),
         };
         let mut settings = SiteSettings::new(format!("node-{}", ports.node));
         settings.hashing = Hashing::InPlace;

@@ -66,7 +66,7 @@ impl Walk {
 
     /// Goes through a task, but sends at most this many forms.
     pub(super) async fn through(&mut self, task: &str, most: u32) {
-        self.tell(|walk| format!("{task} as {} {:?}", walk.person.account, walk.manner));
+        self.log(|walk| format!("{task} as {} {:?}", walk.person.account, walk.manner));
         let start = format!("/self-service/start/{task}");
         let Some(mut page) = self.browser.get(&start).await.map(|reply| reply.page) else { return };
         for _ in 0..most {
@@ -87,12 +87,12 @@ impl Walk {
                 None => break,
             }
         }
-        self.tell(|_| format!("ends at {:?} {:?}", page.heading(), page.code()));
+        self.log(|_| format!("ends at {:?} {:?}", page.heading(), page.code()));
     }
 
     /// Replays a form with its old cookies, but with a different new password.
     pub(super) async fn replay(&mut self, kept: Kept) {
-        self.tell(|_| "replays a form".to_owned());
+        self.log(|_| "replays a form".to_owned());
         let Kept { mut form, cookies, mut wish } = kept;
         self.browser.cookies = cookies;
         if form.has("new") {
@@ -101,7 +101,7 @@ impl Walk {
         self.ask(&form, wish).await;
     }
 
-    fn tell(&self, what: impl FnOnce(&Self) -> String) {
+    fn log(&self, what: impl FnOnce(&Self) -> String) {
         self.people.stage.surroundings.trace.record(What::Client(1000 + self.run, what(self)));
     }
 
@@ -225,7 +225,7 @@ impl Walk {
             self.note(Fact::Asked(self.run, wish.clone()));
             let reply = self.browser.post(form).await;
             let told = reply.as_ref().map_or(UserOutcome::Nothing, told);
-            self.tell(|_| format!("asks for {wish:?} and is told {told:?}"));
+            self.log(|_| format!("asks for {wish:?} and is told {told:?}"));
             self.note(Fact::Answered(self.run, wish.clone(), told));
             if let Some(reply) = reply {
                 if let (Some(response), Wish::Password(new)) = (reply.page.response(), wish) {

@@ -2,7 +2,7 @@
 
 use passquorum_simulation::history::{self, Answer, Condition, Op, Operation};
 use passquorum_simulation::judge::{Refused, judge};
-use passquorum_simulation::linearizable::{self, Verdict};
+use passquorum_simulation::linearizable::{self, LinearizabilityError};
 use passquorum_simulation::model::{Known, Step};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, SeedableRng as _};
@@ -180,9 +180,9 @@ fn random(rng: &mut SmallRng) -> Vec<Operation> {
                 let result = if holds {
                     revision += 1;
                     label = Some((value.clone(), revision));
-                    history::Written::Ok { revision }
+                    history::PutOutcome::Ok { revision }
                 } else {
-                    history::Written::Refused(told)
+                    history::PutOutcome::Refused(told)
                 };
                 (Op::Put { key, value, condition }, Answer::Put(result))
             }
@@ -212,7 +212,7 @@ fn random(rng: &mut SmallRng) -> Vec<Operation> {
             Some(Answer::Get { value, revision }) => {
                 (*value, *revision) = (Some("v2".to_owned()), Some(2));
             }
-            Some(Answer::Put(history::Written::Ok { revision })) => *revision += 1,
+            Some(Answer::Put(history::PutOutcome::Ok { revision })) => *revision += 1,
             Some(result @ Answer::Delete(_)) => *result = Answer::Delete(history::Deleted::Ok(())),
             _ => {}
         }
@@ -263,7 +263,7 @@ fn long(operations: u64) -> Vec<Operation> {
                     revision += 1;
                     label = Some((value.clone(), revision));
                 }
-                let written = history::Written::Ok { revision };
+                let written = history::PutOutcome::Ok { revision };
                 (Op::Put { key, value, condition: Condition::Always }, Answer::Put(written))
             }
             5 if label.is_some() => {
@@ -291,5 +291,5 @@ fn thousands_of_operations_on_one_label_are_decided() {
     let stale =
         history.iter().rposition(|o| matches!(o.result, Some(Answer::Get { value: Some(_), .. }))).unwrap();
     history[stale].result = Some(Answer::Get { value: Some("v1".to_owned()), revision: Some(1) });
-    assert!(matches!(linearizable::check(&history), Err(Verdict::No { .. })));
+    assert!(matches!(linearizable::check(&history), Err(LinearizabilityError::No { .. })));
 }

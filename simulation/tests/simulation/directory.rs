@@ -8,7 +8,7 @@ use passquorum_domain::directory::{
 use passquorum_domain::ports::{Clock, Directory as _, DirectoryReason, ResetOptions, Retry};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_simulation::directory::{Climate, Controller, Domain, Rules, User};
+use passquorum_simulation::directory::{Climate, Domain, Rules, SimulatedController, User};
 use passquorum_simulation::ledger::{Change, Fact, Ledger};
 use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
@@ -63,11 +63,11 @@ fn domain() -> Domain {
     Domain { rules, users, groups, found_by: BTreeMap::new(), computers: BTreeMap::new() }
 }
 
-fn controller(climate: Climate) -> (Arc<Controller>, Arc<Ledger>) {
+fn controller(climate: Climate) -> (Arc<SimulatedController>, Arc<Ledger>) {
     let ledger = Arc::new(Ledger::default());
     let rng = SmallRng::seed_from_u64(1);
     let controller =
-        Controller::new(domain(), climate, rng, Arc::new(FixedClock), Arc::clone(&ledger), false);
+        SimulatedController::new(domain(), climate, rng, Arc::new(FixedClock), Arc::clone(&ledger), false);
     (Arc::new(controller), ledger)
 }
 
@@ -109,7 +109,7 @@ fn alice() -> UserRef {
     UserRef { connection: CONNECTION, guid: ObjectGuid([101; 16]), dc: String::new() }
 }
 
-async fn reset(controller: &Arc<Controller>) -> Result<(), (DirectoryReason, Retry)> {
+async fn reset(controller: &Arc<SimulatedController>) -> Result<(), (DirectoryReason, Retry)> {
     let options = ResetOptions { unlock: true, must_change: false };
     let new = password("Garden-Ladder-1");
     let directory = controller.seen_by(NODE, CONNECTION);

@@ -1,11 +1,10 @@
 //! The activities, one file each: what each shows, and what it does with the answer, through ports only.
 //!
-//! A new one is a type for its settings in the domain, a file here that implements [`ActivityHandler`] for that type, and a line in
-//! [`handler`].
+//! A new one is a type for its settings in the domain, a file here that implements [`ActivityHandler`] for that type, and a line each
+//! in [`handler`] and [`kinds`].
 
 mod accept_agreement;
 mod answer_questions;
-mod around;
 mod captcha;
 mod change_password;
 mod check_factor;
@@ -17,6 +16,7 @@ pub mod custom;
 mod edit_profile;
 mod enable_account;
 mod form;
+mod hooks;
 mod kinds;
 mod mail_code;
 pub mod new_password;
@@ -38,8 +38,8 @@ use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::run::{Context, StepView, Values, Verdict};
 use crate::visitor::Form;
-use around::Taken;
 use async_trait::async_trait;
+use hooks::SubmitOutcome;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::ManagementPolicy;
@@ -81,7 +81,7 @@ pub(crate) trait ActivityHandler: Sync {
     fn example(&self, sample: &Sample<'_>) -> Option<StepView>;
 
     /// Handles the submitted form.
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure>;
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
     async fn obstacle(&self, _: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -177,15 +177,15 @@ pub(crate) async fn show(
     form: Option<&Form>,
 ) -> Result<StepView, Failure> {
     let said = match activity.around() {
-        Some(around) => around::before_page(context, around).await?,
+        Some(around) => hooks::before_page(context, around).await?,
         None => Vec::new(),
     };
-    Ok(around::saying(said, handler(activity).show(context, form).await?))
+    Ok(hooks::saying(said, handler(activity).show(context, form).await?))
 }
 
 /// A preview of an activity's page.
 pub fn example(activity: &Activity, sample: &Sample<'_>) -> Option<StepView> {
-    Some(around::example(activity, handler(activity).example(sample)?))
+    Some(hooks::example(activity, handler(activity).example(sample)?))
 }
 
 /// The fields that keep their input when the page is shown again.
@@ -201,13 +201,13 @@ pub(crate) async fn submit(
     form: &Form,
 ) -> Result<Verdict, Failure> {
     let taken = handler(activity).submit(context, form).await?;
-    around::carry_out(context, activity.around(), taken).await
+    hooks::carry_out(context, activity.around(), taken).await
 }
 
 /// The values that a run would store after the script around an activity. The script refuses or fails as in a real run.
 pub(crate) async fn would_keep(context: &Context<'_>, activity: &Activity) -> Result<Values, Failure> {
     match activity.around() {
-        Some(around) => around::rehearse(context, around).await,
+        Some(around) => hooks::rehearse(context, around).await,
         None => Ok(context.progress.values.clone()),
     }
 }

@@ -12,10 +12,10 @@ mod reminders;
 mod reports;
 mod statistics;
 
-pub use overview::{Overview, ask};
+pub use overview::{TaskOverview, ask};
 
 use crate::failure::Failure;
-use crate::people::offline::fleet;
+use crate::offline::fleet;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use futures::future::{join, join_all};
@@ -30,7 +30,7 @@ use passquorum_domain::state::daily_task::{
 use passquorum_domain::types::document::Document;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use reminders::{Person, Seen};
+use reminders::{ReminderCandidate, Seen};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
@@ -228,7 +228,7 @@ impl LeaderRun<'_> {
     async fn write_to_people(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), Failure> {
         let ports = &self.tasks.ports;
         let people = reminders::due(ports, self.task, connection, run).await?;
-        let looked_at = people.into_iter().map(|person: Person| async move {
+        let looked_at = people.into_iter().map(|person: ReminderCandidate| async move {
             let seen = reminders::look_at(ports, self.task, connection, &run.plan, &person).await;
             (person.subject, seen)
         });
@@ -308,6 +308,6 @@ impl Step {
     }
 
     fn is_full(&self) -> bool {
-        self.mails.len() >= TaskAdvance::MOST || self.passed >= MOST_UNCOMMITTED
+        self.mails.len() >= TaskAdvance::MAX_MAILS || self.passed >= MOST_UNCOMMITTED
     }
 }

@@ -1,9 +1,9 @@
 //! The helpdesk: an operator looks a user up, verifies the caller where the policy demands it, and does for them what the policy allows.
 //!
-//! Reading order: `person_status` holds what an operator may see and do; `desk` has the search and the one check before every task;
+//! Reading order: `person_status` holds what an operator may see and do; `lookup` has the search and the one check before every task;
 //! `caller` says whether a caller is verified, which that check demands; `verify` does that by questions, `by_method` by a factor and
-//! `another_way` on the operator's word; `errand` is one task, run alone or within a `workflow`; `first` is the form that a workflow may
-//! begin with; `program` serves operators' programs. `results` lists the users who match a search, `address` identifies a user's page, and
+//! `another_way` on the operator's word; `prepared_task` is one task, run alone or within a `workflow`, which may begin with an
+//! `intake_form`; `api` serves API clients. `results` lists the users who match a search, `address` identifies a user's page, and
 //! `history` says what happened to them. The other modules do the tasks.
 //!
 //! Invariants: an operator sees and helps only users whom a policy serves and whom this operator may help; a task is bound to the
@@ -11,19 +11,23 @@
 
 pub mod address;
 pub mod another_way;
+pub mod api;
 pub mod by_method;
 pub mod caller;
-pub mod desk;
-pub mod errand;
-pub mod first;
+pub mod caller_dialogue;
 pub mod history;
+pub mod intake_form;
+pub mod lookup;
 mod lost_method;
+pub mod operator;
+pub mod outcome;
 pub mod passcode;
 mod person_json;
 pub mod person_status;
-pub mod program;
+pub mod prepared_task;
 pub mod reset;
 pub mod results;
 mod tasks;
+mod verification;
 pub mod verify;
 pub mod workflow;

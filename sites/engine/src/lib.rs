@@ -9,14 +9,23 @@
 //! value holds a password or an answer in clear. This crate must not know pages or HTTP.
 
 pub mod activity;
+pub mod app;
+pub mod attempt;
+pub mod audit;
 pub mod configuration;
 pub mod daily_tasks;
 pub mod failure;
+pub mod hashing;
 pub mod helpdesk;
 pub mod locale;
-pub mod people;
+pub mod methods;
+pub mod notify;
+pub mod offline;
+pub mod passwords;
 pub mod ports;
 pub mod profiles;
 pub mod run;
 pub mod self_service;
+pub mod staff;
+pub mod users;
 pub mod visitor;

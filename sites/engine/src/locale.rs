@@ -3,13 +3,11 @@
 //! English is the source: `locales/en` has every text. A text that another catalogue lacks or that fails to format comes from the next
 //! nearest language, and finally from English, so no page fails for a missing text.
 
-pub mod audit_text;
 mod catalogue;
 #[cfg(any(test, fuzzing))]
 pub mod fuzzing;
 mod message;
 mod own;
-pub mod siem;
 pub mod text;
 
 pub use catalogue::Mistake;
@@ -83,7 +81,7 @@ pub struct Spoken {
 }
 
 /// The languages that a request and the realm ask for.
-pub struct Wishes<'r> {
+pub struct LanguagePreferences<'r> {
     pub chosen: Option<Language>,
     /// The `Accept-Language` header.
     pub accepted: Option<&'r str>,
@@ -142,8 +140,8 @@ impl Locales {
 
     /// Chooses the language of a visitor: their own choice, or else the browser's favourite available language, or else the realm's,
     /// or else English.
-    pub fn choose(&self, wishes: Wishes<'_>) -> Spoken {
-        let Wishes { chosen, accepted, usual } = wishes;
+    pub fn choose(&self, wishes: LanguagePreferences<'_>) -> Spoken {
+        let LanguagePreferences { chosen, accepted, usual } = wishes;
         let chosen = chosen.filter(|chosen| self.has(chosen));
         let wanted: Vec<Language> =
             chosen.into_iter().chain(accepted.map(Language::accepted).unwrap_or_default()).collect();

@@ -1,27 +1,16 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
-pub mod address_book;
-pub mod app;
-pub mod attempt;
-pub mod breaches;
-pub mod hashing;
-pub mod issuers;
-pub mod limits;
-pub mod script_runs;
-pub mod server_health;
-pub mod source_limits;
-
 use crate::failure::Failure;
+use crate::hashing::Hashing;
 use crate::locale::Locales;
-use crate::ports::hashing::Hashing;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::History;
-use passquorum_domain::ports::history_care::HistoryCare;
+use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{
     Admission, Backups, BreachList, Bundles, Clock, Consensus, Consistency, Directories, Entropy, Extensions,
-    KeyCare, Membership, Services, Upgrades, Vault, VaultError, fresh_uuid,
+    KeyAdmin, Membership, Services, Upgrades, Vault, VaultError, fresh_uuid,
 };
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -54,7 +43,7 @@ pub struct Ports {
     /// Backups of the realm.
     pub backups: Arc<dyn Backups>,
     /// Certificates and keys.
-    pub key_care: Arc<dyn KeyCare>,
+    pub key_admin: Arc<dyn KeyAdmin>,
     /// The end of an upgrade.
     pub upgrades: Arc<dyn Upgrades>,
     /// The list of breached passwords.
@@ -68,7 +57,7 @@ pub struct Ports {
     /// Audit records beyond the window, and the census.
     pub history: Arc<dyn History>,
     /// The stores behind the history.
-    pub history_care: Arc<dyn HistoryCare>,
+    pub history_admin: Arc<dyn HistoryAdmin>,
 }
 
 /// The node's settings for its sites.
@@ -89,6 +78,19 @@ pub struct SiteSettings {
     /// Steps that look a user up or check a secret are answered only at multiples of this time, so that the duration does not reveal
     /// whether the user exists. Zero turns this off.
     pub answer_grid: Duration,
+    /// The first page is for the parts of the Admin site that no other explains.
+    pub manual: &'static [ManualPage],
+}
+
+/// A page of the manual that the Admin site shows.
+#[derive(Debug)]
+pub struct ManualPage {
+    /// The name of its file, without `.md`.
+    pub name: &'static str,
+    /// Its Markdown.
+    pub text: &'static str,
+    /// The paths of the parts of the site that it explains.
+    pub parts: &'static [&'static str],
 }
 
 impl SiteSettings {
@@ -103,6 +105,7 @@ impl SiteSettings {
             hashing: Hashing::threads(),
             answer_cost: HashCost::STANDARD,
             answer_grid: Duration::from_millis(250),
+            manual: &[],
         }
     }
 }

@@ -8,10 +8,10 @@
 //! Invariants: the position advances only when an activity is passed; only a known user who passed all earlier activities reaches an
 //! action; each state of the cookie has one ticket, so replaying it acts at most once; no step of an ended run is shown or taken.
 
+pub(crate) mod after_passcode;
 mod attempt;
 pub(crate) mod basis;
 mod ending;
-pub(crate) mod onwards;
 mod progress;
 mod step;
 mod ticket;
@@ -19,24 +19,25 @@ pub(crate) mod update;
 mod values;
 
 pub use attempt::count_typed;
-pub use basis::ProofBasis;
 pub use ending::{end, ended, replaced};
 pub(crate) use ending::{finish, finished_by};
+pub use progress::Ending;
+pub use progress::ProofBasis;
 pub use progress::{Detour, Plan, Progress, Subject, Within};
-pub use step::{CustomField, Ending, ProfileSlot, SlotKind, StepView, Verdict};
+pub use step::{CustomField, ProfileSlot, SlotKind, StepView, Verdict};
 pub use ticket::{
     TicketEnd, Ticketed, TicketedChange, aside, ask_first, carry_out, taking_away, under_ticket,
 };
 pub use values::Values;
 
 use self::progress::Use;
+use crate::app::App;
+use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::locale::{Texts, text};
-use crate::people::guard::{self, Clearance, RunProofs};
-use crate::people::methods::{Claim, Position};
-use crate::people::notify::{Notice, Task};
-use crate::ports::app::App;
-use crate::ports::limits::Origin;
+use crate::methods::guard::{Clearance, RunProofs};
+use crate::methods::{Claim, Position, guard};
+use crate::notify::{Notice, NotifiedTask};
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::revocation::Revocation;
@@ -269,7 +270,7 @@ fn began_with(state: &State, progress: &Progress) -> Option<Began> {
     let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
     let policy = config.policy(progress.policy)?;
     let workflow = policy.workflows.iter().find(|kept| kept.id == workflow)?;
-    let activities = onwards::steps(policy, workflow, state.level());
+    let activities = after_passcode::steps(policy, workflow, state.level());
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
@@ -392,7 +393,7 @@ impl<'a> Context<'a> {
     fn notice(&self, action: TicketKind) -> Option<Notice> {
         let progress = self.progress;
         let policy = self.stage.config.policy(progress.policy)?;
-        let task = Task {
+        let task = NotifiedTask {
             policy,
             notices: self.stage.notices.unwrap_or(policy.notices),
             action,
@@ -426,7 +427,7 @@ pub fn plan(activities: &[Activity]) -> Vec<Activity> {
 mod tests {
     use super::*;
     use passquorum_domain::policy::workflow::{
-        Around, EditProfile, PasswordAuthentication, Workflow, WorkflowKind,
+        EditProfile, Hooks, PasswordAuthentication, Workflow, WorkflowKind,
     };
     use passquorum_domain::types::ids::WorkflowId;
 
@@ -456,7 +457,7 @@ mod tests {
 
     #[test]
     fn nobody_comes_to_a_script_around_a_change_before_the_password_was_right() {
-        let script = Around { script: "fn pre_load(run) {}".to_owned(), ..Around::default() };
+        let script = Hooks { script: "fn pre_load(run) {}".to_owned(), ..Hooks::default() };
         let activities = vec![
             Activity::AuthenticateWithPassword(PasswordAuthentication {}),
             Activity::ChangePassword(ChangePassword { around: Some(Box::new(script)) }),

@@ -4,11 +4,12 @@
 //! A node with the realm key does the work itself ([`Engine`](crate::self_service::engine::Engine)). A perimeter node draws the pages and
 //! forwards the requests to a voter. It cannot open the values that the browser carries, and it stores no input of visitors.
 
+mod admission;
+pub mod api;
+pub mod dry_run;
 pub mod engine;
 pub mod outcome;
-pub mod program;
 pub mod refusal;
-pub mod rehearsal;
 pub mod run_page;
 mod search;
 pub mod step_json;
@@ -28,7 +29,7 @@ use serde::{Deserialize, Serialize};
 
 #[async_trait]
 pub trait SelfService: Send + Sync {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure>;
+    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure>;
 }
 
 /// A request of a visitor. The binary format counts the variants, so their order must not change.
@@ -75,13 +76,13 @@ impl Ask {
 }
 
 #[derive(Serialize, Deserialize)]
-pub enum Answer {
+pub enum SelfServiceAnswer {
     Entered {
         csrf: String,
     },
     Begun(KeptRun),
     /// The present step.
-    Shown(Box<Shown>),
+    Shown(Box<ShownStep>),
     /// The form belongs to another step than the present one.
     Elsewhere,
     /// The step was accepted.
@@ -91,7 +92,7 @@ pub enum Answer {
         run: KeptRun,
         problems: Problems,
         /// The same step again, or why it cannot be shown.
-        shown: Result<Box<Shown>, Failure>,
+        shown: Result<Box<ShownStep>, Failure>,
     },
     /// The step failed. The browser must store the run, which has changed.
     Failed {
@@ -103,11 +104,11 @@ pub enum Answer {
 }
 
 #[derive(Serialize, Deserialize)]
-pub struct Searched(pub Search);
+pub struct Searched(pub SearchOutcome);
 
 /// The result of a search by name.
 #[derive(Serialize, Deserialize)]
-pub enum Search {
+pub enum SearchOutcome {
     /// The visitor has to pass a check first.
     Check {
         view: StepView,
@@ -131,18 +132,18 @@ pub struct FoundPerson {
 
 /// A run and the step that it is at, for a page.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Shown {
-    pub run: Run,
-    pub step: Step,
+pub struct ShownStep {
+    pub run: RunSummary,
+    pub step: StepState,
 }
 
 /// What a page shows of a run.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub struct Run {
+pub struct RunSummary {
     /// The workflow's name, in the page's language if an administrator translated it.
     pub name: String,
     pub kind: WorkflowKind,
-    /// Empty if the step is [`Step::InWords`].
+    /// Empty if the step is [`StepState::InWords`].
     pub activities: Vec<Activity>,
     pub position: usize,
     /// The typed user name, or the display name if pages may show it.
@@ -151,7 +152,7 @@ pub struct Run {
     pub marker: String,
 }
 
-impl Run {
+impl RunSummary {
     pub fn of(progress: &Progress, stage: &Stage, typed: String) -> Self {
         Self {
             name: stage.name(progress, stage.language()).to_owned(),
@@ -191,7 +192,7 @@ fn in_short(activity: &Activity) -> Activity {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub enum Step {
+pub enum StepState {
     Open {
         view: StepView,
         /// The CSRF token of the form.

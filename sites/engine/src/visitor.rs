@@ -7,9 +7,9 @@ pub mod step_form;
 
 pub use form::Form;
 
+use crate::attempt::limits::{Intermediary, Origin};
 use crate::failure::Failure;
 use crate::ports::Ports;
-use crate::ports::limits::{Intermediary, Origin};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;

@@ -4,7 +4,7 @@
 //! A URL identifies a user by the prefix of their keyed hash that pages and logs show, never by name. So any record
 //! about a user leads to the others, even after the user has left the directory.
 
-use super::edit::Desk;
+use super::context::AdminContext;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render_as};
@@ -19,18 +19,18 @@ use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::EventGroup;
+use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::helpdesk::history::{Joiner, Names, Sentence, sentence};
-use passquorum_sites_engine::locale::Message;
-use passquorum_sites_engine::locale::audit_text;
-use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::people::{self, Person};
+use passquorum_sites_engine::helpdesk::history::{Joiner, OperatorNames, Sentence, sentence};
+use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::users;
+use passquorum_sites_engine::users::UserMatch;
 use passquorum_sites_engine::visitor::Form;
 use time::{Date, Month};
 
 const PART: &str = "/admin/audit";
 /// Rows on a page.
-const MOST: usize = 200;
+const MAX_ROWS: usize = 200;
 const GROUPS: [(EventGroup, &str); 6] = [
     (EventGroup::Everything, "All events"),
     (EventGroup::Accounts, "Passwords, accounts and profiles"),
@@ -45,7 +45,7 @@ const GROUPS: [(EventGroup, &str); 6] = [
 struct AuditPage {
     page: Page,
     part: &'static str,
-    wanted: Wanted,
+    wanted: AuditFilter,
     /// The name of the user whose records are shown, if it is known.
     whose: Option<String>,
     /// The first record at which the hash chain is broken.
@@ -69,8 +69,8 @@ struct Row {
     detail: String,
 }
 
-fn row(flat: &FlatRecord<'_>, entry: &Entry, names: &Names) -> Row {
-    let by = Names::person(&entry.actor);
+fn row(flat: &FlatRecord<'_>, entry: &Entry, names: &OperatorNames) -> Row {
+    let by = OperatorNames::person(&entry.actor);
     let sealed = flat.record.detail.as_ref().map(|_| "(sealed)".to_owned());
     Row {
         seq: entry.seq,
@@ -85,7 +85,7 @@ fn row(flat: &FlatRecord<'_>, entry: &Entry, names: &Names) -> Row {
 
 /// The person in a record whose keyed hash has the prefix that pages show.
 fn person_in(record: &AuditRecord, prefix: u64) -> Option<KeyedHash> {
-    let mut people = record.subjects().chain(Names::person(&record.actor));
+    let mut people = record.subjects().chain(OperatorNames::person(&record.actor));
     people.find(|person| person.0.starts_with(&prefix.to_be_bytes()))
 }
 
@@ -104,7 +104,7 @@ fn start_of(day: Date) -> Timestamp {
 
 /// The filter for the records.
 #[derive(Default)]
-struct Wanted {
+struct AuditFilter {
     /// Only records with this user as subject or actor.
     of: Option<u64>,
     /// Only records before this sequence number.
@@ -117,7 +117,7 @@ struct Wanted {
     each: bool,
 }
 
-impl Wanted {
+impl AuditFilter {
     fn read(query: &str) -> Result<Self, Failure> {
         let asked = Form::parse(query.as_bytes())?;
         let given = |field: &str| asked.text(field).filter(|text| !text.is_empty());
@@ -168,8 +168,12 @@ impl Wanted {
     }
 }
 
-async fn show(desk: &Desk, wanted: Wanted, nobody: Option<(String, Message)>) -> Result<Response, PageError> {
-    let ports = &desk.app.ports;
+async fn show(
+    context: &AdminContext,
+    wanted: AuditFilter,
+    nobody: Option<(String, Message)>,
+) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
     let (state, mut joiner) = (ports.consensus.local(), Joiner::default());
     // Records are joined before they are filtered, since a result may be on another page than its beginning.
     let mut found: Vec<FlatRecord<'_>> = state
@@ -178,20 +182,20 @@ async fn show(desk: &Desk, wanted: Wanted, nobody: Option<(String, Message)>) ->
         .map(|record| state.flat(record))
         .filter(|flat| wanted.each || joiner.keeps(flat.event, flat.outcome, flat.record.subject))
         .filter(|flat| wanted.include(flat.record))
-        .take(MOST + 1)
+        .take(MAX_ROWS + 1)
         .collect();
     // The check covers all records that the page spans, also those without a row, and overlaps with its neighbours.
-    let beyond = found.get(MOST).map(|flat| flat.record.seq);
+    let beyond = found.get(MAX_ROWS).map(|flat| flat.record.seq);
     let spanned = state.audit_after(beyond.unwrap_or(0).saturating_sub(1));
     let broken_at =
         verify_chain(spanned.take_while(|one| wanted.before.is_none_or(|last| one.seq <= last))).err();
-    found.truncate(MOST);
+    found.truncate(MAX_ROWS);
     let entries: Vec<Entry> = found.iter().map(|flat| audit_text::entry(&*ports.vault, flat)).collect();
     // The details beside them show names whatever the realm's setting is.
-    let names = Names::of(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
+    let names = OperatorNames::of(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
     let person = found.first().zip(wanted.of).and_then(|(flat, of)| person_in(flat.record, of));
     let page = AuditPage {
-        page: desk.page("Audit")?,
+        page: context.page("Audit")?,
         part: PART,
         whose: person.and_then(|person| names.get(person)).cloned(),
         broken_at,
@@ -204,29 +208,32 @@ async fn show(desk: &Desk, wanted: Wanted, nobody: Option<(String, Message)>) ->
     render_as(status, &page)
 }
 
-pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
-    show(&desk, Wanted::read(uri.query().unwrap_or(""))?, None).await
+pub(super) async fn page(
+    context: AdminContext,
+    OriginalUri(uri): OriginalUri,
+) -> Result<Response, PageError> {
+    show(&context, AuditFilter::read(uri.query().unwrap_or(""))?, None).await
 }
 
 /// Looks up a user by name and redirects to their records.
-pub(super) async fn find(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
-    let (ports, config) = (&desk.app.ports, desk.config().await?);
+    let (ports, config) = (&context.app.ports, context.config().await?);
     let why = match LoginName::parse(name) {
         Err(_) => text::NAME_INVALID.into(),
-        Ok(parsed) => match people::find(ports, &config, &parsed).await? {
-            Person::One(ways) => {
-                let person = people::subject(ports, ways.guid())?;
+        Ok(parsed) => match users::find(ports, &config, &parsed).await? {
+            UserMatch::One(ways) => {
+                let person = users::subject(ports, ways.guid())?;
                 return Ok(Redirect::to(&format!("{PART}?of={person}")).into_response());
             }
-            Person::Nobody => Message::from(
+            UserMatch::Nobody => Message::from(
                 "No user in any domain has this name. To find a user who has left, open any record about them and follow the link in the column User.",
             ),
-            Person::Several => Message::from(
+            UserMatch::Several => Message::from(
                 "More than one user has this name. Use DOMAIN\\name or the user principal name.",
             ),
         },
     };
     let name = name.chars().take(LoginName::MAX).collect();
-    show(&desk, Wanted::default(), Some((name, why))).await
+    show(&context, AuditFilter::default(), Some((name, why))).await
 }

@@ -3,10 +3,10 @@
 mod form;
 pub(super) mod task;
 
-use super::edit::Desk;
-use super::fields::Fields;
-use super::inputs::{Control, Section, element_id, mark, refill};
-use super::lookup;
+use super::context::AdminContext;
+use super::form::fields::{Fields, refill};
+use super::form::inputs::{Control, Section, element_id, mark};
+use super::form::lookup;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render, render_as};
@@ -74,11 +74,11 @@ impl DryRunPage {
 }
 
 async fn form_page(
-    desk: &Desk,
+    context: &AdminContext,
     mut sections: Vec<Section>,
     problems: &[Problem],
 ) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
+    let state = context.app.ports.current().await?;
     mark(&mut sections, problems);
     if state.level() < FeatureLevel::SEVENTH {
         sections.clear();
@@ -91,56 +91,58 @@ async fn form_page(
         }
     };
     let problems: Vec<_> = problems.iter().map(linked).collect();
-    let mut tasks: Vec<_> = state.bulk_tasks().map(|task| Summary::of(&desk.app.ports, task)).collect();
+    let mut tasks: Vec<_> = state.bulk_tasks().map(|task| Summary::of(&context.app.ports, task)).collect();
     tasks.sort_by_key(|summary| std::cmp::Reverse(summary.task.requested.at));
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     render_as(
         status,
-        &BreachPage { page: desk.page("After a breach")?, part: PART, sections, problems, tasks },
+        &BreachPage { page: context.page("After a breach")?, part: PART, sections, problems, tasks },
     )
 }
 
-pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
-    form_page(&desk, form::sections(&*desk.config().await?), &[]).await
+pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    form_page(&context, form::sections(&*context.config().await?), &[]).await
 }
 
 /// Shows the dry run. If the administrator has seen the same one and confirms it, requests the task.
-pub(super) async fn submit(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (config, ports) = (desk.config().await?, &desk.app.ports);
+pub(super) async fn submit(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let (config, ports) = (context.config().await?, &context.app.ports);
     let (mut sections, mut fields) = (form::sections(&config), Fields::new(form));
-    lookup::resolve(&desk.app.ports, &config, &sections, &mut fields).await;
+    lookup::resolve(&context.app.ports, &config, &sections, &mut fields).await;
     refill(&mut sections, &fields);
     if fields.raw(STAGE) == "back" {
-        return form_page(&desk, sections, &[]).await;
+        return form_page(&context, sections, &[]).await;
     }
     let Some(asked) = form::read(&mut fields, &config) else {
-        return form_page(&desk, sections, &fields.take_problems()).await;
+        return form_page(&context, sections, &fields.take_problems()).await;
     };
-    let found = bulk_task::dry_run(ports, &desk.staff, asked.connection, (&asked.selection, asked.measures));
+    let found =
+        bulk_task::dry_run(ports, &context.staff, asked.connection, (&asked.selection, asked.measures));
     let found = match found.await {
         Err(failure) if failure.code == ErrorCode::BadInput => {
             let problem = Problem { field: String::new(), message: failure.what().to_string() };
-            return form_page(&desk, sections, &[problem]).await;
+            return form_page(&context, sections, &[problem]).await;
         }
         found => found?,
     };
     let digest = found.digest(ports)?.to_string();
     let confirmed = fields.raw(ID).parse::<Uuid>().ok().filter(|_| fields.raw(STAGE) == "start");
     if let Some(form) = confirmed.filter(|_| fields.raw(SEEN) == digest && !found.users.is_empty()) {
-        let id = bulk_task::request(ports, (&desk.staff, &desk.rights), form, &found, &asked.reason).await?;
+        let id =
+            bulk_task::request(ports, (&context.staff, &context.rights), form, &found, &asked.reason).await?;
         return Ok(Redirect::to(&task::address(id)).into_response());
     }
-    let note = format!("dry run of a bulk task by {}: {}", desk.staff.display_name, found.selected);
-    ports.record(desk.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let note = format!("dry run of a bulk task by {}: {}", context.staff.display_name, found.selected);
+    ports.record(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
     let mut carried = fields.sent();
     carried.retain(|(name, _)| ![STAGE, ID, SEEN].contains(&name.as_str()));
     carried.extend([(ID.to_owned(), fresh_uuid(&*ports.entropy).to_string()), (SEEN.to_owned(), digest)]);
     render(&DryRunPage {
-        page: desk.page("Dry run")?,
+        page: context.page("Dry run")?,
         part: PART,
         found,
         carried,
-        needs_approval: config.general.factors.staff.bulk_approval || !desk.rights.are_full(),
+        needs_approval: config.general.factors.staff.bulk_approval || !context.rights.are_full(),
         has_changed: confirmed.is_some(),
     })
 }

@@ -1,11 +1,12 @@
 //! Exports the workflows of a policy as a signed file, and imports such a file from another realm. An import is
 //! confirmed and saved like any other edit.
 
-use super::edit::{Desk, Edit, Editor, Notice};
-use super::fields::Fields;
-use super::inputs::{Input, Section};
-use super::policies::{PART, parse};
-use super::upload::Upload;
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice};
+use super::form::fields::Fields;
+use super::form::inputs::{Input, Section};
+use super::form::upload::Upload;
+use super::policy::{PART, parse};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::extract::Path;
@@ -34,15 +35,15 @@ fn find(config: &RealmConfig, id: &str) -> Result<ManagementPolicy, Failure> {
 
 /// Returns the file with the selected workflows.
 pub(super) async fn export(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    let policy = find(&*desk.config().await?, &id)?;
+    let policy = find(&*context.config().await?, &id)?;
     let chosen = Fields::new(form).ticked(CHOSEN);
     let chosen = chosen.iter().map(|id| id.parse()).collect::<Result<BTreeSet<WorkflowId>, _>>();
     let chosen = chosen.map_err(|_| Failure::new(ErrorCode::NotFound))?;
-    let text = bundles::export(&desk.app.ports, desk.staff.actor(), &policy, &chosen).await?;
+    let text = bundles::export(&context.app.ports, context.staff.actor(), &policy, &chosen).await?;
     let headers = [
         (CONTENT_TYPE, "application/toml"),
         (CONTENT_DISPOSITION, "attachment; filename=\"workflows.toml\""),
@@ -79,15 +80,15 @@ fn editor(policy: &ManagementPolicy, title: String) -> Editor {
 }
 
 /// Shows the import form.
-pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    let config = context.config().await?;
     let policy = find(&config, &id)?;
     let title = format!("Import workflows into {}", policy.name);
-    editor(&policy, title).show(&desk, config.revision, Notice::after(desk.saved))
+    editor(&policy, title).show(&context, config.revision, Notice::after(context.saved))
 }
 
 /// Reads the uploaded file. A problem is reported at the field where the administrator can correct it.
-fn read(desk: &Desk, fields: &mut Fields) -> Option<Bundle> {
+fn read(context: &AdminContext, fields: &mut Fields) -> Option<Bundle> {
     let trust = fields.text(TRUST);
     let trusted = if trust.is_empty() { Ok(None) } else { trust.parse().map(Some) };
     let trusted = trusted.map_err(|error| fields.refuse(TRUST, &format!("{error}"))).ok()?;
@@ -101,18 +102,18 @@ fn read(desk: &Desk, fields: &mut Fields) -> Option<Bundle> {
         let field = if matches!(error, BundleError::Stranger(_)) { TRUST } else { FILE };
         fields.refuse(field, &error.to_string());
     };
-    desk.app.ports.bundles.read(&text, trusted).map_err(refuse).ok()
+    context.app.ports.bundles.read(&text, trusted).map_err(refuse).ok()
 }
 
 /// Shows what the file would change, and saves the change once the administrator confirms it.
 pub(super) async fn import(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Upload(form): Upload,
 ) -> Result<Response, PageError> {
-    let policy = find(&*desk.config().await?, &id)?;
+    let policy = find(&*context.config().await?, &id)?;
     let mut fields = Fields::new(form);
-    let (title, next) = match read(&desk, &mut fields) {
+    let (title, next) = match read(&context, &mut fields) {
         Some(Bundle { signer, contents }) => {
             let next = policy.with_workflows(contents);
             let next = next.map_err(|missing| fields.refuse(FILE, &missing.to_string())).ok();
@@ -122,5 +123,5 @@ pub(super) async fn import(
     };
     let next = next.unwrap_or_else(|| policy.clone());
     let edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(next)))?;
-    editor(&policy, title).save(&desk, &fields, edit, |problems| problems).await
+    editor(&policy, title).save(&context, &fields, edit, |problems| problems).await
 }

@@ -1,12 +1,15 @@
 //! The cluster as this node sees it: a diagram of the leader and lagging members, problems with their remedies, and
 //! figures. The page works without a quorum, since that is when operators need it most.
 
-use super::edit::Desk;
-use super::picture::Picture;
+pub(super) mod diagram;
+pub(super) mod instances;
+
+use super::context::AdminContext;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
 use axum::response::Response;
+use diagram::Picture;
 use passquorum_domain::ports::{ClusterStatus, MemberRole};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{BEHIND, Finding, Severity, findings};
@@ -55,6 +58,7 @@ pub(super) struct Row {
     lag: String,
     behind: bool,
     answers: &'static str,
+    engine: String,
     site_url: String,
 }
 
@@ -83,6 +87,7 @@ fn view(status: &ClusterStatus, state: &State) -> View {
         answering: member.id == status.node,
         applied: number(member.applied),
         lag: number(member.lag),
+        engine: member.engine.map_or_else(|| "unknown".to_owned(), |engine| engine.to_string()),
         behind: member.lag.is_some_and(|lag| lag >= BEHIND),
         answers: match member.answers {
             Some(true) => "Yes",
@@ -122,16 +127,16 @@ fn in_words(finding: Finding) -> (&'static str, &'static str, Finding) {
     (look, word, finding)
 }
 
-pub(super) fn present(desk: &Desk) -> View {
-    let consensus = &desk.app.ports.consensus;
+pub(super) fn present(context: &AdminContext) -> View {
+    let consensus = &context.app.ports.consensus;
     view(&consensus.status(), &consensus.local())
 }
 
-pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
-    render(&ClusterPage { page: desk.page("Cluster")?, part: PART, view: present(&desk) })
+pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
+    render(&ClusterPage { page: context.page("Cluster")?, part: PART, view: present(&context) })
 }
 
 /// The part of the page that changes, for the script that refreshes it.
-pub(super) async fn fragment(desk: Desk) -> Result<Response, PageError> {
-    render(&ClusterFragment { view: present(&desk) })
+pub(super) async fn fragment(context: AdminContext) -> Result<Response, PageError> {
+    render(&ClusterFragment { view: present(&context) })
 }

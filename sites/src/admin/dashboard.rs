@@ -6,7 +6,7 @@ mod chart;
 mod jobs;
 
 use super::cluster;
-use super::edit::Desk;
+use super::context::AdminContext;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use advice::Advice;
@@ -21,13 +21,13 @@ use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, Day, DayCount, Period};
-use passquorum_sites_engine::people::permission::Permission;
+use passquorum_sites_engine::staff::permission::Permission;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 const DAYS: u16 = 30;
 /// How long the page waits for the history. Operators need the rest of it most when something is broken.
-const PATIENCE: Duration = Duration::from_secs(3);
+const HISTORY_TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Template)]
 #[template(path = "admin/dashboard.html")]
@@ -63,15 +63,17 @@ struct Activity {
     last_backup: Option<Timestamp>,
 }
 
-pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
-    let (ports, page) = (&desk.app.ports, desk.page("Dashboard")?);
+pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
+    let (ports, page) = (&context.app.ports, context.page("Dashboard")?);
     let state = ports.consensus.local();
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let (mut numbers, mut advice) = (None, Vec::new());
-    if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| desk.rights.permit(one, None)) {
+    if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| context.rights.permit(one, None))
+    {
         let late = || HistoryError("the history does not answer in time".to_owned());
-        let activity =
-            tokio::time::timeout(PATIENCE, activity(&desk, config)).await.unwrap_or_else(|_| Err(late()));
+        let activity = tokio::time::timeout(HISTORY_TIMEOUT, activity(&context, config))
+            .await
+            .unwrap_or_else(|_| Err(late()));
         let last_backup = activity.as_ref().ok().map(|activity| activity.last_backup);
         advice = advice::of(&state, config, ports.now(), last_backup);
         advice.retain(|advice| page.opens(advice.link));
@@ -90,14 +92,14 @@ pub(super) async fn page(desk: Desk) -> Result<Response, PageError> {
         beyond,
         advice,
         jobs,
-        view: cluster::present(&desk),
+        view: cluster::present(&context),
         numbers,
     })
 }
 
-async fn activity(desk: &Desk, config: &RealmConfig) -> Result<Activity, HistoryError> {
-    let (history, calendar) = (&*desk.app.ports.history, Calendar::of(config));
-    let period = Period::ending(calendar.day(desk.app.ports.now()), DAYS);
+async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activity, HistoryError> {
+    let (history, calendar) = (&*context.app.ports.history, Calendar::of(config));
+    let period = Period::ending(calendar.day(context.app.ports.now()), DAYS);
     let days = passquorum_reports::by_day(history, calendar, period).await?;
     let chart = |title, number: fn(&DayCount) -> u64| {
         Chart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)

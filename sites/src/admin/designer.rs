@@ -3,30 +3,30 @@
 //! Invariants: everything works with buttons alone; the page's script only presses them. Nothing is stored before
 //! *Save*, which is an edit like any other. The list does not change while a field cannot be parsed.
 
-mod around;
 mod catalogue;
-pub(super) mod custom;
 mod draft;
+mod dry_run;
+mod hooks;
 mod methods;
 mod preview;
-mod rehearsal;
 mod settings;
 mod shared;
 
-use super::confirm;
-use super::edit::{Desk, Edit, Editor, Notice, Verdict, compare, saved};
-use super::fields::Fields;
-use super::inputs::{Control, Input, Section, element_id, mark, refill};
-use super::policies::{PART, parse};
-use super::translations::Languages;
-use super::workflows::kind_label;
+use super::context::AdminContext;
+use super::form::confirm;
+use super::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
+use super::form::fields::{Fields, refill};
+use super::form::inputs::{Control, Input, Section, element_id, mark};
+use super::form::translations::Languages;
+use super::policy::workflows::kind_label;
+use super::policy::{PART, parse};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render_as};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
-use draft::{Done, Draft, Press};
+use draft::{ButtonEffect, Draft, Press};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig};
 use passquorum_domain::directory::LoginName;
@@ -38,9 +38,8 @@ use passquorum_domain::types::ids::{Revision, WorkflowId};
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::activity::{self, Kind};
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::locale::Message;
-use passquorum_sites_engine::locale::text;
-use shared::{Elsewhere, Offer};
+use passquorum_sites_engine::locale::{Message, text};
+use shared::{Elsewhere, SharedActivity};
 use std::sync::Arc;
 use uuid::Uuid;
 
@@ -67,7 +66,7 @@ struct DesignerPage {
     tester: Vec<Input>,
     offers: Vec<(&'static str, Vec<Kind>)>,
     /// Custom activities of other workflows.
-    copies: Vec<Offer>,
+    copies: Vec<SharedActivity>,
     items: Vec<Item>,
     /// The problems that would prevent saving the draft, shown before the administrator tries.
     missing: Vec<String>,
@@ -108,8 +107,8 @@ struct Subject {
 
 impl Subject {
     /// Finds the workflow with this id, or starts an empty custom workflow with it.
-    async fn of(desk: &Desk, policy: &str, id: WorkflowId) -> Result<Self, Failure> {
-        let config = desk.config().await?;
+    async fn of(context: &AdminContext, policy: &str, id: WorkflowId) -> Result<Self, Failure> {
+        let config = context.config().await?;
         let policy = config.policy(parse(policy)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?.clone();
         let present = policy.workflows.iter().find(|workflow| workflow.id == id).cloned();
         let workflow = present.unwrap_or_else(|| Workflow {
@@ -124,7 +123,7 @@ impl Subject {
             notices: None,
             activities: Vec::new(),
         });
-        Ok(Self { languages: Languages::of(&desk.app), config, policy, workflow })
+        Ok(Self { languages: Languages::of(&context.app), config, policy, workflow })
     }
 
     fn list(&self) -> String {
@@ -163,8 +162,13 @@ struct Shown<'a> {
     touched: Option<usize>,
 }
 
-fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Result<Response, PageError> {
-    let elsewhere = Elsewhere::of(subject, &desk.rights);
+fn page(
+    context: &AdminContext,
+    subject: &Subject,
+    draft: &Draft,
+    shown: Shown<'_>,
+) -> Result<Response, PageError> {
+    let elsewhere = Elsewhere::of(subject, &context.rights);
     let Draft { workflow: draft, origins } = draft;
     let mut sections = editor(&subject.policy, draft, &subject.config, &subject.languages).sections;
     // The first section is about the workflow as a whole.
@@ -173,7 +177,7 @@ fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Resu
             section.inputs.insert(0, input);
         }
     }
-    sections.push(Section::new("", "", rehearsal::inputs(&subject.languages)));
+    sections.push(Section::new("", "", dry_run::inputs(&subject.languages)));
     if let Some(fields) = shown.typed {
         refill(&mut sections, fields);
     }
@@ -206,7 +210,7 @@ fn page(desk: &Desk, subject: &Subject, draft: &Draft, shown: Shown<'_>) -> Resu
     };
     let name =
         if draft.name.is_empty() { "New workflow".to_owned() } else { format!("Workflow {}", draft.name) };
-    let page = desk.page(name)?;
+    let page = context.page(name)?;
     let template = DesignerPage {
         may_edit: page.sends(subject.path()),
         page,
@@ -268,12 +272,12 @@ fn summary(sections: &[Section], draft: &Workflow, problems: &[Problem]) -> Vec<
 
 /// Shows a new custom workflow: empty, or a copy of another workflow of the policy (`?from=ID`). Nothing is stored yet.
 pub(super) async fn new(
-    desk: Desk,
+    context: AdminContext,
     Path(policy): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let id = WorkflowId(fresh_uuid(&*desk.app.ports.entropy));
-    let subject = Subject::of(&desk, &policy, id).await?;
+    let id = WorkflowId(fresh_uuid(&*context.app.ports.entropy));
+    let subject = Subject::of(&context, &policy, id).await?;
     let from = uri.query().and_then(|query| query.strip_prefix("from="));
     let draft = match from {
         None => subject.workflow.clone(),
@@ -286,7 +290,7 @@ pub(super) async fn new(
         }
     };
     let shown = Shown { revision: subject.config.revision, ..Shown::default() };
-    page(&desk, &subject, &Draft::unsaved(draft), shown)
+    page(&context, &subject, &Draft::unsaved(draft), shown)
 }
 
 /// The settings of a workflow as a form, for the search.
@@ -299,7 +303,7 @@ pub(super) fn editor(
     let activities = workflow.activities.iter().enumerate().map(|(place, activity)| {
         let at = draft::prefix(place);
         let mut inputs = catalogue::inputs(&at, activity, &policy.qa, config, languages);
-        inputs.extend(around::inputs(&at, activity));
+        inputs.extend(hooks::inputs(&at, activity));
         Section::new(activity::label(activity), "", inputs)
     });
     let about = Section::new("What users see first", "", draft::about(workflow, languages));
@@ -318,25 +322,25 @@ fn workflow_id(id: &str) -> Result<WorkflowId, Failure> {
 }
 
 pub(super) async fn show(
-    desk: Desk,
+    context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
-    let subject = Subject::of(&desk, &policy, workflow_id(&id)?).await?;
+    let subject = Subject::of(&context, &policy, workflow_id(&id)?).await?;
     if subject.policy.workflows.iter().all(|workflow| workflow.id != subject.workflow.id) {
         return Err(Failure::new(ErrorCode::NotFound).into());
     }
-    let notice = Notice::after(desk.saved);
+    let notice = Notice::after(context.saved);
     let shown = Shown { revision: subject.config.revision, notice, ..Shown::default() };
-    page(&desk, &subject, &Draft::of(subject.workflow.clone()), shown)
+    page(&context, &subject, &Draft::of(subject.workflow.clone()), shown)
 }
 
 /// Handles a button press in the designer.
 pub(super) async fn press(
-    desk: Desk,
+    context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    let subject = Subject::of(&desk, &policy, workflow_id(&id)?).await?;
+    let subject = Subject::of(&context, &policy, workflow_id(&id)?).await?;
     let press = Press::parse(form.text("do").unwrap_or(""))
         .ok_or_else(|| Failure::bad_input("The form names no action."))?;
     let mut fields = Fields::new(form);
@@ -348,34 +352,34 @@ pub(super) async fn press(
         let status = StatusCode::UNPROCESSABLE_ENTITY;
         let (problems, typed) = (edit.problems.as_slice(), Some(&fields));
         return page(
-            &desk,
+            &context,
             &subject,
             &draft,
             Shown { status, revision, problems, typed, ..Shown::default() },
         );
     }
     match press {
-        Press::Preview(number) => preview::page(&desk, &subject, &draft.workflow, &fields, number),
-        Press::Rehearse => rehearse(&desk, &subject, &draft, place, (edit, fields)).await,
+        Press::Preview(number) => preview::page(&context, &subject, &draft.workflow, &fields, number),
+        Press::Rehearse => rehearse(&context, &subject, &draft, place, (edit, fields)).await,
         Press::Save => {
             edit.problems.extend(draft::problems(&draft.workflow));
-            save(&desk, &subject, &draft, place, (edit, fields)).await
+            save(&context, &subject, &draft, place, (edit, fields)).await
         }
         Press::Copy(digest, place) => {
-            let copied = Elsewhere::of(&subject, &desk.rights).copy_of(digest);
+            let copied = Elsewhere::of(&subject, &context.rights).copy_of(digest);
             let done = copied.map(|activity| draft.add(activity, place));
             let (touched, notice) = match done {
-                Some(Done { at, told }) => (at, Notice::Good(told)),
+                Some(ButtonEffect { at, told }) => (at, Notice::Good(told)),
                 None => (None, Notice::Bad(GONE.to_owned())),
             };
-            page(&desk, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
+            page(&context, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
         }
         Press::Show | Press::Add(..) | Press::Move { .. } | Press::Remove(_) => {
             let (touched, notice) = match draft::carry_out(&mut draft, press) {
-                Some(Done { at, told }) => (at, Notice::Good(told)),
+                Some(ButtonEffect { at, told }) => (at, Notice::Good(told)),
                 None => (None, Notice::None),
             };
-            page(&desk, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
+            page(&context, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
         }
     }
 }
@@ -389,7 +393,7 @@ fn carried(fields: &Fields) -> Vec<(String, String)> {
 
 /// Starts a dry run of the draft, if it is valid.
 async fn rehearse(
-    desk: &Desk,
+    context: &AdminContext,
     subject: &Subject,
     draft: &Draft,
     place: usize,
@@ -397,15 +401,15 @@ async fn rehearse(
 ) -> Result<Response, PageError> {
     let with_draft = subject.config.with(edit.change);
     let mut problems = draft::problems(&draft.workflow);
-    let tester = LoginName::parse(&fields.text(rehearsal::TESTER));
+    let tester = LoginName::parse(&fields.text(dry_run::TESTER));
     if tester.is_err() {
         let message = Message::from(text::NAME_INVALID).to_string();
-        problems.push(Problem { field: rehearsal::TESTER.to_owned(), message });
+        problems.push(Problem { field: dry_run::TESTER.to_owned(), message });
     }
     match (with_draft, tester) {
         (Ok(config), Ok(name)) if problems.is_empty() => {
-            desk.permit(&subject.config, &config).await?;
-            rehearsal::page(desk, subject, &draft.workflow, &fields, (config, name)).await
+            context.permit(&subject.config, &config).await?;
+            dry_run::page(context, subject, &draft.workflow, &fields, (config, name)).await
         }
         (with_draft, _) => {
             problems.extend(draft::located(with_draft.err().unwrap_or_default(), place));
@@ -416,26 +420,26 @@ async fn rehearse(
                 typed: Some(&fields),
                 ..Shown::default()
             };
-            page(desk, subject, draft, shown)
+            page(context, subject, draft, shown)
         }
     }
 }
 
 async fn save(
-    desk: &Desk,
+    context: &AdminContext,
     subject: &Subject,
     draft: &Draft,
     place: usize,
     (mut edit, fields): (Edit, Fields),
 ) -> Result<Response, PageError> {
     let note = format!("Workflow {} of {}", draft.workflow.name, subject.policy.name);
-    let spread = Elsewhere::of(subject, &desk.rights).spread(draft, &mut edit);
-    match desk.propose(&edit, &note).await? {
+    let spread = Elsewhere::of(subject, &context.rights).spread(draft, &mut edit);
+    match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(&subject.path(), revision)),
-        Verdict::Back => page(desk, subject, draft, Shown { revision: edit.base, ..Shown::default() }),
+        Verdict::Back => page(context, subject, draft, Shown { revision: edit.base, ..Shown::default() }),
         Verdict::Unconfirmed(mut outlook) => {
             outlook.warnings.extend(spread.warnings);
-            confirm::page(desk, (PART, &subject.path()), &note, (edit.base, outlook), fields.sent())
+            confirm::page(context, (PART, &subject.path()), &note, (edit.base, outlook), fields.sent())
         }
         Verdict::Invalid(mut problems) => {
             problems.retain(|problem| !spread.repeats(problem));
@@ -447,7 +451,7 @@ async fn save(
                 typed: Some(&fields),
                 ..Shown::default()
             };
-            page(desk, subject, draft, shown)
+            page(context, subject, draft, shown)
         }
         Verdict::Stale(present) => {
             let (here, _) = subject.with(&draft.workflow);
@@ -462,7 +466,7 @@ async fn save(
                 typed: Some(&fields),
                 ..Shown::default()
             };
-            page(desk, subject, draft, shown)
+            page(context, subject, draft, shown)
         }
     }
 }

@@ -5,13 +5,13 @@ mod provider;
 mod radius;
 mod sites;
 mod staff;
+pub(super) mod trial;
 
-pub(super) use staff::lockout;
-
-use super::edit::{Desk, Edit, Editor, Notice, Verdict, saved};
-use super::fields::Fields;
-use super::inputs::{Control, Input, Section};
-use super::{confirm, described, picks};
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
+use super::form::fields::Fields;
+use super::form::inputs::{Control, Input, Section};
+use super::form::{confirm, described, lookup};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
@@ -23,7 +23,7 @@ use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmCon
 use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::configuration::service_secrets::{self, ClearSecret, Entered};
+use passquorum_sites_engine::configuration::service_secrets::{self, ClearSecret, SecretEdit};
 use passquorum_sites_engine::configuration::settings::Setting;
 use passquorum_sites_engine::failure::Failure;
 use serde::Serialize;
@@ -44,7 +44,7 @@ struct Reading {
     fields: Fields,
     level: FeatureLevel,
     /// The secrets that were typed or removed, by their paths below the settings.
-    entered: BTreeMap<String, Entered>,
+    entered: BTreeMap<String, SecretEdit>,
     /// Paths below the settings, each with the prefix of its inputs. The first one that fits applies.
     places: Vec<(String, String)>,
 }
@@ -56,11 +56,11 @@ impl Reading {
         let typed = self.fields.raw(&input);
         if !typed.is_empty() {
             match ClearSecret::parse(typed.to_owned()) {
-                Ok(clear) => drop(self.entered.insert(field, Entered::Clear(clear))),
+                Ok(clear) => drop(self.entered.insert(field, SecretEdit::Clear(clear))),
                 Err(error) => self.fields.refuse(&input, &error.to_string()),
             }
         } else if self.fields.is_checked(&format!("{at}.{WITHOUT_SECRET}")) {
-            self.entered.insert(field, Entered::Removed);
+            self.entered.insert(field, SecretEdit::Removed);
         }
         self.places.push((path, at.to_owned()));
     }
@@ -105,7 +105,7 @@ fn editor(title: impl Into<String>, action: String, sections: Vec<Section>) -> E
 /// The form that a path below [`PART`] stands for. A new provider starts from the template in the query.
 fn form_at(settings: &FactorSettings, part: &str, query: Option<&str>) -> Result<Box<dyn PartForm>, Failure> {
     let form: Option<Box<dyn PartForm>> = match part.split_once('-') {
-        None if part == "sites" => Some(Box::new(sites::Sites)),
+        None if part == "sites" => Some(Box::new(sites::SitesForm)),
         None if part == "radius" => Some(Box::new(radius::Servers)),
         None if part == "staff" => Some(Box::new(staff::SignIn)),
         Some(("new", "provider")) => {
@@ -147,29 +147,29 @@ struct Overview<'s> {
     templates: [ProviderTemplate; ProviderTemplate::ALL.len()],
 }
 
-pub(super) async fn overview(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+pub(super) async fn overview(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
     let settings = &*config.general.factors;
     render(&Overview {
-        page: desk.page("Factors")?,
+        page: context.page("Factors")?,
         part: PART,
-        notice: Notice::after(desk.saved),
+        notice: Notice::after(context.saved),
         settings,
-        available: settings.available().iter().map(|factor| picks::label(factor, settings)).collect(),
+        available: settings.available().iter().map(|factor| settings.label(factor)).collect(),
         staff: staff::in_words(&config),
-        findings: projections::factors::findings(&desk.app.ports.consensus.local()),
+        findings: projections::factors::findings(&context.app.ports.consensus.local()),
         templates: ProviderTemplate::ALL,
     })
 }
 
 pub(super) async fn show(
-    desk: Desk,
+    context: AdminContext,
     Path(part): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = context.config().await?;
     let form = form_at(&config.general.factors, &part, uri.query())?;
-    form.editor(&config).show(&desk, config.revision, Notice::None)
+    form.editor(&config).show(&context, config.revision, Notice::None)
 }
 
 fn change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
@@ -177,25 +177,25 @@ fn change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
 }
 
 pub(super) async fn save(
-    desk: Desk,
+    context: AdminContext,
     Path(part): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.seen(&posted).await?;
+    let config = context.seen(&posted).await?;
     let stored = &config.general.factors;
     let form = form_at(stored, &part, None)?;
-    let level = desk.app.ports.consensus.local().level();
+    let level = context.app.ports.consensus.local().level();
     let mut reading = Reading {
-        fields: confirm::opened(&desk, posted),
+        fields: confirm::opened(&context, posted),
         level,
         entered: BTreeMap::new(),
         places: Vec::new(),
     };
     let editor = form.editor(&config);
-    super::lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut reading.fields).await;
+    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut reading.fields).await;
     let mut next = stored.clone();
     form.read(&mut reading, &config, &mut next);
-    let missing = service_secrets::fill(&desk.app.ports, &mut next, stored, &reading.entered);
+    let missing = service_secrets::fill(&context.app.ports, &mut next, stored, &reading.entered);
     for Problem { field, message } in missing.map_err(Failure::from)? {
         reading.fields.refuse(&format!("general.factors.{field}"), &message);
     }
@@ -204,16 +204,16 @@ pub(super) async fn save(
     let inputs: Vec<_> = inputs.map(|input| input.name.clone()).collect();
     let locate =
         |problems: Vec<Problem>| problems.into_iter().map(|one| reading.located(one, &inputs)).collect();
-    editor.save_and_go(PART, &desk, &reading.fields, edit, locate).await
+    editor.save_and_go(PART, &context, &reading.fields, edit, locate).await
 }
 
 /// Removes a provider or an issuer.
 pub(super) async fn remove(
-    desk: Desk,
+    context: AdminContext,
     Path(part): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = context.config().await?;
     let editor = form_at(&config.general.factors, &part, None)?.editor(&config);
     let mut next = config.general.factors.clone();
     match part.split_once('-') {
@@ -224,21 +224,21 @@ pub(super) async fn remove(
     let mut fields = Fields::new(posted);
     let edit = Edit::new(&mut fields, change(&config, next))?;
     let note = format!("Removed: {}", editor.title);
-    match desk.propose(&edit, &note).await? {
+    match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor.show(&desk, config.revision, Notice::None),
+        Verdict::Back => editor.show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(&desk, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
         }
         Verdict::Invalid(problems) => {
             let places: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();
             let why = format!("It was not removed, because these settings need it: {}.", places.join(", "));
-            editor.refuse(&desk, config.revision, why)
+            editor.refuse(&context, config.revision, why)
         }
         Verdict::Stale(now) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.refuse(&desk, now.revision, why)
+            editor.refuse(&context, now.revision, why)
         }
     }
 }

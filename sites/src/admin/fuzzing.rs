@@ -1,9 +1,10 @@
 //! The part of the fuzz targets that needs this module's own forms.
 
-use super::fields::Fields;
+use super::form::duration;
+use super::form::fields::Fields;
+use super::form::translations::Languages;
 use super::manual::markdown;
-use super::translations::Languages;
-use super::{duration, policy_form};
+use super::policy::policy_form;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::delegation::AccountName;
@@ -16,7 +17,7 @@ pub(crate) fn text(text: &str) {
     if let Some(seconds) = duration::seconds(text) {
         assert_eq!(duration::seconds(&duration::shown(seconds)), Some(seconds));
     }
-    markdown::blocks(text, |target| Some(target.to_owned()));
+    markdown::blocks(text, &|target| Some(target.to_owned()));
 }
 
 /// Parses a form as a policy, and builds the form's sections again from the result.

@@ -1,10 +1,15 @@
 //! The general settings.
 
-use super::edit::{Desk, Edit, Editor, Notice};
-use super::fields::Fields;
-use super::inputs::{Control, Input, Section};
-use super::lookup::Lookup;
-use super::{described, leavers_form, looks, lookup, persons, tasks};
+pub(super) mod leavers_form;
+pub(super) mod looks;
+pub(super) mod persons;
+
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice};
+use super::form::fields::Fields;
+use super::form::inputs::{Control, Input, Lookup, Section};
+use super::form::{described, lookup};
+use super::tasks;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -175,25 +180,25 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
         part: PART,
         action: PART.to_owned(),
         sections: sections(config),
-        related: vec![(looks::PATH.to_owned(), "Appearance: logo, colours, help link and names".to_owned())],
+        related: vec![(super::LOOKS.to_owned(), "Appearance: logo, colours, help link and names".to_owned())],
         buttons: Vec::new(),
     }
 }
 
-pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
+pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::after(context.saved))
 }
 
-pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.seen(&form).await?;
+pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let config = context.seen(&form).await?;
     let mut fields = Fields::new(form);
-    lookup::resolve(&desk.app.ports, &config, &sections(&config), &mut fields).await;
+    lookup::resolve(&context.app.ports, &config, &sections(&config), &mut fields).await;
     let general = read(&mut fields, &config);
     let leavers = general.leavers.clone();
     let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?.merging();
     let located = |problems: Vec<Problem>| {
         problems.into_iter().map(|problem| leavers_form::located(problem, &leavers)).collect()
     };
-    editor(&config).save(&desk, &fields, edit, located).await
+    editor(&config).save(&context, &fields, edit, located).await
 }

@@ -1,9 +1,10 @@
 //! The kept revisions of the configuration, with their authors and changes. An administrator can roll back to a
 //! revision, or undo one revision and keep the later ones. Both pages first show what would change.
 
-use super::confirm::Step;
-use super::edit::{Desk, Edit, Notice, Outlook, Verdict, saved};
-use super::fields::Fields;
+use super::context::AdminContext;
+use super::form::confirm::EditPreview;
+use super::form::edit::{Edit, Notice, Verdict, saved};
+use super::form::fields::{Fields, Step};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::staff::not_permitted;
@@ -16,10 +17,10 @@ use passquorum_domain::config::{ConfigChange, Problem, RealmConfig, summary};
 use passquorum_domain::state::State;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::history::{self, Entry, Irrecoverable, Irreversible};
+use passquorum_sites_engine::configuration::history::{self, Irrecoverable, Irreversible, RevisionSummary};
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::people::permission::Permission;
+use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::visitor::Form;
 use std::sync::Arc;
 
@@ -47,8 +48,8 @@ struct Row {
     can_undo: bool,
 }
 
-impl From<Entry> for Row {
-    fn from(entry: Entry) -> Self {
+impl From<RevisionSummary> for Row {
+    fn from(entry: RevisionSummary) -> Self {
         Self {
             revision: entry.revision,
             at: entry.at.map_or_else(|| "not known".to_owned(), text::utc),
@@ -61,21 +62,21 @@ impl From<Entry> for Row {
 }
 
 /// The list, latest first.
-pub(super) async fn list(desk: Desk) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
+pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
+    let state = context.app.ports.current().await?;
     let current = config_of(&state)?.revision;
-    let mut entries = history::entries(&desk.app.ports, &state, None, LATEST);
-    entries.retain(|entry| may_see(&desk, &state, entry.revision));
+    let mut entries = history::entries(&context.app.ports, &state, None, LATEST);
+    entries.retain(|entry| may_see(&context, &state, entry.revision));
     let rows = entries.into_iter().map(Row::from).collect();
-    let (notice, page) = (Notice::after(desk.saved), desk.page("History")?);
-    let may_act = desk.rights.permit(Permission::TakeBack, None);
+    let (notice, page) = (Notice::after(context.saved), context.page("History")?);
+    let may_act = context.rights.permit(Permission::TakeBack, None);
     render(&ListPage { page, part: PART, notice, current, may_act, rows })
 }
 
 /// Whether the reader may see what a revision changed.
-fn may_see(desk: &Desk, state: &State, revision: Revision) -> bool {
+fn may_see(context: &AdminContext, state: &State, revision: Revision) -> bool {
     let both = state.revision_before(revision).zip(state.revision(revision));
-    desk.rights.show_change(both.map(|(before, after)| (&*before.config, &*after.config)))
+    context.rights.show_change(both.map(|(before, after)| (&*before.config, &*after.config)))
 }
 
 #[derive(Template)]
@@ -88,7 +89,7 @@ struct RevisionPage {
     /// The revision that the button is based on.
     current: Revision,
     /// The effects of the rollback or undo.
-    outlook: Outlook,
+    outlook: EditPreview,
     offer: Offer,
     /// Whether the administrator may carry it out.
     may_act: bool,
@@ -152,95 +153,95 @@ fn parse(id: &str) -> Result<Revision, Failure> {
 }
 
 async fn confirmation(
-    desk: &Desk,
+    context: &AdminContext,
     state: &State,
     wanted: Revision,
     notice: Notice,
 ) -> Result<Response, PageError> {
     let present = config_of(state)?;
     let kept = history::kept(state, wanted)?;
-    if !desk.rights.show_change(Some((present, &kept.config))) {
-        desk.permit(present, &kept.config).await?;
+    if !context.rights.show_change(Some((present, &kept.config))) {
+        context.permit(present, &kept.config).await?;
     }
     let offer = Offer::back_to(wanted, present.revision);
-    let offer = match history::way_back(&desk.app.ports, state, wanted) {
+    let offer = match history::way_back(&context.app.ports, state, wanted) {
         Err(error @ Irrecoverable::Unreadable { .. }) => offer.refused(&error, error.problems()),
         _ => offer,
     };
-    let outlook = desk.outlook(present, &kept.config).await?;
-    page_of(desk, (format!("Revision {wanted}"), wanted), (present.revision, outlook), offer, notice)
+    let outlook = context.outlook(present, &kept.config).await?;
+    page_of(context, (format!("Revision {wanted}"), wanted), (present.revision, outlook), offer, notice)
 }
 
 fn page_of(
-    desk: &Desk,
+    context: &AdminContext,
     (title, wanted): (String, Revision),
-    (current, outlook): (Revision, Outlook),
+    (current, outlook): (Revision, EditPreview),
     offer: Offer,
     notice: Notice,
 ) -> Result<Response, PageError> {
     let status = if matches!(notice, Notice::Bad(_)) { StatusCode::CONFLICT } else { StatusCode::OK };
-    let page = desk.page(title)?;
-    let may_act = desk.rights.permit(Permission::TakeBack, None);
+    let page = context.page(title)?;
+    let may_act = context.rights.permit(Permission::TakeBack, None);
     let part = PART;
     render_as(status, &RevisionPage { page, part, notice, wanted, current, outlook, offer, may_act })
 }
 
 /// Renders the page that offers to undo one revision.
 async fn undoing(
-    desk: &Desk,
+    context: &AdminContext,
     state: &State,
     wanted: Revision,
     notice: Notice,
 ) -> Result<Response, PageError> {
-    if !may_see(desk, state, wanted) {
-        return Err(not_permitted(&desk.app, &desk.staff, &format!("Look at revision {wanted}"))
+    if !may_see(context, state, wanted) {
+        return Err(not_permitted(&context.app, &context.staff, &format!("Look at revision {wanted}"))
             .await
             .into());
     }
     let present = config_of(state)?;
     let offer = Offer::without(wanted);
-    let (offer, outlook) = match history::way_around(&desk.app.ports, state, wanted) {
+    let (offer, outlook) = match history::way_around(&context.app.ports, state, wanted) {
         Ok(change) => match present.with(change) {
-            Ok(next) => (offer, desk.outlook(present, &next).await?),
+            Ok(next) => (offer, context.outlook(present, &next).await?),
             Err(problems) => (
                 offer.refused(&"Without this revision the configuration would not be valid", &problems),
-                Outlook::default(),
+                EditPreview::default(),
             ),
         },
         Err(Irreversible::Irrecoverable(error @ Irrecoverable::NotKept { .. })) => return Err(error.into()),
-        Err(error) => (offer.refused(&error, error.problems()), Outlook::default()),
+        Err(error) => (offer.refused(&error, error.problems()), EditPreview::default()),
     };
     let title = format!("Undo revision {wanted}");
-    page_of(desk, (title, wanted), (present.revision, outlook), offer, notice)
+    page_of(context, (title, wanted), (present.revision, outlook), offer, notice)
 }
 
 /// Shows what undoing a revision would change.
-pub(super) async fn show_undo(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(super) async fn show_undo(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
-    let state = desk.app.ports.current().await?;
-    undoing(&desk, &state, wanted, Notice::None).await
+    let state = context.app.ports.current().await?;
+    undoing(&context, &state, wanted, Notice::None).await
 }
 
 /// Undoes one revision.
 pub(super) async fn undo(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
-    let state = desk.app.ports.current().await?;
-    let Ok(change) = history::way_around(&desk.app.ports, &state, wanted) else {
+    let state = context.app.ports.current().await?;
+    let Ok(change) = history::way_around(&context.app.ports, &state, wanted) else {
         let why = "Nothing was undone.".to_owned();
-        return undoing(&desk, &state, wanted, Notice::Bad(why)).await;
+        return undoing(&context, &state, wanted, Notice::Bad(why)).await;
     };
     let edit = seen(form, change)?;
-    match desk.propose(&edit, &format!("Undid revision {wanted}")).await? {
+    match context.propose(&edit, &format!("Undid revision {wanted}")).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
         Verdict::Stale(_) | Verdict::Unconfirmed(_) | Verdict::Back => {
             let why =
                 "The configuration changed in the meantime, so nothing was undone. Check the changes again.";
-            let present = desk.app.ports.current().await?;
-            undoing(&desk, &present, wanted, Notice::Bad(why.to_owned())).await
+            let present = context.app.ports.current().await?;
+            undoing(&context, &present, wanted, Notice::Bad(why.to_owned())).await
         }
         Verdict::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
@@ -248,7 +249,7 @@ pub(super) async fn undo(
                 "Without this revision the configuration would not be valid: {}.",
                 problems.join("; ")
             );
-            undoing(&desk, &state, wanted, Notice::Bad(why)).await
+            undoing(&context, &state, wanted, Notice::Bad(why)).await
         }
     }
 }
@@ -260,32 +261,32 @@ fn seen(form: Form, change: ConfigChange) -> Result<Edit, Failure> {
 }
 
 /// Shows what a rollback to a revision would change.
-pub(super) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
-    let state = desk.app.ports.current().await?;
-    confirmation(&desk, &state, wanted, Notice::None).await
+    let state = context.app.ports.current().await?;
+    confirmation(&context, &state, wanted, Notice::None).await
 }
 
 pub(super) async fn roll_back(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
-    let state = desk.app.ports.current().await?;
-    let change: ConfigChange = history::way_back(&desk.app.ports, &state, wanted)?;
+    let state = context.app.ports.current().await?;
+    let change: ConfigChange = history::way_back(&context.app.ports, &state, wanted)?;
     let edit = seen(form, change)?;
-    match desk.propose(&edit, &format!("Rolled back to revision {wanted}")).await? {
+    match context.propose(&edit, &format!("Rolled back to revision {wanted}")).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
         Verdict::Stale(_) | Verdict::Unconfirmed(_) | Verdict::Back => {
             let why = "The configuration changed in the meantime, so nothing was changed back. Check the changes again.";
-            let present = desk.app.ports.current().await?;
-            confirmation(&desk, &present, wanted, Notice::Bad(why.to_owned())).await
+            let present = context.app.ports.current().await?;
+            confirmation(&context, &present, wanted, Notice::Bad(why.to_owned())).await
         }
         Verdict::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!("That revision is not valid any more: {}.", problems.join("; "));
-            confirmation(&desk, &state, wanted, Notice::Bad(why)).await
+            confirmation(&context, &state, wanted, Notice::Bad(why)).await
         }
     }
 }

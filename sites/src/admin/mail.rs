@@ -1,12 +1,14 @@
 //! The realm's mail settings: the servers, the sender, and a test mail.
 
+pub(super) mod mail_texts;
 pub(super) mod queue;
 mod trial;
 
-use super::edit::{Desk, Edit, Editor, Notice};
-use super::fields::Fields;
-use super::inputs::{Control, Input, Section};
-use super::{confirm, described};
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice};
+use super::form::fields::Fields;
+use super::form::inputs::{Control, Input, Section};
+use super::form::{confirm, described};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -140,7 +142,7 @@ fn read_oauth(fields: &mut Fields, at: &str) -> Option<OauthClient> {
 }
 
 fn read_login(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     at: &str,
     host: &str,
@@ -153,9 +155,9 @@ fn read_login(
         return Ok(None);
     }
     if !fields.raw(&typed).is_empty() {
-        let context = MailServer::context(host, &user, oauth.as_ref());
+        let bound_to = MailServer::context(host, &user, oauth.as_ref());
         let clear = fields.raw(&typed).as_bytes();
-        let password = desk.app.ports.vault.seal(Purpose::MailAccount, &context, clear)?;
+        let password = context.app.ports.vault.seal(Purpose::MailAccount, &bound_to, clear)?;
         return Ok(Some(MailLogin { user, password, oauth }));
     }
     let password = MailServer::kept_password(kept, host, &user, oauth.as_ref()).cloned();
@@ -166,7 +168,7 @@ fn read_login(
 }
 
 fn read_server(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     index: usize,
     kept: &[MailServer],
@@ -176,13 +178,13 @@ fn read_server(
         return Ok(None);
     }
     let server = described::read(fields, &at, settings::SERVER, kept.get(index).unwrap_or(&no_server()));
-    let login = read_login(desk, fields, &format!("{at}.login"), &server.host, kept)?;
+    let login = read_login(context, fields, &format!("{at}.login"), &server.host, kept)?;
     Ok(Some(MailServer { login, ..server }))
 }
 
 /// Reads the settings from the form. Without a server it returns `None`, which turns mail off.
 fn read(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     present: &RealmConfig,
 ) -> Result<Option<Box<MailSettings>>, Failure> {
@@ -190,7 +192,7 @@ fn read(
     let kept_servers = kept.map(|kept| kept.servers.as_slice()).unwrap_or_default();
     let mut servers = Vec::new();
     for index in 0..kept_servers.len() + MORE {
-        servers.extend(read_server(desk, fields, index, kept_servers)?);
+        servers.extend(read_server(context, fields, index, kept_servers)?);
     }
     if servers.is_empty() {
         return Ok(None);
@@ -208,23 +210,23 @@ fn read(
     Ok(Some(Box::new(MailSettings { servers, ..mail })))
 }
 
-pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
+pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::after(context.saved))
 }
 
-pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.seen(&form).await?;
-    let mut fields = confirm::opened(&desk, form);
-    let mail = read(&desk, &mut fields, &config)?;
+pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let config = context.seen(&form).await?;
+    let mut fields = confirm::opened(&context, form);
+    let mail = read(&context, &mut fields, &config)?;
     if fields.is_checked(TEST) && fields.is_readable() && mail == config.general.mail {
-        return send_test(&desk, "").await;
+        return send_test(&context, "").await;
     }
     let change = ConfigChange::SetGeneral(GeneralSettings { mail, ..config.general.clone() });
     let edit = Edit::new(&mut fields, change)?.merging();
-    let response = editor(&config).save(&desk, &fields, edit, located).await?;
+    let response = editor(&config).save(&context, &fields, edit, located).await?;
     let is_saved = response.status().is_redirection();
-    if is_saved && fields.is_checked(TEST) { send_test(&desk, "Saved. ").await } else { Ok(response) }
+    if is_saved && fields.is_checked(TEST) { send_test(&context, "Saved. ").await } else { Ok(response) }
 }
 
 /// Maps a problem with a whole login to the input for its user name.
@@ -236,17 +238,17 @@ fn located(problems: Vec<Problem>) -> Vec<Problem> {
     problems.into_iter().map(of_account).collect()
 }
 
-pub(super) async fn test(desk: Desk, _: Checked) -> Result<Response, PageError> {
-    send_test(&desk, "").await
+pub(super) async fn test(context: AdminContext, _: Checked) -> Result<Response, PageError> {
+    send_test(&context, "").await
 }
 
 /// Sends a test mail to each administrator, and shows what became of them after the words `first`.
-async fn send_test(desk: &Desk, first: &str) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+async fn send_test(context: &AdminContext, first: &str) -> Result<Response, PageError> {
+    let config = context.config().await?;
     let settings = config.general.mail.as_ref();
     let notice = match settings.filter(|settings| !settings.administrators.is_empty()) {
         None => Notice::Bad(format!("{first}Enter and save a server and an administrator's address first.")),
-        Some(settings) => trial::send(desk, settings, first).await?,
+        Some(settings) => trial::send(context, settings, first).await?,
     };
-    editor(&config).show(desk, config.revision, notice)
+    editor(&config).show(context, config.revision, notice)
 }

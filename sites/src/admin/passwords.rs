@@ -6,9 +6,10 @@ pub(super) mod policy;
 mod rule_form;
 pub(super) mod word_lists;
 
-use super::edit::{Desk, Editor, Notice};
-use super::inputs::Section;
-use super::translations::Languages;
+use super::context::AdminContext;
+use super::form::edit::{Editor, Notice};
+use super::form::inputs::Section;
+use super::form::translations::Languages;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render_as};
@@ -18,14 +19,14 @@ use http::StatusCode;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::policy::password_policy::{Mode, PasswordPolicy, PasswordScope};
+use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::controllers::Enforcement;
 use passquorum_sites_engine::locale::{Message, text};
-use passquorum_sites_engine::people::passwords::explained::{Explained, explain};
-use passquorum_sites_engine::people::passwords::wording::for_administrators;
+use passquorum_sites_engine::passwords::explained::{RulesExplanation, explain};
+use passquorum_sites_engine::passwords::wording::for_administrators;
 
 pub(super) const PART: &str = "/admin/passwords";
 
@@ -39,13 +40,13 @@ struct Overview {
     /// The name of each list and the number of its words.
     lists: Vec<(String, usize)>,
     controllers: Vec<DomainControllers>,
-    asked: Option<Asked>,
+    asked: Option<RulesLookup>,
 }
 
 struct Row {
     link: String,
     name: String,
-    mode: Mode,
+    mode: PolicyMode,
     scope: Vec<String>,
     rules: Vec<String>,
     /// How many of the audit's records say that it would have refused a password.
@@ -53,9 +54,9 @@ struct Row {
 }
 
 /// The name whose rules were asked for, with the answer.
-struct Asked {
+struct RulesLookup {
     name: String,
-    answer: Result<Explained, Message>,
+    answer: Result<RulesExplanation, Message>,
 }
 
 fn scope_in_words(config: &RealmConfig, scope: &PasswordScope) -> String {
@@ -104,14 +105,18 @@ pub(super) fn look_of(enforcement: &Enforcement) -> &'static str {
     }
 }
 
-async fn page(desk: &Desk, status: StatusCode, asked: Option<Asked>) -> Result<Response, PageError> {
-    let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
+async fn page(
+    context: &AdminContext,
+    status: StatusCode,
+    asked: Option<RulesLookup>,
+) -> Result<Response, PageError> {
+    let (state, config) = (context.app.ports.current().await?, context.config().await?);
     let lists =
         config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
     let overview = Overview {
-        page: desk.page("Passwords")?,
+        page: context.page("Passwords")?,
         part: PART,
-        notice: Notice::after(desk.saved),
+        notice: Notice::after(context.saved),
         rows: rows(&config, &state),
         lists: lists.collect(),
         controllers: DomainControllers::of(&state),
@@ -120,18 +125,19 @@ async fn page(desk: &Desk, status: StatusCode, asked: Option<Asked>) -> Result<R
     render_as(status, &overview)
 }
 
-pub(super) async fn overview(desk: Desk) -> Result<Response, PageError> {
-    page(&desk, StatusCode::OK, None).await
+pub(super) async fn overview(context: AdminContext) -> Result<Response, PageError> {
+    page(&context, StatusCode::OK, None).await
 }
 
 /// Shows the rules of one user.
-pub(super) async fn of_user(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn of_user(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
     let (status, answer) = match LoginName::parse(name) {
-        Ok(parsed) => (StatusCode::OK, Ok(explain(&desk.app.ports, &parsed).await?)),
+        Ok(parsed) => (StatusCode::OK, Ok(explain(&context.app.ports, &parsed).await?)),
         Err(_) => (StatusCode::UNPROCESSABLE_ENTITY, Err(text::NAME_INVALID.into())),
     };
-    page(&desk, status, Some(Asked { name: name.chars().take(LoginName::MAX).collect(), answer })).await
+    page(&context, status, Some(RulesLookup { name: name.chars().take(LoginName::MAX).collect(), answer }))
+        .await
 }
 
 /// Every form, for the search. The form for a new policy stands in while there is none.

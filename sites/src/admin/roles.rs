@@ -1,17 +1,18 @@
 //! Who may do what: the groups of administrators by their role, and the realm's operators of the helpdesk.
 
-use super::edit::{Desk, Edit, Editor, Notice};
-use super::fields::Fields;
-use super::inputs::{Input, Section};
-use super::lookup::{self, Lookup};
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice};
+use super::form::fields::Fields;
+use super::form::groups::{group_inputs, read_groups};
+use super::form::inputs::Section;
+use super::form::lookup;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
-use passquorum_domain::config::{ConfigChange, DomainConnection, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use std::collections::BTreeSet;
 
@@ -92,28 +93,6 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     sections
 }
 
-/// A field of groups for each domain.
-pub(super) fn group_inputs(at: &str, config: &RealmConfig, scopes: &[RoleScope]) -> Vec<Input> {
-    let of_connection = |connection: &DomainConnection| {
-        let groups =
-            scopes.iter().filter(|scope| scope.connection == connection.id).map(|scope| &scope.group);
-        let label = format!("Groups in {}", connection.alias);
-        Input::lines(format!("{at}.{}", connection.id), &label, "One name per line.", groups)
-            .looking_up(Lookup::groups(connection.id))
-    };
-    config.connections.iter().map(of_connection).collect()
-}
-
-/// Reads [`group_inputs`] back.
-pub(super) fn read_groups(fields: &mut Fields, at: &str, config: &RealmConfig) -> Vec<RoleScope> {
-    let of_connection = |connection: &DomainConnection| {
-        let groups = fields.distinguished_names(&format!("{at}.{}", connection.id));
-        let connection = connection.id;
-        groups.into_iter().map(move |group| RoleScope { connection, group })
-    };
-    config.connections.iter().flat_map(of_connection).collect()
-}
-
 fn read(fields: &mut Fields, present: &RealmConfig) -> Vec<AdministratorGroup> {
     let mut groups: Vec<AdministratorGroup> = Vec::new();
     for Kind { at, role, .. } in kinds(present) {
@@ -163,15 +142,15 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
+pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::after(context.saved))
 }
 
-pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.seen(&form).await?;
+pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let config = context.seen(&form).await?;
     let mut fields = Fields::new(form);
-    lookup::resolve(&desk.app.ports, &config, &sections(&config), &mut fields).await;
+    lookup::resolve(&context.app.ports, &config, &sections(&config), &mut fields).await;
     let administrators = read(&mut fields, &config);
     let helpdesk = read_groups(&mut fields, HELPDESK, &config);
     // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.
@@ -188,14 +167,19 @@ pub(super) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response,
         let is_of_all = problem.field == FULL;
         Problem { field: first.clone().filter(|_| is_of_all).unwrap_or(problem.field), ..problem }
     };
-    editor(&config).save(&desk, &fields, edit, |problems| problems.into_iter().map(located).collect()).await
+    editor(&config)
+        .save(&context, &fields, edit, |problems| problems.into_iter().map(located).collect())
+        .await
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::inputs::posted;
     use super::*;
+    use crate::admin::form::fields::posted;
+    use crate::admin::policy::policy_form;
     use passquorum_domain::config::DirectoryEndpoint;
+    use passquorum_domain::config::DomainConnection;
+    use passquorum_domain::policy::scope::RoleScope;
     use uuid::Uuid;
 
     fn group(name: &str, role: AdminRole) -> AdministratorGroup {
@@ -215,7 +199,7 @@ mod tests {
             former_profile_attribute: None,
         });
         for number in [1, 2] {
-            let mut blank = super::super::policy_form::blank(policy(number), Uuid::nil);
+            let mut blank = policy_form::blank(policy(number), Uuid::nil);
             blank.name = format!("P{number}");
             config.policies.push(blank);
         }

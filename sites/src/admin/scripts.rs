@@ -2,16 +2,16 @@
 //! that they may see. For a command, or a script that received a user's input, only the full role sees more than the
 //! outcome.
 
-use super::edit::Desk;
+use super::context::AdminContext;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
+use passquorum_sites_engine::app::script_runs::{ScriptOutcome, ScriptRun};
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::people::permission::{Permission, Rights};
-use passquorum_sites_engine::ports::script_runs::{Outcome, Run};
+use passquorum_sites_engine::staff::permission::{Permission, Rights};
 use serde::Deserialize;
 
 const PART: &str = "/admin/scripts";
@@ -21,7 +21,7 @@ const PART: &str = "/admin/scripts";
 struct ScriptsPage {
     page: Page,
     part: &'static str,
-    wanted: Wanted,
+    wanted: RunFilter,
     /// The other nodes that run scripts, each with its URL for this page.
     others: Vec<(String, String)>,
     rows: Vec<Row>,
@@ -32,14 +32,14 @@ struct Row {
     policy: String,
     /// The workflow's name, and the URL of the page that edits it.
     workflow: Option<(String, String)>,
-    run: Run,
+    run: ScriptRun,
     /// Whether more than the outcome is shown.
     is_open: bool,
 }
 
 /// The filter in the page's query string.
 #[derive(Deserialize)]
-pub(super) struct Wanted {
+pub(super) struct RunFilter {
     /// A request id, or a prefix of one.
     #[serde(default)]
     request: String,
@@ -47,7 +47,7 @@ pub(super) struct Wanted {
 }
 
 /// Uses the present configuration, in which the workflow may have been renamed or removed since the run.
-fn row(run: Run, config: Option<&RealmConfig>, rights: &Rights) -> Row {
+fn row(run: ScriptRun, config: Option<&RealmConfig>, rights: &Rights) -> Row {
     let policy = config.and_then(|config| config.policy(run.place.policy));
     let workflow = policy.zip(run.place.workflow).and_then(|(policy, id)| {
         let at = format!("/admin/policies/{}", policy.id);
@@ -62,16 +62,19 @@ fn row(run: Run, config: Option<&RealmConfig>, rights: &Rights) -> Row {
 }
 
 /// The page, latest first.
-pub(super) async fn page(desk: Desk, Query(mut wanted): Query<Wanted>) -> Result<Response, PageError> {
+pub(super) async fn page(
+    context: AdminContext,
+    Query(mut wanted): Query<RunFilter>,
+) -> Result<Response, PageError> {
     let is_of_an_id = |c: &char| c.is_ascii_hexdigit() || *c == '-';
     wanted.request = wanted.request.to_ascii_lowercase().chars().filter(is_of_an_id).collect();
-    let runs = desk.app.script_runs.latest(|run| {
-        desk.rights.permit(Permission::SeePolicy, Some(run.place.policy))
+    let runs = context.app.script_runs.latest(|run| {
+        context.rights.permit(Permission::SeePolicy, Some(run.place.policy))
             && (wanted.failed.is_none() || run.has_failed())
             && run.place.request.to_string().starts_with(&wanted.request)
     });
-    let state = desk.app.ports.consensus.local();
-    let here = desk.app.ports.consensus.node();
+    let state = context.app.ports.consensus.local();
+    let here = context.app.ports.consensus.node();
     let others = state
         .instances()
         .filter(|node| node.is_active() && node.role.holds_keys() && node.id != here)
@@ -81,6 +84,6 @@ pub(super) async fn page(desk: Desk, Query(mut wanted): Query<Wanted>) -> Result
         })
         .collect();
     let config = state.config().map(|config| &**config);
-    let rows = runs.into_iter().map(|run| row(run, config, &desk.rights)).collect();
-    render(&ScriptsPage { page: desk.page("Scripts")?, part: PART, wanted, others, rows })
+    let rows = runs.into_iter().map(|run| row(run, config, &context.rights)).collect();
+    render(&ScriptsPage { page: context.page("Scripts")?, part: PART, wanted, others, rows })
 }

@@ -1,12 +1,15 @@
 //! Finds a setting by its name or description. Each search builds the forms and uses them as its index, so it knows
 //! exactly their fields. It does not search their values.
 
-use super::edit::{Desk, Editor};
-use super::inputs::element_id;
-use super::translations::Languages;
-use super::{
-    connections, designer, factors, general, looks, mail, mail_texts, policies, questions, roles, webhooks,
-};
+use super::context::AdminContext;
+use super::directory::connections;
+use super::form::edit::Editor;
+use super::form::inputs::element_id;
+use super::form::translations::Languages;
+use super::general::looks;
+use super::mail::mail_texts;
+use super::policy::questions;
+use super::{designer, factors, general, mail, policy, roles, webhooks};
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
@@ -18,7 +21,7 @@ use passquorum_sites_engine::activity;
 use passquorum_sites_engine::visitor::Form;
 
 /// The most results that the page shows.
-const MOST: usize = 50;
+const MAX_RESULTS: usize = 50;
 /// A query is cut to this many characters.
 const LONGEST: usize = 100;
 
@@ -93,7 +96,7 @@ impl Setting {
 /// The activities that a policy's workflows could have. Settings of an unused activity are on no form.
 fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
     let (link, form) =
-        (format!("{}/{}/workflows", policies::PART, policy.id), format!("Workflows of {}", policy.name));
+        (format!("{}/{}/workflows", policy::PART, policy.id), format!("Workflows of {}", policy.name));
     let kinds: Vec<_> = activity::kinds().iter().map(activity::kind).collect();
     kinds.into_iter().map(move |kind| Setting {
         link: link.clone(),
@@ -118,7 +121,7 @@ fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
     ];
     editors.extend(factors::editors(config));
     for policy in &config.policies {
-        editors.push(policies::editor(policy, config, languages));
+        editors.push(policy::editor(policy, config, languages));
         editors.push(questions::editor(policy, languages));
         let workflows = policy.workflows.iter();
         editors.extend(workflows.map(|workflow| designer::editor(policy, workflow, config, languages)));
@@ -145,21 +148,24 @@ fn settings(editor: Editor) -> Vec<Setting> {
 }
 
 /// Shows the matching settings, the best first.
-pub(super) async fn page(desk: Desk, OriginalUri(uri): OriginalUri) -> Result<Response, PageError> {
+pub(super) async fn page(
+    context: AdminContext,
+    OriginalUri(uri): OriginalUri,
+) -> Result<Response, PageError> {
     let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
     let query: String = asked.text("q").unwrap_or("").trim().chars().take(LONGEST).collect();
     let words: Vec<_> = query.split_whitespace().map(meanings).collect();
-    let page = desk.page("Find a setting")?;
+    let page = context.page("Find a setting")?;
     let mut found = Vec::new();
     if !words.is_empty() {
-        let config = desk.config().await?;
-        let editors = editors(&config, &Languages::of(&desk.app));
+        let config = context.config().await?;
+        let editors = editors(&config, &Languages::of(&context.app));
         let all = editors.into_iter().filter(|editor| page.opens(&editor.action)).flat_map(settings);
         let unused = config.policies.iter().flat_map(activities).filter(|one| page.opens(&one.link));
         found = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();
         found.sort_by_key(|(rank, _)| *rank);
     }
-    let more = found.len().saturating_sub(MOST);
-    let found = found.into_iter().take(MOST).map(|(_, setting)| setting).collect();
+    let more = found.len().saturating_sub(MAX_RESULTS);
+    let found = found.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
     render(&SearchPage { page, part: "/admin/search", query, found, more })
 }

@@ -6,9 +6,10 @@ mod findings;
 pub(super) mod finish;
 mod forms;
 
-use super::fields::Fields;
-use super::inputs::{Control, Section, element_id, mark, refill};
-use super::lookup::{self, Suggestion};
+use super::form::fields::{Fields, refill};
+use super::form::inputs::{Control, Section, element_id, mark};
+use super::form::lookup;
+use super::form::lookup::Suggestion;
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
 use crate::view::{Page, go_to, render_as};
@@ -22,11 +23,11 @@ use passquorum_domain::config::{Problem, RealmConfig};
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, Refusal};
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::configuration::editing::{Draft, Edit, EditRefusal, Passwords};
 use passquorum_sites_engine::configuration::setup::{self, PATH};
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::SealedCookie;
 use std::sync::Arc;
@@ -202,11 +203,11 @@ pub(super) async fn submit(
                 session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),
             ))
         }
-        Err(Refusal::Invalid(problems)) => refused(admitted, fields, forms::located(problems)).await,
-        Err(Refusal::Stale(_)) => Err(Failure::new(ErrorCode::StaleRevision).again(PATH).into()),
-        Err(Refusal::Level { .. }) => Err(Failure::new(ErrorCode::UpgradeUnfinished).into()),
-        Err(Refusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
-        Err(Refusal::Failed(failure)) => Err(failure.into()),
+        Err(EditRefusal::Invalid(problems)) => refused(admitted, fields, forms::located(problems)).await,
+        Err(EditRefusal::Stale(_)) => Err(Failure::new(ErrorCode::StaleRevision).again(PATH).into()),
+        Err(EditRefusal::Level { .. }) => Err(Failure::new(ErrorCode::UpgradeUnfinished).into()),
+        Err(EditRefusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
+        Err(EditRefusal::Failed(failure)) => Err(failure.into()),
     }
 }
 
@@ -226,6 +227,6 @@ async fn refused(admitted: Admitted, mut fields: Fields, more: Vec<Problem>) -> 
 }
 
 /// The edit names the revision that admitted the visitor, so it fails if the set-up has ended meanwhile.
-async fn commit(ports: &Ports, edit: Edit, note: &str) -> Result<(), Refusal> {
+async fn commit(ports: &Ports, edit: Edit, note: &str) -> Result<(), EditRefusal> {
     Draft::of(ports, edit).await?.judge(ports).await?.commit(ports, Actor::Anonymous, note).await.map(drop)
 }

@@ -1,7 +1,8 @@
 //! Shows when each daily task ran, for how many users and with what result, and the last count of users. Every node
 //! shows the same. An administrator can start a task at once from any node.
 
-use super::edit::{Desk, Notice};
+use super::context::AdminContext;
+use super::form::edit::Notice;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
@@ -10,7 +11,7 @@ use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
 use passquorum_domain::config::schedule::TaskKind;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::daily_tasks::{self, Overview};
+use passquorum_sites_engine::daily_tasks::{self, TaskOverview};
 use passquorum_sites_engine::locale::text;
 use serde::Deserialize;
 
@@ -22,7 +23,7 @@ struct TasksPage {
     page: Page,
     part: &'static str,
     notice: Notice,
-    overview: Overview,
+    overview: TaskOverview,
     sends_mail: bool,
 }
 
@@ -60,13 +61,16 @@ impl TasksPage {
 
 /// The query parameter that reports a requested run after a redirect.
 #[derive(Deserialize)]
-pub(super) struct Asked {
+pub(super) struct RunQuery {
     asked: Option<String>,
 }
 
-pub(super) async fn page(desk: Desk, Query(query): Query<Asked>) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
-    let config = desk.config().await?;
+pub(super) async fn page(
+    context: AdminContext,
+    Query(query): Query<RunQuery>,
+) -> Result<Response, PageError> {
+    let state = context.app.ports.current().await?;
+    let config = context.config().await?;
     let notice = match query.asked {
         Some(_) => Notice::Good(
             "The task starts within a minute or two. If it is already running, it starts after that run."
@@ -74,15 +78,15 @@ pub(super) async fn page(desk: Desk, Query(query): Query<Asked>) -> Result<Respo
         ),
         None => Notice::None,
     };
-    let overview = Overview::of(&state, &config, desk.app.ports.now());
+    let overview = TaskOverview::of(&state, &config, context.app.ports.now());
     let sends_mail = config.general.mail.is_some();
-    render(&TasksPage { page: desk.page("Tasks")?, part: PART, notice, overview, sends_mail })
+    render(&TasksPage { page: context.page("Tasks")?, part: PART, notice, overview, sends_mail })
 }
 
 /// Requests that a task runs at once.
-pub(super) async fn run(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn run(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let domain = form.text("domain").filter(|domain| !domain.is_empty());
     let task = form.text("task").unwrap_or("");
-    daily_tasks::ask(&desk.app.ports, &desk.staff.actor(), task, domain).await?;
+    daily_tasks::ask(&context.app.ports, &context.staff.actor(), task, domain).await?;
     Ok(Redirect::to(&format!("{PART}?asked=yes")).into_response())
 }

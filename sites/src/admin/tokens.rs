@@ -4,9 +4,11 @@
 //! Invariant: no token created here gives access to the realm's keys. A domain password must never be enough to reach
 //! them.
 
-use super::edit::{Desk, Notice};
-use super::fields::Fields;
-use super::token_register::{self, ApiEntry, JoinEntry};
+pub(crate) mod token_register;
+
+use super::context::AdminContext;
+use super::form::edit::Notice;
+use super::form::fields::Fields;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render_as};
@@ -25,6 +27,7 @@ use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::visitor::Form;
 use serde::Deserialize;
 use std::collections::BTreeSet;
+use token_register::{ApiEntry, JoinEntry};
 use uuid::Uuid;
 
 pub(super) const PART: &str = "/admin/tokens";
@@ -56,7 +59,7 @@ struct TokensPage {
     problems: Problems,
     /// The text of a token that was just made.
     made: Option<String>,
-    wanted: Wanted,
+    wanted: TokenForm,
     api: Vec<ApiEntry>,
     join: Vec<JoinEntry>,
     now: Timestamp,
@@ -81,19 +84,19 @@ impl TokensPage {
 }
 
 /// What is typed for a new token.
-struct Wanted {
+struct TokenForm {
     name: String,
     scopes: BTreeSet<ApiScope>,
     days: String,
 }
 
-impl Default for Wanted {
+impl Default for TokenForm {
     fn default() -> Self {
         Self { name: String::new(), scopes: BTreeSet::new(), days: PROPOSED.to_string() }
     }
 }
 
-impl Wanted {
+impl TokenForm {
     fn read(form: Form) -> Self {
         let fields = Fields::new(form);
         let is_ticked = |scope: &ApiScope| fields.is_checked(&format!("scope.{}", scope.name()));
@@ -129,53 +132,62 @@ impl Wanted {
 
 /// The query parameter that reports a revocation after a redirect.
 #[derive(Deserialize)]
-pub(super) struct Done {
+pub(super) struct RevokedQuery {
     revoked: Option<String>,
 }
 
-pub(super) async fn list(desk: Desk, Query(done): Query<Done>) -> Result<Response, PageError> {
+pub(super) async fn list(
+    context: AdminContext,
+    Query(done): Query<RevokedQuery>,
+) -> Result<Response, PageError> {
     let told = |_| Notice::Good("The token is revoked.".to_owned());
-    show(&desk, done.revoked.map_or(Notice::None, told), None, Wanted::default(), Problems::default()).await
+    show(&context, done.revoked.map_or(Notice::None, told), None, TokenForm::default(), Problems::default())
+        .await
 }
 
 async fn show(
-    desk: &Desk,
+    context: &AdminContext,
     notice: Notice,
     made: Option<String>,
-    wanted: Wanted,
+    wanted: TokenForm,
     problems: Problems,
 ) -> Result<Response, PageError> {
-    let ports = &desk.app.ports;
+    let ports = &context.app.ports;
     let state = ports.current().await?;
     let (api, join) = (token_register::api_tokens(ports, &state), token_register::join_tokens(ports, &state));
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let (page, now) = (desk.page("Tokens")?, ports.now());
+    let (page, now) = (context.page("Tokens")?, ports.now());
     render_as(status, &TokensPage { page, part: PART, notice, problems, made, wanted, api, join, now })
 }
 
 /// Makes a token and shows it.
-pub(super) async fn create(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let ports = &desk.app.ports;
-    let wanted = Wanted::read(form);
+pub(super) async fn create(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
+    let wanted = TokenForm::read(form);
     let present = token_register::api_tokens(ports, &*ports.current().await?);
     let life = match wanted.check(&present) {
         Ok(life) => life,
-        Err(problems) => return show(&desk, Notice::None, None, wanted, problems).await,
+        Err(problems) => return show(&context, Notice::None, None, wanted, problems).await,
     };
-    let made = ports.admission.create_api_token(desk.staff.actor(), &wanted.name, wanted.scopes, life).await;
+    let made =
+        ports.admission.create_api_token(context.staff.actor(), &wanted.name, wanted.scopes, life).await;
     let made = made.map_err(|error| Failure::new(error.code()).because(error))?;
-    show(&desk, Notice::None, Some(made), Wanted::default(), Problems::default()).await
+    show(&context, Notice::None, Some(made), TokenForm::default(), Problems::default()).await
 }
 
 /// Revokes a token of either kind.
-pub(super) async fn revoke(desk: Desk, Path(id): Path<String>, _: Checked) -> Result<Response, PageError> {
+pub(super) async fn revoke(
+    context: AdminContext,
+    Path(id): Path<String>,
+    _: Checked,
+) -> Result<Response, PageError> {
     let id: Uuid = id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))?;
-    let ports = &desk.app.ports;
+    let ports = &context.app.ports;
     let state = ports.current().await?;
     let (action, note) = match state.api_token(ApiTokenId(id)) {
         Some(token) => (Action::RevokeApiToken(token.id), token_register::note_of(ports, token.id)?),
         None => (Action::RevokeJoinToken(JoinTokenId(id)), None),
     };
-    ports.commit_with(desk.staff.actor(), action, note).await?;
+    ports.commit_with(context.staff.actor(), action, note).await?;
     Ok(Redirect::to(&format!("{PART}?revoked=yes")).into_response())
 }

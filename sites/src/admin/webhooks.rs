@@ -5,10 +5,11 @@
 
 mod trial;
 
-use super::edit::{Desk, Edit, Editor, Notice};
-use super::fields::Fields;
-use super::inputs::{Control, Input, Section};
-use super::{confirm, described};
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice};
+use super::form::fields::Fields;
+use super::form::inputs::{Control, Input, Section};
+use super::form::{confirm, described};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::extract::Query;
@@ -51,7 +52,7 @@ fn field(webhook: Option<&Webhook>, name: &str) -> String {
 
 /// The slots of the form: one for each webhook, and an empty one unless the limit is reached.
 fn places(webhooks: &[Webhook]) -> impl Iterator<Item = Option<&Webhook>> {
-    let free = (webhooks.len() < Webhook::MOST).then_some(None);
+    let free = (webhooks.len() < Webhook::MAX_PER_REALM).then_some(None);
     webhooks.iter().map(Some).chain(free)
 }
 
@@ -142,7 +143,7 @@ fn told(WebhookStanding { progress, waiting, .. }: &WebhookStanding<'_>) -> Stri
 }
 
 fn read_secret(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     name: &str,
     kept: &[Webhook],
@@ -159,8 +160,8 @@ fn read_secret(
     }
     match SigningKey::parse(typed) {
         Ok(key) => {
-            let context = Webhook::context(id, url);
-            Ok(Some(desk.app.ports.vault.seal(Purpose::Webhook, &context, key.as_bytes())?))
+            let bound_to = Webhook::context(id, url);
+            Ok(Some(context.app.ports.vault.seal(Purpose::Webhook, &bound_to, key.as_bytes())?))
         }
         Err(error) => {
             fields.refuse(name, &error.to_string());
@@ -171,7 +172,7 @@ fn read_secret(
 
 /// Reads one slot of the form. Returns `None` if it is empty or invalid.
 fn read(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     present: Option<&Webhook>,
     kept: &[Webhook],
@@ -180,8 +181,8 @@ fn read(
     if address.is_empty() && fields.text(&field(present, "name")).is_empty() {
         return Ok(None);
     }
-    let id =
-        present.map_or_else(|| WebhookId(fresh_uuid(desk.app.ports.entropy.as_ref())), |webhook| webhook.id);
+    let id = present
+        .map_or_else(|| WebhookId(fresh_uuid(context.app.ports.entropy.as_ref())), |webhook| webhook.id);
     let url = address.parse().map_err(|error: NotAReceiverUrl| error.to_string());
     let url =
         url.and_then(|url| Webhook::meant_url(kept, id, &url).ok_or_else(|| Webhook::NO_KEPT_URL.to_owned()));
@@ -192,7 +193,7 @@ fn read(
             return Ok(present.cloned());
         }
     };
-    let Some(secret) = read_secret(desk, fields, &field(present, "secret"), kept, id, &url)? else {
+    let Some(secret) = read_secret(context, fields, &field(present, "secret"), kept, id, &url)? else {
         return Ok(present.cloned());
     };
     let Plain { name, events, authorities, format, details } =
@@ -211,10 +212,10 @@ fn located(problem: Problem, webhooks: &[Webhook], kept: &[Webhook]) -> Problem 
     Problem { field, ..problem }
 }
 
-pub(super) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
-    let config = desk.config().await?;
-    telling(&state, &config).show(&desk, config.revision, Notice::after(desk.saved))
+pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let state = context.app.ports.current().await?;
+    let config = context.config().await?;
+    telling(&state, &config).show(&context, config.revision, Notice::after(context.saved))
 }
 
 /// The button beside the form that was pressed, if any.
@@ -226,50 +227,50 @@ pub(super) struct Pressed {
 }
 
 /// Shows a new secret once, and carries it sealed in the form of a new webhook. Nothing is saved yet.
-async fn make_secret(desk: &Desk) -> Result<Response, PageError> {
-    let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
+async fn make_secret(context: &AdminContext) -> Result<Response, PageError> {
+    let (state, config) = (context.app.ports.current().await?, context.config().await?);
     let mut random = [0; 32];
-    desk.app.ports.entropy.fill(&mut random);
+    context.app.ports.entropy.fill(&mut random);
     let secret = SigningKey::text_of(&random);
     let mut editor = telling(&state, &config);
     let typed = Fields::new(Form::from(vec![(field(None, "secret"), secret.as_str().to_owned())]));
-    confirm::seal(desk, &mut editor.sections, &typed)?;
+    confirm::seal(context, &mut editor.sections, &typed)?;
     let notice = format!(
         "Copy this secret to the receiver now; no page shows it again: {} A new webhook below uses it. For an existing \
          webhook, paste it into its field and save.",
         secret.as_str()
     );
-    editor.show(desk, config.revision, Notice::Good(notice))
+    editor.show(context, config.revision, Notice::Good(notice))
 }
 
 pub(super) async fn save(
-    desk: Desk,
+    context: AdminContext,
     pressed: Result<Query<Pressed>, QueryRejection>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let Query(pressed) =
         pressed.map_err(|_| Failure::bad_input("The address names no button of this page."))?;
     if let Some(id) = pressed.test {
-        let notice = trial::run(&desk, id).await?;
-        let (state, config) = (desk.app.ports.current().await?, desk.config().await?);
-        return telling(&state, &config).show(&desk, config.revision, notice);
+        let notice = trial::run(&context, id).await?;
+        let (state, config) = (context.app.ports.current().await?, context.config().await?);
+        return telling(&state, &config).show(&context, config.revision, notice);
     }
     if pressed.secret {
-        return make_secret(&desk).await;
+        return make_secret(&context).await;
     }
-    let state = desk.app.ports.current().await?;
-    let config = desk.config().await?;
-    let mut fields = confirm::opened(&desk, form);
+    let state = context.app.ports.current().await?;
+    let config = context.config().await?;
+    let mut fields = confirm::opened(&context, form);
     fields.add_unseen(&editor(&config).sections);
     let kept = &config.general.webhooks;
     let mut webhooks = Vec::new();
     for present in places(kept) {
-        webhooks.extend(read(&desk, &mut fields, present, kept)?);
+        webhooks.extend(read(&context, &mut fields, present, kept)?);
     }
     let general = GeneralSettings { webhooks: webhooks.clone(), ..config.general.clone() };
     let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?;
     let locate = |problem| located(problem, &webhooks, kept);
     telling(&state, &config)
-        .save(&desk, &fields, edit, |problems| problems.into_iter().map(locate).collect())
+        .save(&context, &fields, edit, |problems| problems.into_iter().map(locate).collect())
         .await
 }

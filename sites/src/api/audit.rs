@@ -7,14 +7,14 @@ use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, State};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::audit::AuditRecord;
-use passquorum_sites_engine::locale::siem::{Disclosure, SiemRecord};
+use passquorum_sites_engine::audit::siem::{Disclosure, SiemRecord};
 use serde::{Deserialize, Serialize};
 
-const MOST: usize = 1000;
+const MAX_RECORDS: usize = 1000;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Window {
+pub(super) struct AuditWindow {
     #[serde(default)]
     after: u64,
     #[serde(default = "default_limit")]
@@ -43,7 +43,7 @@ fn default_limit() -> usize {
 }
 
 #[derive(Serialize)]
-pub(super) struct Page {
+pub(super) struct AuditJson {
     records: Records,
     /// The number of the realm's last record. It shows whether there are more.
     last: u64,
@@ -52,13 +52,13 @@ pub(super) struct Page {
 /// `GET /api/v1/audit?after=N&limit=M&form=F`: oldest first.
 pub(super) async fn list(
     State(ports): State<Shared>,
-    window: Result<Query<Window>, QueryRejection>,
-) -> Result<Json<Page>, ApiProblem> {
-    let Query(Window { after, limit, form }) = window.map_err(|_| {
+    window: Result<Query<AuditWindow>, QueryRejection>,
+) -> Result<Json<AuditJson>, ApiProblem> {
+    let Query(AuditWindow { after, limit, form }) = window.map_err(|_| {
         ApiProblem::bad_input("query", "use after=NUMBER, limit=NUMBER, and form=native or form=flat")
     })?;
-    if !(1..=MOST).contains(&limit) {
-        return Err(ApiProblem::bad_input("limit", format!("use 1 to {MOST}")));
+    if !(1..=MAX_RECORDS).contains(&limit) {
+        return Err(ApiProblem::bad_input("limit", format!("use 1 to {MAX_RECORDS}")));
     }
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let records = state.audit().filter(|record| record.seq > after).take(limit);
@@ -67,5 +67,5 @@ pub(super) async fn list(
         Form::Native => Records::Native(records.cloned().collect()),
         Form::Flat => Records::Flat(records.map(flat).collect()),
     };
-    Ok(Json(Page { records, last: state.totals().audit_seq }))
+    Ok(Json(AuditJson { records, last: state.totals().audit_seq }))
 }

@@ -8,7 +8,7 @@
 
 use super::monitors::may_watch;
 use super::problem::ApiProblem;
-use super::{Access, Shared};
+use super::{ApiAccess, Shared};
 use crate::extract::source::{LocalOperator, PeerAddress, counted, marked, source_of};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
@@ -26,7 +26,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ApiTokenId;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::ports::source_limits::SourceLimits;
+use passquorum_sites_engine::attempt::source_limits::SourceLimits;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -39,7 +39,7 @@ pub(super) struct Guard {
     pub(super) ports: Shared,
     pub(super) sources: SourceLimits,
     pub(super) uses: Uses,
-    pub(super) access: Access,
+    pub(super) access: ApiAccess,
 }
 
 /// The tokens whose use this node has recorded recently.
@@ -93,12 +93,12 @@ pub(super) async fn guard(State(guard): State<Guard>, mut request: Request, next
     let source = source_of(&request, guard.sources.settings());
     let is_direct =
         request.extensions().get::<PeerAddress>().is_some_and(|peer| peer.0.to_canonical() == source);
-    if guard.access == Access::Monitor && is_direct && may_watch(&guard.ports.consensus.local(), source) {
+    if guard.access == ApiAccess::Monitor && is_direct && may_watch(&guard.ports.consensus.local(), source) {
         return next.run(request).await;
     }
     let (response, wrong) = match guard.admit(request.headers(), local, sent_too_many).await {
         // The route would check the token in the body, which costs a request to the leader.
-        Ok(_) if guard.access == Access::Open && sent_too_many => {
+        Ok(_) if guard.access == ApiAccess::Open && sent_too_many => {
             return too_many(WRONG_TOKENS, Limit::WrongTokens);
         }
         Ok(caller) => {
@@ -135,9 +135,9 @@ impl Guard {
         sent_too_many: bool,
     ) -> Result<Caller, ApiProblem> {
         let needed = match self.access {
-            Access::Open => return Ok(Caller { actor: Actor::Anonymous, scopes: BTreeSet::new() }),
-            Access::Scope(scope) => scope,
-            Access::Monitor => ApiScope::Read,
+            ApiAccess::Open => return Ok(Caller { actor: Actor::Anonymous, scopes: BTreeSet::new() }),
+            ApiAccess::Scope(scope) => scope,
+            ApiAccess::Monitor => ApiScope::Read,
         };
         if local {
             let actor = Actor::LocalOperator(self.ports.consensus.node());

@@ -20,7 +20,7 @@ use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, Refusal};
+use passquorum_sites_engine::configuration::editing::{Draft, Edit, EditRefusal, Passwords};
 use passquorum_sites_engine::ports::Ports;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -132,14 +132,14 @@ pub(super) async fn change_saying(
     Ok(tagged(revision, Json(Changed { revision, warnings })))
 }
 
-impl From<Refusal> for ApiProblem {
-    fn from(refusal: Refusal) -> Self {
+impl From<EditRefusal> for ApiProblem {
+    fn from(refusal: EditRefusal) -> Self {
         match refusal {
-            Refusal::Stale(present) => Rejection::StaleRevision { current: present.revision }.into(),
-            Refusal::Invalid(problems) => Self::invalid_config(problems),
-            Refusal::Level { needs, level } => ProposeError::LevelTooLow { needs, level }.into(),
-            Refusal::NoRealm => no_realm(),
-            Refusal::Failed(failure) => failure.into(),
+            EditRefusal::Stale(present) => Rejection::StaleRevision { current: present.revision }.into(),
+            EditRefusal::Invalid(problems) => Self::invalid_config(problems),
+            EditRefusal::Level { needs, level } => ProposeError::LevelTooLow { needs, level }.into(),
+            EditRefusal::NoRealm => no_realm(),
+            EditRefusal::Failed(failure) => failure.into(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Tests that the API accepts the example requests in `docs/api.md`.
 
-use passquorum_sites_engine::helpdesk::program::{CallerSaid, Search, SignIn, Task};
-use passquorum_sites_engine::self_service::program::{Beginning, Taken};
+use passquorum_sites_engine::helpdesk::api::{CallerSaid, SearchRequest, SignIn, TaskRequest};
+use passquorum_sites_engine::self_service::api::{Beginning, StepRequest};
 use serde::de::DeserializeOwned;
 
 const PAGE: &str = include_str!("../../../docs/api.md");
@@ -18,9 +18,9 @@ fn read<T: DeserializeOwned>(request: &str) {
 #[test]
 fn each_is_one_that_the_api_takes() {
     read::<Beginning>("run");
-    read::<Taken>("step");
+    read::<StepRequest>("step");
     read::<SignIn>("sign-in");
-    read::<Search>("person");
+    read::<SearchRequest>("person");
     read::<CallerSaid>("verify");
-    read::<Task>("task");
+    read::<TaskRequest>("task");
 }

@@ -8,8 +8,9 @@ use axum::extract::Request;
 use axum::{Extension, Json};
 use http::HeaderMap;
 use passquorum_domain::types::ids::RequestId;
-use passquorum_sites_engine::helpdesk::program::{self, OutcomeJson, Person, SignedIn, Task, Workflow};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::helpdesk::api;
+use passquorum_sites_engine::helpdesk::api::{OutcomeJson, PersonJson, SignedIn, TaskRequest, Workflow};
 
 pub(super) async fn sign_in(
     Extension(app): Extension<App>,
@@ -17,16 +18,16 @@ pub(super) async fn sign_in(
     request: Request,
 ) -> Result<Json<SignedIn>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(program::sign_in(&app, &visitor, body.secret_json()?).await?))
+    Ok(Json(api::sign_in(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn find(
     Extension(app): Extension<App>,
     Extension(caller): Extension<Caller>,
     request: Request,
-) -> Result<Json<Person>, ApiProblem> {
+) -> Result<Json<PersonJson>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(program::find(&app, &visitor, body.secret_json()?).await?))
+    Ok(Json(api::find(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn show_answers(
@@ -35,7 +36,7 @@ pub(super) async fn show_answers(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(program::show_answers(&app, &visitor, body.secret_json()?).await?))
+    Ok(Json(api::show_answers(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn withdraw_passcode(
@@ -44,7 +45,7 @@ pub(super) async fn withdraw_passcode(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(program::withdraw_passcode(&app, &visitor, body.secret_json()?).await?))
+    Ok(Json(api::withdraw_passcode(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn verify(
@@ -53,7 +54,7 @@ pub(super) async fn verify(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    Ok(Json(program::verify(&app, &visitor, body.secret_json()?).await?))
+    Ok(Json(api::verify(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn act(
@@ -63,9 +64,9 @@ pub(super) async fn act(
     request: Request,
 ) -> Result<Json<OutcomeJson>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    let task: Task = body.secret_json()?;
+    let task: TaskRequest = body.secret_json()?;
     let once = once(&app, &caller, &format!("helpdesk {:?}", task.task), &headers)?;
-    Ok(Json(program::act(&app, &visitor, task, once).await?))
+    Ok(Json(api::act(&app, &visitor, task, once).await?))
 }
 
 pub(super) async fn run(
@@ -77,7 +78,7 @@ pub(super) async fn run(
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
     let workflow: Workflow = body.secret_json()?;
     let once = once(&app, &caller, &format!("helpdesk {}", workflow.workflow), &headers)?;
-    Ok(Json(program::run(&app, &visitor, workflow, once).await?))
+    Ok(Json(api::run(&app, &visitor, workflow, once).await?))
 }
 
 /// The id of a request, which prevents repetitions. It derives from the `Idempotency-Key`, or is random without one.

@@ -14,20 +14,20 @@ use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::config_history::MOST_REVISIONS;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::editing::{Edit, Passwords, Source};
-use passquorum_sites_engine::configuration::history::{self, Entry, Irrecoverable};
+use passquorum_sites_engine::configuration::editing::{Edit, EditSource, Passwords};
+use passquorum_sites_engine::configuration::history::{self, Irrecoverable, RevisionSummary};
 use serde::{Deserialize, Serialize};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Window {
+pub(super) struct RevisionWindow {
     #[serde(default)]
     after: Option<Revision>,
 }
 
 #[derive(Serialize)]
-pub(super) struct Page {
-    revisions: Vec<Entry>,
+pub(super) struct RevisionsJson {
+    revisions: Vec<RevisionSummary>,
     /// The present revision.
     current: Revision,
 }
@@ -35,14 +35,14 @@ pub(super) struct Page {
 /// `GET /api/v1/config/revisions?after=N`: the latest first.
 pub(super) async fn list(
     State(ports): State<Shared>,
-    window: Result<Query<Window>, QueryRejection>,
-) -> Result<Json<Page>, ApiProblem> {
-    let Query(Window { after }) =
+    window: Result<Query<RevisionWindow>, QueryRejection>,
+) -> Result<Json<RevisionsJson>, ApiProblem> {
+    let Query(RevisionWindow { after }) =
         window.map_err(|_| ApiProblem::bad_input("query", "use after=REVISION or nothing"))?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let current = state.config().ok_or_else(no_realm)?.revision;
     let revisions = history::entries(&ports, &state, after, MOST_REVISIONS);
-    Ok(Json(Page { revisions, current }))
+    Ok(Json(RevisionsJson { revisions, current }))
 }
 
 /// `GET /api/v1/config/revisions/{id}`: the configuration at that revision.
@@ -79,7 +79,8 @@ pub(super) async fn roll_back(
     let RollbackRequest { base, revision, comment } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let change = history::way_back(&ports, &state, revision)?;
-    let edit = Edit { abandon, source: Source::Revision, ..Edit::new(base, change, Passwords::SealedHere) };
+    let edit =
+        Edit { abandon, source: EditSource::Revision, ..Edit::new(base, change, Passwords::SealedHere) };
     let comment = Comment::text(&comment);
     let separator = if comment.is_empty() { "" } else { "; " };
     let note = format!("{comment}{separator}rolled back to revision {revision}");

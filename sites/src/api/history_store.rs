@@ -10,23 +10,24 @@ use axum::{Extension, Json};
 use passquorum_domain::config::{ConfigChange, HistoryDatabase};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::ports::history_care::{HistoryStatus, MoveStep, PresentDatabase, Verification};
+use passquorum_domain::ports::history_admin::{HistoryStatus, MoveStep, PresentDatabase, StoreVerification};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Purpose;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, Judged, Passwords};
+use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, ValidatedEdit};
 use passquorum_sites_engine::configuration::service_secrets::pending;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::{self, Person};
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::users;
+use passquorum_sites_engine::users::UserMatch;
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize)]
 pub(super) struct Verified {
-    stores: Vec<Verification>,
+    stores: Vec<StoreVerification>,
 }
 
 #[derive(Deserialize)]
@@ -75,11 +76,11 @@ impl EnteredDatabase {
 }
 
 pub(super) async fn status(State(ports): State<Shared>) -> Result<Json<HistoryStatus>, ApiProblem> {
-    Ok(Json(ports.history_care.status().await.map_err(Failure::from)?))
+    Ok(Json(ports.history_admin.status().await.map_err(Failure::from)?))
 }
 
 pub(super) async fn verify(State(ports): State<Shared>) -> Result<Json<Verified>, ApiProblem> {
-    Ok(Json(Verified { stores: ports.history_care.verify().await.map_err(Failure::from)? }))
+    Ok(Json(Verified { stores: ports.history_admin.verify().await.map_err(Failure::from)? }))
 }
 
 pub(super) async fn erase(
@@ -105,10 +106,11 @@ async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> 
     let missing = |why: &str| Err(ApiProblem::new(ErrorCode::NotFound, why));
     let several = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
     let config = ports.current_config().await?;
-    match people::find(ports, &config, &login).await? {
-        Person::One(matches) => Ok(people::subject(ports, matches.guid())?),
-        Person::Several => missing(several),
-        Person::Nobody => match ports.history_care.subjects_named(name).await.map_err(Failure::from)?[..] {
+    match users::find(ports, &config, &login).await? {
+        UserMatch::One(matches) => Ok(users::subject(ports, matches.guid())?),
+        UserMatch::Several => missing(several),
+        UserMatch::Nobody => match ports.history_admin.subjects_named(name).await.map_err(Failure::from)?[..]
+        {
             [subject] => Ok(subject),
             [] => missing("Neither the directory nor this node's history has a user with this name."),
             _ => missing(several),
@@ -141,7 +143,7 @@ pub(super) async fn move_to(
     // The record comes first, since entries leave the realm even if the move is never finished.
     ports.record(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;
     let present = if abandon { PresentDatabase::Abandoned } else { PresentDatabase::Needed };
-    let step = ports.history_care.copy_to(database.as_ref(), present).await.map_err(Failure::from)?;
+    let step = ports.history_admin.copy_to(database.as_ref(), present).await.map_err(Failure::from)?;
     if step.done {
         let note = format!("history moved to {target}");
         with_database(&ports, database).await?.commit(&ports, caller.actor, &note).await?;
@@ -150,7 +152,10 @@ pub(super) async fn move_to(
 }
 
 /// The present configuration with this database.
-async fn with_database(ports: &Ports, database: Option<HistoryDatabase>) -> Result<Judged, ApiProblem> {
+async fn with_database(
+    ports: &Ports,
+    database: Option<HistoryDatabase>,
+) -> Result<ValidatedEdit, ApiProblem> {
     let present = ports.current_config().await?;
     let mut general = present.general.clone();
     general.history.database = database;

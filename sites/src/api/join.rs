@@ -6,8 +6,9 @@ use super::request::Body;
 use axum::Json;
 use axum::extract::State;
 use http::HeaderMap;
-use passquorum_domain::ports::{JoinGrant, JoinRequest, SUPPORTED_LEVEL};
+use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE, SUPPORTED_LEVEL};
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::storage_engine::StorageEngine;
 
 /// `POST /api/v1/join`.
 pub(super) async fn join(
@@ -16,6 +17,12 @@ pub(super) async fn join(
     body: Body,
 ) -> Result<Json<JoinGrant>, ApiProblem> {
     let request: JoinRequest = body.secret_json()?;
+    if let Some(name) = headers.get(STORAGE_ENGINE) {
+        let refused = |why: String| ApiProblem::bad_input(STORAGE_ENGINE, why);
+        let engine = name.to_str().unwrap_or_default().parse::<StorageEngine>();
+        let engine = engine.map_err(|error| refused(error.to_string()))?;
+        engine.check(ports.consensus.status().level).map_err(|error| refused(error.to_string()))?;
+    }
     Ok(Json(ports.admission.admit(request, supported(&headers)?).await?))
 }
 

@@ -42,7 +42,7 @@ pub(super) async fn rotate(
     Extension(caller): Extension<Caller>,
 ) -> Result<(StatusCode, Json<Begun>), ApiProblem> {
     tracing::info!(actor = ?caller.actor, "rotate the data key");
-    let generation = ports.key_care.rotate(caller.actor).await?;
+    let generation = ports.key_admin.rotate(caller.actor).await?;
     Ok((StatusCode::ACCEPTED, Json(Begun { generation })))
 }
 
@@ -53,7 +53,7 @@ pub(super) async fn retire(
     PathPart(generation): PathPart<u32>,
 ) -> Result<StatusCode, ApiProblem> {
     tracing::info!(actor = ?caller.actor, generation, "retire a data key");
-    ports.key_care.retire(generation, caller.actor).await?;
+    ports.key_admin.retire(generation, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -68,6 +68,6 @@ pub(super) async fn renew_certificate(
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Renewed>, ApiProblem> {
     tracing::info!(actor = ?caller.actor, "renew the node's certificate");
-    let ends_at = ports.key_care.renew_certificate(caller.actor).await?;
+    let ends_at = ports.key_admin.renew_certificate(caller.actor).await?;
     Ok(Json(Renewed { ends_at }))
 }

@@ -24,7 +24,7 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::configuration::editing::{Edit, Passwords};
-use passquorum_sites_engine::people::notify;
+use passquorum_sites_engine::notify;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 

@@ -13,7 +13,7 @@ use passquorum_domain::authentication::passcode::Passcode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::profiles::profile_tasks;
 use passquorum_sites_engine::profiles::user_methods::{self, UserMethods, UserPasscode, Which};
 use serde::Deserialize;

@@ -8,7 +8,8 @@ use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::ComputerName;
-use passquorum_sites_engine::people::offline::fleet::{self, ListedComputer, OfflineStatus};
+use passquorum_sites_engine::offline::fleet;
+use passquorum_sites_engine::offline::fleet::{ListedComputer, OfflineStatus};
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize)]

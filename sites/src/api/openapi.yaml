@@ -1009,6 +1009,7 @@ paths:
       x-body-limit: 65536
       parameters:
         - {name: passquorum-supported-level, in: header, description: The highest feature level of the node's program; 1 if left out., schema: {type: integer, minimum: 1}}
+        - {name: passquorum-storage-engine, in: header, description: The node's chosen engine. Below feature level 7 journal is refused before the token is used., schema: {enum: [journal, sled]}}
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/JoinRequest'}}}}
       responses:
         '200': {description: What the node needs., content: {application/json: {schema: {$ref: '#/components/schemas/JoinGrant'}}}}
@@ -2015,6 +2016,7 @@ components:
         applied: {$ref: '#/components/schemas/CountOrNone'}
         lag: {$ref: '#/components/schemas/CountOrNone'}
         answers: {type: [boolean, 'null']}
+        engine: {enum: [journal, sled, null], description: 'What holds its log. Null until it has told this node; earlier releases never do.'}
     MirrorState:
       type: object
       additionalProperties: false
@@ -2767,7 +2769,7 @@ components:
         digits: {type: integer, title: 'Digits of a code', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: 'A minute to half an hour. Mail may take a minute or two.'}
         to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity for it.'}
-    Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
+    Factor: {type: string, pattern: '^(app|passkey|radius|recovery-code|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
       type: object
       additionalProperties: false

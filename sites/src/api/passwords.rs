@@ -12,13 +12,17 @@ use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::types::ids::RealmId;
-use passquorum_sites_engine::people::passwords::explained::{self, Explained};
-use passquorum_sites_engine::people::passwords::what_if::{self, Effect};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::passwords::explained::RulesExplanation;
+use passquorum_sites_engine::passwords::what_if::Effect;
+use passquorum_sites_engine::passwords::{explained, what_if};
 use serde::{Deserialize, Serialize};
 
 /// `POST /api/v1/passwords/explain`.
-pub(super) async fn explain(State(ports): State<Shared>, body: Body) -> Result<Json<Explained>, ApiProblem> {
+pub(super) async fn explain(
+    State(ports): State<Shared>,
+    body: Body,
+) -> Result<Json<RulesExplanation>, ApiProblem> {
     Ok(Json(explained::explain(&ports, &name_in(&body)?).await?))
 }
 

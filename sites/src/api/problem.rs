@@ -12,7 +12,7 @@ use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::legacy::LegacyError;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::self_service::refusal::Refusal;
+use passquorum_sites_engine::self_service::refusal::ApiRefusal;
 use passquorum_sites_engine::visitor::session::KeptRun;
 use serde::Serialize;
 
@@ -176,9 +176,9 @@ impl From<Failure> for ApiProblem {
     }
 }
 
-impl From<Refusal> for ApiProblem {
-    fn from(refusal: Refusal) -> Self {
-        let Refusal { code, what, fields, wait, run } = refusal;
+impl From<ApiRefusal> for ApiProblem {
+    fn from(refusal: ApiRefusal) -> Self {
+        let ApiRefusal { code, what, fields, wait, run } = refusal;
         Self { fields, run, wait, ..Self::new(code, what) }
     }
 }

@@ -12,10 +12,10 @@ use axum::extract::{Query, State};
 use axum::response::Response;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::ports::hashing::Hasher;
-use passquorum_sites_engine::ports::source_limits::SourceLimits;
+use passquorum_sites_engine::attempt::source_limits::SourceLimits;
+use passquorum_sites_engine::hashing::Hasher;
 use passquorum_sites_engine::profiles::profile_tasks::{
-    self, Brought, Desk, Hashing, Listener, Rewritten, Selection,
+    self, AnswerHashing, Brought, Listener, RemovalSelection, Rewritten, TaskContext,
 };
 use passquorum_sites_engine::profiles::user_count;
 use serde::Deserialize;
@@ -40,7 +40,7 @@ struct Migration {
 #[serde(deny_unknown_fields)]
 struct Unregistration {
     domain: String,
-    who: Selection,
+    who: RemovalSelection,
     /// Also remove profiles that this realm cannot decrypt.
     #[serde(default)]
     unreadable: bool,
@@ -68,10 +68,10 @@ pub(super) async fn migrate(
     let Migration { domain, accept_rewritten, dry_run } = body.json()?;
     let rewritten = if accept_rewritten { Rewritten::Accepted } else { Rewritten::Left };
     let connection = connection(&*config(&ports).await?, &domain)?;
-    let (desk, place) = limits.desk(ports, caller, dry_run)?;
+    let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::migrate(&desk, &connection, rewritten, Listener::new(line)).await
+        profile_tasks::migrate(&context, &connection, rewritten, Listener::new(line)).await
     }))
 }
 
@@ -83,10 +83,10 @@ pub(super) async fn unregister(
 ) -> Result<Response, ApiProblem> {
     let Unregistration { domain, who, unreadable, dry_run } = body.json()?;
     let connection = connection(&*config(&ports).await?, &domain)?;
-    let (desk, place) = limits.desk(ports, caller, dry_run)?;
+    let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::unregister(&desk, &connection, &who, unreadable, Listener::new(line)).await
+        profile_tasks::unregister(&context, &connection, &who, unreadable, Listener::new(line)).await
     }))
 }
 
@@ -98,10 +98,10 @@ pub(super) async fn import(
 ) -> Result<Response, ApiProblem> {
     let Import { people, replace, dry_run } = body.secret_json()?;
     let config = config(&ports).await?;
-    let (desk, place) = limits.desk(ports, caller, dry_run)?;
+    let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::import(&desk, &limits.hashing, &config, people, replace, Listener::new(line)).await
+        profile_tasks::import(&context, &limits.hashing, &config, people, replace, Listener::new(line)).await
     }))
 }
 
@@ -119,7 +119,7 @@ fn connection(config: &RealmConfig, alias: &str) -> Result<DomainConnection, Api
 /// The shared limits of these tasks on a node.
 #[derive(Clone)]
 pub(super) struct TaskLimits {
-    hashing: Hashing,
+    hashing: AnswerHashing,
     places: Arc<Semaphore>,
     sources: SourceLimits,
 }
@@ -131,24 +131,24 @@ impl TaskLimits {
     pub(super) fn new(sources: &SourceLimits) -> Self {
         let settings = sources.settings();
         Self {
-            hashing: Hashing { hasher: Hasher::new(settings.hashing), cost: settings.answer_cost },
+            hashing: AnswerHashing { hasher: Hasher::new(settings.hashing), cost: settings.answer_cost },
             places: Arc::new(Semaphore::new(Self::PLACES)),
             sources: sources.clone(),
         }
     }
 
     /// Reserves a place for a task. Fails if all are taken.
-    fn desk(
+    fn context(
         &self,
         ports: Shared,
         caller: Caller,
         dry_run: bool,
-    ) -> Result<(Desk, OwnedSemaphorePermit), ApiProblem> {
+    ) -> Result<(TaskContext, OwnedSemaphorePermit), ApiProblem> {
         let place = Arc::clone(&self.places).try_acquire_owned().map_err(|_| {
             let detail = format!("{} such tasks run on this node already", Self::PLACES);
             ApiProblem::new(ErrorCode::Busy, detail)
         })?;
-        Ok((Desk { ports, actor: caller.actor, dry_run }, place))
+        Ok((TaskContext { ports, actor: caller.actor, dry_run }, place))
     }
 }
 

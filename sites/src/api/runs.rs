@@ -7,8 +7,8 @@ use crate::extract::source::source_of;
 use axum::extract::{FromRequest as _, Request};
 use axum::{Extension, Json};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::self_service::program::{Beginning, Person, Turn};
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::self_service::api::{ApiUser, Beginning, RunPosition};
 use passquorum_sites_engine::visitor::Visitor;
 
 /// The visitor who talks to the program, and the body of the request.
@@ -26,10 +26,10 @@ pub(super) async fn begin(
     Extension(app): Extension<App>,
     Extension(caller): Extension<Caller>,
     request: Request,
-) -> Result<Json<Turn>, ApiProblem> {
+) -> Result<Json<RunPosition>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
     let beginning: Beginning = body.json()?;
-    Person::begin(&app, visitor, beginning).await.map(Json).map_err(|refusal| match refusal.code {
+    ApiUser::begin(&app, visitor, beginning).await.map(Json).map_err(|refusal| match refusal.code {
         // The types of the other fields are checked already, so the error is about the name.
         ErrorCode::BadInput => ApiProblem::about("name", refusal.what),
         _ => refusal.into(),
@@ -40,8 +40,8 @@ pub(super) async fn step(
     Extension(app): Extension<App>,
     Extension(caller): Extension<Caller>,
     request: Request,
-) -> Result<Json<Turn>, ApiProblem> {
+) -> Result<Json<RunPosition>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
     let taken = body.secret_json()?;
-    Ok(Json(Person::go_on(&app, visitor, taken).await?))
+    Ok(Json(ApiUser::go_on(&app, visitor, taken).await?))
 }

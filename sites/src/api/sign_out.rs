@@ -6,8 +6,8 @@ use super::runs::visitor_and_body;
 use axum::Extension;
 use axum::extract::Request;
 use http::StatusCode;
-use passquorum_sites_engine::helpdesk::program;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::helpdesk::api;
 
 pub(super) async fn sign_out(
     Extension(app): Extension<App>,
@@ -15,6 +15,6 @@ pub(super) async fn sign_out(
     request: Request,
 ) -> Result<StatusCode, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    program::sign_out(&app, &visitor, body.secret_json()?).await?;
+    api::sign_out(&app, &visitor, body.secret_json()?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

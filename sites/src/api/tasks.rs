@@ -8,17 +8,17 @@ use super::request::{Body, ReadConsistency};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
-use passquorum_sites_engine::daily_tasks::{self, Overview};
+use passquorum_sites_engine::daily_tasks::{self, TaskOverview};
 use serde::{Deserialize, Serialize};
 
 /// `GET /api/v1/tasks`.
 pub(super) async fn show(
     State(ports): State<Shared>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Json<Overview>, ApiProblem> {
+) -> Result<Json<TaskOverview>, ApiProblem> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
-    Ok(Json(Overview::of(&state, config, ports.now())))
+    Ok(Json(TaskOverview::of(&state, config, ports.now())))
 }
 
 #[derive(Deserialize)]
@@ -31,7 +31,7 @@ struct RunRequest {
 
 /// The number of tasks that will run.
 #[derive(Serialize)]
-pub(super) struct Asked {
+pub(super) struct RequestedRuns {
     asked: usize,
 }
 
@@ -40,8 +40,8 @@ pub(super) async fn run(
     State(ports): State<Shared>,
     Extension(caller): Extension<Caller>,
     body: Body,
-) -> Result<(StatusCode, Json<Asked>), ApiProblem> {
+) -> Result<(StatusCode, Json<RequestedRuns>), ApiProblem> {
     let RunRequest { task, domain } = body.json()?;
     let asked = daily_tasks::ask(&ports, &caller.actor, &task, domain.as_deref()).await?;
-    Ok((StatusCode::ACCEPTED, Json(Asked { asked })))
+    Ok((StatusCode::ACCEPTED, Json(RequestedRuns { asked })))
 }

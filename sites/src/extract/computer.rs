@@ -8,7 +8,7 @@ use axum::extract::FromRequestParts;
 use http::Uri;
 use http::request::Parts;
 use passquorum_domain::directory::ClientController;
-use passquorum_sites_engine::people::offline::{CHALLENGE, COMPUTER};
+use passquorum_sites_engine::offline::{CHALLENGE, COMPUTER};
 use passquorum_sites_engine::self_service::tasks::CONTROLLER;
 use passquorum_sites_engine::visitor::Form;
 use std::convert::Infallible;

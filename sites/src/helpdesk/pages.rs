@@ -1,11 +1,10 @@
 //! The handlers of a user's page on the Helpdesk site: each passes a form to the engine and draws the result.
 
-use super::desk::Desk;
-use crate::extract::Checked;
+use super::operator::OperatorRequest;
 use crate::extract::computer::{Computer, OfflineFields};
-use crate::extract::cookies;
+use crate::extract::{Checked, cookies};
 use crate::page_error::{self, PageError};
-use crate::view::input_kind::InputKind;
+use crate::view::input_attributes::InputAttributes;
 use crate::view::{Page, render_as, status_with};
 use askama::Template;
 use axum::response::Response;
@@ -17,17 +16,20 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::helpdesk::by_method::Asking;
 use passquorum_sites_engine::helpdesk::caller::Caller;
-use passquorum_sites_engine::helpdesk::desk::Said;
+use passquorum_sites_engine::helpdesk::caller_dialogue::Asking;
 use passquorum_sites_engine::helpdesk::history::{self, UserHistory};
+use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
-use passquorum_sites_engine::helpdesk::workflow::{self, Offer};
-use passquorum_sites_engine::helpdesk::{address, another_way, errand, first, passcode, reset, verify};
+use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
+use passquorum_sites_engine::helpdesk::{
+    address, another_way, intake_form, passcode, person_status, prepared_task, reset, verify,
+};
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::methods::credentials::{self, Listed};
+use passquorum_sites_engine::methods::credentials;
+use passquorum_sites_engine::methods::credentials::CredentialSummary;
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 use std::sync::Arc;
 
 pub(super) const START: &str = "/helpdesk/";
@@ -36,13 +38,13 @@ pub(super) const START: &str = "/helpdesk/";
 #[template(path = "helpdesk/user.html")]
 struct UserPage {
     page: Page,
-    said: Said,
+    said: TaskReport,
     problems: Problems,
     user: PersonStatus,
     address: Option<String>,
     history: UserHistory,
     /// The workflows that the operator may run for the user.
-    workflows: Vec<Offer>,
+    workflows: Vec<WorkflowOffer>,
     /// The id of this page's forms. A repeated form does not make its change again.
     once: String,
     offline: OfflineFields,
@@ -81,7 +83,7 @@ struct WorkflowPage {
     page: Page,
     problems: Problems,
     user: PersonStatus,
-    offer: Offer,
+    offer: WorkflowOffer,
     /// The form that the workflow begins with.
     first: Option<StepForm>,
     resets: bool,
@@ -101,92 +103,112 @@ impl WorkflowPage {
 }
 
 /// The kind of a credential, and what distinguishes it from others of that kind.
-fn described(page: &Page, listed: &Listed) -> String {
+fn described(page: &Page, listed: &CredentialSummary) -> String {
     let texts = page.texts();
     let (kind, called) = (texts.text(credentials::title(listed.kind).0), texts.say(&listed.called()));
     if called == kind { kind } else { format!("{kind}: {called}") }
 }
 
-pub(super) async fn verify(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (user, mut said) = verify::verify(&desk, &form).await?;
-    let Some(Asking { form, run }) = said.asking.take() else { return person(&desk, user, said).await };
-    let (back, problems) = (reload_address(&desk, &user), said.problems);
-    let page =
-        Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("verify-title"))?.reloaded_from(back.clone());
+pub(super) async fn verify(context: OperatorRequest, Checked(form): Checked) -> Result<Response, PageError> {
+    let (user, mut said) = verify::verify(&context, &form).await?;
+    let Some(Asking { form, run }) = said.asking.take() else { return person(&context, user, said).await };
+    let (back, problems) = (reload_address(&context, &user), said.problems);
+    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("verify-title"))?
+        .reloaded_from(back.clone());
     render_as(status_with(&problems), &MethodPage { page, problems, user, form, run, back })
 }
 
-pub(super) async fn show_answers(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (user, said) = verify::show_answers(&desk, &form).await?;
-    person(&desk, user, said).await
+pub(super) async fn show_answers(
+    context: OperatorRequest,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let (user, said) = verify::show_answers(&context, &form).await?;
+    person(&context, user, said).await
 }
 
-pub(super) async fn withdraw_passcode(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (user, said) = passcode::withdraw(&desk, &form).await?;
-    person(&desk, user, said).await
+pub(super) async fn withdraw_passcode(
+    context: OperatorRequest,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let (user, said) = passcode::withdraw(&context, &form).await?;
+    person(&context, user, said).await
 }
 
-pub(super) async fn act(desk: Desk, form: Form, task: HelpdeskTask) -> Result<Response, PageError> {
-    let (user, said) = errand::act(&desk, &form, task).await?;
+pub(super) async fn act(
+    context: OperatorRequest,
+    form: Form,
+    task: HelpdeskTask,
+) -> Result<Response, PageError> {
+    let (user, said) = prepared_task::act(&context, &form, task).await?;
     // After an error the operator need not ask the caller for the challenge again.
     let offline = Computer::in_form(&form).offline.filter(|_| !said.problems.is_empty());
-    person_with(&desk, user, said, offline.unwrap_or_default(), history::LATEST).await
+    person_with(&context, user, said, offline.unwrap_or_default(), person_status::LATEST).await
 }
 
-pub(super) async fn show_workflow(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (user, workflow) = workflow::chosen(&desk, &form).await?;
-    form_for(&desk, user, &workflow, None, Problems::default()).await
+pub(super) async fn show_workflow(
+    context: OperatorRequest,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let (user, workflow) = workflow::chosen(&context, &form).await?;
+    form_for(&context, user, &workflow, None, Problems::default()).await
 }
 
-pub(super) async fn run_workflow(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn run_workflow(
+    context: OperatorRequest,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
     let form = Arc::new(form);
-    let (user, said) = workflow::run(&desk, &form).await?;
+    let (user, said) = workflow::run(&context, &form).await?;
     let workflow = workflow::named(&form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
     match workflow {
         // The operator corrects the errors in the same form.
         Some(workflow) if !said.problems.is_empty() => {
-            form_for(&desk, user, &workflow, Some(&form), said.problems).await
+            form_for(&context, user, &workflow, Some(&form), said.problems).await
         }
-        _ => person(&desk, user, said).await,
+        _ => person(&context, user, said).await,
     }
 }
 
 /// The address of a user's page. Nodes of the release before have no such page, so there is none until the upgrade is finished.
-pub(super) fn own_address(desk: &Desk, user: &UserRef) -> Option<String> {
-    let is_known = desk.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
+pub(super) fn own_address(context: &OperatorRequest, user: &UserRef) -> Option<String> {
+    let is_known = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
     is_known.then(|| format!("{START}user/{}", address::of(user)))
 }
 
 /// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
-fn reload_address(desk: &Desk, user: &PersonStatus) -> String {
-    own_address(desk, &user.record.user).unwrap_or_else(|| START.to_owned())
+fn reload_address(context: &OperatorRequest, user: &PersonStatus) -> String {
+    own_address(context, &user.record.user).unwrap_or_else(|| START.to_owned())
 }
 
 /// Draws the page of a user with the result of the request.
-async fn person(desk: &Desk, user: PersonStatus, said: Said) -> Result<Response, PageError> {
-    person_with(desk, user, said, OfflineFields::default(), history::LATEST).await
+async fn person(
+    context: &OperatorRequest,
+    user: PersonStatus,
+    said: TaskReport,
+) -> Result<Response, PageError> {
+    person_with(context, user, said, OfflineFields::default(), person_status::LATEST).await
 }
 
 /// The same with what the operator typed about a computer, and with this many events.
 pub(super) async fn person_with(
-    desk: &Desk,
+    context: &OperatorRequest,
     user: PersonStatus,
-    mut said: Said,
+    mut said: TaskReport,
     offline: OfflineFields,
     events: usize,
 ) -> Result<Response, PageError> {
-    let history = history::of_user(desk, &user, events).await;
+    let history = history::of_user(context, &user, events).await;
     // The browser's history keeps the title, so it contains no name.
-    let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, Key("account"))?;
+    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("account"))?;
     let (problems, proof) = (std::mem::take(&mut said.problems), said.proof.take());
     let status = match said.run.as_ref().and_then(|run| run.stopped.as_ref()) {
         Some(failure) => page_error::status(failure),
         None => status_with(&problems),
     };
-    let workflows = user.workflows().map(|workflow| Offer::new(workflow, &desk.texts)).collect();
-    let once = fresh_uuid(&*desk.app.ports.entropy).to_string();
-    let page = page.reloaded_from(reload_address(desk, &user));
-    let address = own_address(desk, &user.record.user);
+    let workflows = user.workflows().map(|workflow| WorkflowOffer::new(workflow, &context.texts)).collect();
+    let once = fresh_uuid(&*context.app.ports.entropy).to_string();
+    let page = page.reloaded_from(reload_address(context, &user));
+    let address = own_address(context, &user.record.user);
     let template = UserPage { page, said, problems, user, address, history, workflows, once, offline };
     let mut response = render_as(status, &template)?;
     if let Some((cookie, sealed)) = proof {
@@ -197,18 +219,18 @@ pub(super) async fn person_with(
 
 /// Draws the form of a workflow with the values that the operator entered before.
 async fn form_for(
-    desk: &Desk,
+    context: &OperatorRequest,
     user: PersonStatus,
     workflow: &HelpdeskWorkflow,
     form: Option<&Form>,
     problems: Problems,
 ) -> Result<Response, PageError> {
-    let first = first::page(desk, &user, workflow, form).await?;
-    let offer = Offer::new(workflow, &desk.texts);
-    let page = Page::new(&desk.app, &desk.visit, Site::Helpdesk, offer.name.clone())?;
+    let first = intake_form::page(context, &user, workflow, form).await?;
+    let offer = WorkflowOffer::new(workflow, &context.texts);
+    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, offer.name.clone())?;
     let status = status_with(&problems);
     let template = WorkflowPage {
-        page: page.reloaded_from(reload_address(desk, &user)),
+        page: page.reloaded_from(reload_address(context, &user)),
         problems,
         user,
         offer,
@@ -217,7 +239,7 @@ async fn form_for(
         types: form.is_some_and(|form| !reset::is_made(form)),
         assigns: workflow.tasks.contains(HelpdeskTask::AssignPasscode),
         removes: workflow.tasks.contains(HelpdeskTask::RemoveMethod),
-        once: fresh_uuid(&*desk.app.ports.entropy).to_string(),
+        once: fresh_uuid(&*context.app.ports.entropy).to_string(),
         offline: form.and_then(|form| Computer::in_form(form).offline).unwrap_or_default(),
     };
     render_as(status, &template)

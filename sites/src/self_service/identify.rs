@@ -2,11 +2,10 @@
 
 use super::Front;
 use crate::extract::computer::Computer;
-use crate::extract::cookies;
 use crate::extract::tab::Tab;
-use crate::extract::{Unchecked, Visit};
+use crate::extract::{Unchecked, Visit, cookies};
 use crate::page_error::PageError;
-use crate::view::said;
+use crate::view::flash;
 use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::{Path, State};
@@ -18,13 +17,12 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::failure::problems::Wrong;
+use passquorum_sites_engine::failure::problems::{Problems, Wrong};
 use passquorum_sites_engine::locale::{Key, text};
-use passquorum_sites_engine::people::offline::{Asked, CHALLENGE};
+use passquorum_sites_engine::offline::{CHALLENGE, OfflineChallenge};
 use passquorum_sites_engine::run::plan;
 use passquorum_sites_engine::self_service::run_page::{Part, bar};
-use passquorum_sites_engine::self_service::tasks::{DOMAIN, PERSON, Wanted, offered};
+use passquorum_sites_engine::self_service::tasks::{DOMAIN, PERSON, RequestedTask, offered};
 use passquorum_sites_engine::visitor::Form;
 
 #[derive(Template)]
@@ -65,18 +63,18 @@ impl AskedFor {
 }
 
 /// The task that a URL names.
-pub(super) fn task(front: &Front, slug: &str) -> Result<Wanted, Failure> {
-    let is_offered = |task: &Wanted| match task {
-        Wanted::Kind(kind) => front.door.offers(*kind),
-        Wanted::Custom(_) => front.offers_own(),
+pub(super) fn task(front: &Front, slug: &str) -> Result<RequestedTask, Failure> {
+    let is_offered = |task: &RequestedTask| match task {
+        RequestedTask::Kind(kind) => front.door.offers(*kind),
+        RequestedTask::Custom(_) => front.offers_own(),
     };
-    Wanted::named(slug).filter(is_offered).ok_or_else(|| Failure::new(ErrorCode::NotFound))
+    RequestedTask::named(slug).filter(is_offered).ok_or_else(|| Failure::new(ErrorCode::NotFound))
 }
 
 async fn page(
     front: &Front,
     visit: &Visit,
-    (task, slug): (Wanted, String),
+    (task, slug): (RequestedTask, String),
     (name, domain): (&str, &str),
     problems: Problems,
     computer: Computer,
@@ -127,7 +125,10 @@ pub(super) async fn submit(
     let task = task(&front, &slug)?;
     let typed = form.text("name").unwrap_or("");
     let mut problems = Problems::default();
-    if Asked::read(&form, &mut problems).is_none() && problems.is_empty() && form.text(CHALLENGE).is_some() {
+    if OfflineChallenge::read(&form, &mut problems).is_none()
+        && problems.is_empty()
+        && form.text(CHALLENGE).is_some()
+    {
         problems.add(CHALLENGE, Key("offline-challenge-length"));
     }
     if form.text(PERSON).is_none() && LoginName::parse(typed).is_err() {
@@ -139,7 +140,7 @@ pub(super) async fn submit(
         let computer = Computer::in_form(&form);
         let entered = vec![("name".to_owned(), shown.clone()), (DOMAIN.to_owned(), domain.to_owned())];
         let visit = Visit { computer: computer.clone(), ..visit };
-        if let Some(told) = said::wrong(&front.app, &visit, &Wrong { problems: problems.clone(), entered }) {
+        if let Some(told) = flash::wrong(&front.app, &visit, &Wrong { problems: problems.clone(), entered }) {
             return Ok(told);
         }
         let page = page(&front, &visit, (task, slug), (&shown, domain), problems, computer).await?;

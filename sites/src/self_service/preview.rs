@@ -12,11 +12,11 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::activity::{self, Sample};
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::Message;
-use passquorum_sites_engine::ports::app::App;
 use passquorum_sites_engine::run::{Ending, plan};
-use passquorum_sites_engine::self_service::Run;
+use passquorum_sites_engine::self_service::RunSummary;
 use passquorum_sites_engine::self_service::outcome::End;
 use passquorum_sites_engine::self_service::run_page::bar;
 
@@ -68,7 +68,7 @@ pub(crate) fn page(
     let step = plan.iter().enumerate().filter_map(shown).nth(number.saturating_sub(1));
     let position = step.as_ref().map_or(plan.len(), |(place, _)| *place);
     let parts = bar(&plan, position.saturating_add(1), texts);
-    let run = Run {
+    let run = RunSummary {
         name: name.clone(),
         kind: workflow.kind,
         activities: plan,

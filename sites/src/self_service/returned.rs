@@ -5,7 +5,7 @@
 
 use super::Front;
 use crate::extract::Visit;
-use crate::extract::door::Door;
+use crate::extract::entry_point::EntryPoint;
 use crate::extract::tab::Tab;
 use crate::page_error::PageError;
 use crate::view::issuer_link::{Waiting, site_of};
@@ -17,7 +17,7 @@ use http::Uri;
 use passquorum_domain::state::audit::Site;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::openid::{Return, return_address};
+use passquorum_sites_engine::methods::openid::{Return, return_address};
 
 /// The forms of staff that take a return.
 const OF_STAFF: [(&str, Site); 4] = [
@@ -42,7 +42,7 @@ pub(super) async fn show(State(front): State<Front>, visit: Visit, uri: Uri) -> 
     let stale = || Failure::bad_input(Key("identity-stale"));
     let Waiting { action, marker } = Waiting::of(&Return::parse(&returned)).ok_or_else(stale)?;
     let action: Uri = action.parse().map_err(|_| stale())?;
-    let steps = Door::ALL.map(|door| (door.step(), Site::SelfService));
+    let steps = EntryPoint::ALL.map(|door| (door.step(), Site::SelfService));
     let (path, site) =
         steps.into_iter().chain(OF_STAFF).find(|(path, _)| *path == action.path()).ok_or_else(stale)?;
     let csrf = front.enter(&visit).await?;

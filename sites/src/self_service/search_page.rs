@@ -5,7 +5,7 @@ use super::identify::task;
 use crate::extract::computer::Computer;
 use crate::extract::{Unchecked, Visit};
 use crate::page_error::PageError;
-use crate::view::input_kind::InputKind;
+use crate::view::input_attributes::InputAttributes;
 use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::{Path, State};
@@ -16,11 +16,10 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::self_service::{FoundPerson, Search};
+use passquorum_sites_engine::locale::{Key, text};
+use passquorum_sites_engine::self_service::{FoundPerson, SearchOutcome};
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/search.html")]
@@ -96,12 +95,12 @@ pub(super) async fn submit(
     }
     let searched = front.search(&visit, form).await.map_err(|failure| failure.again(front.door.home()))?;
     let stage = match searched {
-        Search::Check { view, problems: found } => {
+        SearchOutcome::Check { view, problems: found } => {
             problems = found;
             Stage::Check(activity::form(view, &visit.spoken.texts))
         }
-        Search::People(people) => Stage::People(people),
-        Search::TooMany => {
+        SearchOutcome::People(people) => Stage::People(people),
+        SearchOutcome::TooMany => {
             problems.add("name", text::SEARCH_TOO_MANY);
             Stage::Asked
         }

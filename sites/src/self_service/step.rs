@@ -1,11 +1,10 @@
 //! Shows and submits the steps of a run, according to the progress cookie.
 
 use super::Front;
-use crate::extract::cookies;
-use crate::extract::door::Door;
-use crate::extract::{Unchecked, Visit};
+use crate::extract::entry_point::EntryPoint;
+use crate::extract::{Unchecked, Visit, cookies};
 use crate::page_error::PageError;
-use crate::view::input_kind::InputKind;
+use crate::view::input_attributes::InputAttributes;
 use crate::view::issuer_link::Waiting;
 use crate::view::{self, Page};
 use askama::Template;
@@ -18,11 +17,11 @@ use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::run;
 use passquorum_sites_engine::self_service::outcome::End;
-use passquorum_sites_engine::self_service::run_page::{At, Part, RunPage};
-use passquorum_sites_engine::self_service::{Answer, Shown};
+use passquorum_sites_engine::self_service::run_page::{PageContent, Part, RunPage};
+use passquorum_sites_engine::self_service::{SelfServiceAnswer, ShownStep};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
-use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]
@@ -80,9 +79,9 @@ pub(super) async fn submit(
         .await
         .map_err(|failure| may_try_again(front.door, failure))?
     {
-        Answer::Elsewhere => go_on(&front, &visit, None),
-        Answer::Moved(run) => go_on(&front, &visit, Some(run)),
-        Answer::Again { run, problems, shown } => {
+        SelfServiceAnswer::Elsewhere => go_on(&front, &visit, None),
+        SelfServiceAnswer::Moved(run) => go_on(&front, &visit, Some(run)),
+        SelfServiceAnswer::Again { run, problems, shown } => {
             let shown = match shown {
                 Ok(shown) => shown,
                 Err(failure) => {
@@ -94,20 +93,20 @@ pub(super) async fn submit(
             };
             Ok(with_cookie(page(&front, &visit, *shown, problems)?, cookies::set_run(run)?))
         }
-        Answer::Failed { run, failure } => Ok(with_cookie(
+        SelfServiceAnswer::Failed { run, failure } => Ok(with_cookie(
             PageError(failure.again(front.door.step())).into_response(),
             cookies::set_run(run)?,
         )),
-        Answer::Entered { .. }
-        | Answer::Begun(_)
-        | Answer::Shown(_)
-        | Answer::Searched(_)
-        | Answer::Ended => Err(Front::other_answer().into()),
+        SelfServiceAnswer::Entered { .. }
+        | SelfServiceAnswer::Begun(_)
+        | SelfServiceAnswer::Shown(_)
+        | SelfServiceAnswer::Searched(_)
+        | SelfServiceAnswer::Ended => Err(Front::other_answer().into()),
     }
 }
 
 /// Adds a *try again* link to this step if waiting can help.
-fn may_try_again(door: Door, failure: Failure) -> Failure {
+fn may_try_again(door: EntryPoint, failure: Failure) -> Failure {
     let waiting_helps = matches!(
         failure.code,
         ErrorCode::NoQuorum
@@ -127,7 +126,7 @@ fn with_cookie(mut response: Response, cookie: HeaderValue) -> Response {
     response
 }
 
-fn page(front: &Front, visit: &Visit, shown: Shown, problems: Problems) -> Result<Response, PageError> {
+fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> Result<Response, PageError> {
     // A task that the visitor started through another door continues there.
     if !front.door.offers(shown.run.kind) {
         return Err(Failure::new(ErrorCode::SessionExpired).into());
@@ -136,7 +135,7 @@ fn page(front: &Front, visit: &Visit, shown: Shown, problems: Problems) -> Resul
         (visit.written(&shown.run.name), shown.run.typed.clone(), shown.run.marker.clone());
     let RunPage { bar: parts, at } = shown.in_words(&visit.spoken.texts)?;
     match at {
-        At::Step { mut form, problems: earlier, csrf } => {
+        PageContent::Step { mut form, problems: earlier, csrf } => {
             let problems = if problems.is_empty() { earlier } else { problems };
             let page = Page::with_token(&front.app, visit, Site::SelfService, name, csrf);
             let waiting = Waiting { action: visit.tab.onto(front.door.step().to_owned()), marker };
@@ -145,7 +144,7 @@ fn page(front: &Front, visit: &Visit, shown: Shown, problems: Problems) -> Resul
             let status = view::status_with(&problems);
             view::render_as(status, &StepPage { page, parts, action, typed, marker, form, problems })
         }
-        At::End(end) => {
+        PageContent::End(end) => {
             let page = Page::without_forms(&front.app, visit, Site::SelfService, end.title.clone());
             view::render(&FinishedPage { page, parts, end, request: visit.request.to_string() })
         }

@@ -1,10 +1,10 @@
 //! The page on which a member of staff passes a second factor, or a passkey alone.
 
-use super::sign_in_page::enter;
+use super::entry::enter;
 use super::{sign_in_path, site_of, with_cookie};
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
-use crate::view::input_kind::InputKind;
+use crate::view::input_attributes::InputAttributes;
 use crate::view::issuer_link::Waiting;
 use crate::view::{Page, go, render_as, status_with};
 use askama::Template;
@@ -14,13 +14,13 @@ use http::HeaderValue;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::sign_in::{Answer, FactorPage, Pending, SigningIn};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SigningIn};
 use passquorum_sites_engine::visitor::session::SealedCookie;
-use passquorum_sites_engine::visitor::step_form::{StepForm, Takes};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 
 #[derive(Template)]
 #[template(path = "admin/sign_in_factor.html")]
@@ -39,7 +39,7 @@ pub(super) fn signing_in<'a>(app: &'a App, visit: &Visit) -> SigningIn<'a> {
 }
 
 /// Redirects to the first factor that the user has.
-pub(super) async fn begin(app: &App, visit: &Visit, pending: Pending) -> Result<Response, PageError> {
+pub(super) async fn begin(app: &App, visit: &Visit, pending: PendingSignIn) -> Result<Response, PageError> {
     let site = pending.site();
     let pending = signing_in(app, visit).begin(pending).await.map_err(|failure| again(site, failure))?;
     Ok(go(path(site), Some(cookie(app, visit, &pending)?)))
@@ -57,9 +57,9 @@ pub(crate) async fn submit(
     let (site, pending) = (site_of(&visit), pending(&app, &visit)?);
     let answer = app.with_fixed_timing(signing_in(&app, &visit).submit(pending, &form)).await;
     match answer.map_err(|failure| again(site, failure))? {
-        Answer::Session(session) => Ok(enter(&app, &visit, site, session).await),
-        Answer::Next(pending) => Ok(go(path(site), Some(cookie(&app, &visit, &pending)?))),
-        Answer::Wrong(pending, problems) => {
+        FactorOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),
+        FactorOutcome::Next(pending) => Ok(go(path(site), Some(cookie(&app, &visit, &pending)?))),
+        FactorOutcome::Wrong(pending, problems) => {
             Ok(with_cookie(draw(&app, &visit, &pending, problems).await?, cookie(&app, &visit, &pending)?))
         }
     }
@@ -68,7 +68,7 @@ pub(crate) async fn submit(
 async fn draw(
     app: &App,
     visit: &Visit,
-    pending: &Pending,
+    pending: &PendingSignIn,
     problems: Problems,
 ) -> Result<Response, PageError> {
     let site = pending.site();
@@ -80,13 +80,13 @@ async fn draw(
     render_as(status, &Drawn { page, action: path(site), user_name: name, is_second, form, others, problems })
 }
 
-fn pending(app: &App, visit: &Visit) -> Result<Pending, Failure> {
+fn pending(app: &App, visit: &Visit) -> Result<PendingSignIn, Failure> {
     let site = site_of(visit);
-    Pending::open(&app.ports, visit.browser, cookies::pending(&visit.cookies).unwrap_or(""), site)
+    PendingSignIn::open(&app.ports, visit.browser, cookies::pending(&visit.cookies).unwrap_or(""), site)
         .map_err(|failure| failure.again(sign_in_path(site)))
 }
 
-fn cookie(app: &App, visit: &Visit, pending: &Pending) -> Result<HeaderValue, Failure> {
+fn cookie(app: &App, visit: &Visit, pending: &PendingSignIn) -> Result<HeaderValue, Failure> {
     Ok(cookies::set_sealed(SealedCookie::SignIn, pending.seal(&app.ports, visit.browser)?))
 }
 

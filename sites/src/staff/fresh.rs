@@ -10,10 +10,10 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::permission::{Permission, Rights};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::permission::{Permission, Rights};
 use passquorum_sites_engine::visitor::session::Staff;
 use std::collections::BTreeMap;
 

@@ -9,11 +9,11 @@ use axum::extract::State;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::sign_in::kerberos;
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::sign_in::kerberos;
 
 const SCHEME: &str = "Negotiate";
 

@@ -1,6 +1,6 @@
 //! Sends a member of staff to an OpenID Connect issuer, takes their return, and offers the sign-out at the issuer.
 
-use super::sign_in_page::enter;
+use super::entry::enter;
 use super::{factor, sign_in_path, site_of, with_cookie};
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
@@ -11,10 +11,10 @@ use axum::extract::{Path, State};
 use axum::response::Response;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::people::sign_in::openid::{Entered, Trip, sign_out_link};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::sign_in::openid::{AuthorizationRequest, SignInOutcome, sign_out_link};
 use passquorum_sites_engine::visitor::session::Staff;
 
 #[derive(Template)]
@@ -37,7 +37,8 @@ pub(crate) async fn leave(
     let name = name.parse().map_err(|_| Failure::new(ErrorCode::NotFound))?;
     // The Admin site has asked for a fresh proof. A session from any other trip is as old as the one at the issuer.
     let is_fresh = site == Site::Admin && cookies::return_path(&visit.cookies).is_some();
-    let (trip, link) = Trip::begin(&app, visit.browser, (site, name), is_fresh).await.map_err(again)?;
+    let (trip, link) =
+        AuthorizationRequest::begin(&app, visit.browser, (site, name), is_fresh).await.map_err(again)?;
     let waiting = Waiting { action: format!("{}/openid", sign_in_path(site)), marker: String::new() };
     let link = waiting.link(&app, &visit, &link).map_err(again)?;
     Ok(go_to(&link, Some(cookies::strict(cookie(site), trip.text()?))))
@@ -52,8 +53,8 @@ pub(crate) async fn arrive(
     let site = site_of(&visit);
     let finished = async { trip(&visit, site)?.finish(&app, &visit.visitor(), &form).await };
     match app.with_fixed_timing(finished).await.map_err(|failure| failure.again(sign_in_path(site)))? {
-        Entered::Session(session) => Ok(enter(&app, &visit, site, session).await),
-        Entered::Pending(pending) => factor::begin(&app, &visit, *pending).await,
+        SignInOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),
+        SignInOutcome::Pending(pending) => factor::begin(&app, &visit, *pending).await,
     }
 }
 
@@ -69,8 +70,8 @@ pub(super) async fn signed_out(app: &App, visit: &Visit, staff: &Staff) -> Optio
     Some(with_cookie(response, cookies::cleared(cookie(site))))
 }
 
-fn trip(visit: &Visit, site: Site) -> Result<Trip, Failure> {
-    Trip::parse(cookies::value(&visit.cookies, cookie(site)).unwrap_or(""), site)
+fn trip(visit: &Visit, site: Site) -> Result<AuthorizationRequest, Failure> {
+    AuthorizationRequest::parse(cookies::value(&visit.cookies, cookie(site)).unwrap_or(""), site)
 }
 
 /// The cookie with the browser's last trip to an issuer.

@@ -1,9 +1,10 @@
 //! The sign-in page with its ways, the sign-in with a password, and the response to an admission by any way.
 
-use super::{factor, home, sign_in_path, with_cookie};
-use crate::extract::{Visit, cookies};
+use super::entry::{enter, return_path};
+use super::{factor, sign_in_path};
+use crate::extract::Visit;
 use crate::page_error::PageError;
-use crate::view::{Page, go_to, render_as, said, status_with};
+use crate::view::{Page, flash, render_as, status_with};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -11,14 +12,14 @@ use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::setup;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::{Problems, Wrong};
 use passquorum_sites_engine::locale::{Key, text};
-use passquorum_sites_engine::people::sign_in::{self, Admission};
-use passquorum_sites_engine::ports::app::App;
+use passquorum_sites_engine::staff::sign_in;
+use passquorum_sites_engine::staff::sign_in::Admission;
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::{SealedCookie, Staff};
 
 #[derive(Template)]
 #[template(path = "admin/sign_in.html")]
@@ -114,27 +115,6 @@ pub(crate) async fn admitted(app: &App, visit: &Visit, admission: Admission) -> 
     }
 }
 
-/// Gives the browser a sealed session in place of any earlier one, and redirects to the page that it wanted.
-pub(super) async fn enter(app: &App, visit: &Visit, site: Site, session: String) -> Response {
-    let cookie = Staff::cookie(site);
-    // The user's next sign-out would not reach the earlier session.
-    if cookies::value(&visit.cookies, cookie.name()) != Some(session.as_str())
-        && let Some(earlier) = visit.staff(app, site)
-        && let Err(failure) =
-            cookies::end_session(&app.ports, &visit.cookies, &earlier, "signed in again").await
-    {
-        failure.log(visit.request);
-    }
-    let wanted = return_path(visit, site);
-    let response = go_to(wanted.unwrap_or(home(site)), Some(cookies::set_sealed(cookie, session)));
-    let pending = cookies::pending(&visit.cookies).map(|_| cookies::cleared(SealedCookie::SignIn.name()));
-    pending.into_iter().chain(wanted.map(|_| cookies::clear_return())).fold(response, with_cookie)
-}
-
-fn return_path(visit: &Visit, site: Site) -> Option<&str> {
-    cookies::return_path(&visit.cookies).filter(|_| site == Site::Admin)
-}
-
 /// Shows the form again, with what is wrong.
 fn sign_in_again(
     app: &App,
@@ -145,7 +125,7 @@ fn sign_in_again(
 ) -> Result<Response, PageError> {
     let typed: String = typed.chars().take(LoginName::MAX).collect();
     let wrong = Wrong { problems, entered: vec![("name".to_owned(), typed.clone())] };
-    if let Some(told) = said::wrong(app, visit, &wrong) {
+    if let Some(told) = flash::wrong(app, visit, &wrong) {
         return Ok(told);
     }
     let page = SignInPage::new(app, visit, site, &typed, wrong.problems)?;

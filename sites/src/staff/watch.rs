@@ -2,14 +2,14 @@
 //! seconds, yet not every request costs a directory query.
 //!
 //! Invariants: only one request at a time queries the directory about a user. No page waits for it longer than
-//! [`PATIENCE`]. If the directory does not answer, the query is not repeated for [`AGAIN`].
+//! [`DIRECTORY_TIMEOUT`]. If the directory does not answer, the query is not repeated for [`AGAIN`].
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::{KeyedHash, Revision};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_sites_engine::people::sign_in::{SessionCheck, check_session};
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::staff::sign_in::{SessionCheck, check_session};
 use passquorum_sites_engine::visitor::session::{SignInProof, Staff};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -24,10 +24,10 @@ const HOLDS: Span = Span::seconds(5);
 const AGAIN: Span = Span::seconds(30);
 
 /// How long a page waits for the directory.
-const PATIENCE: Duration = Duration::from_secs(2);
+const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The maximum number of cached users. Beyond it the cache is cleared, and each user is looked up again.
-const MOST: usize = 1_000;
+const MAX_USERS: usize = 1_000;
 
 /// The cached answer about one user.
 struct Heard {
@@ -67,15 +67,16 @@ impl Watch {
         if let Some(heard) = heard.as_ref().filter(|heard| heard.holds(config.revision, now)) {
             return heard.check.clone();
         }
-        let check =
-            timeout(PATIENCE, check_session(ports, config, staff)).await.unwrap_or(SessionCheck::Unknown);
+        let check = timeout(DIRECTORY_TIMEOUT, check_session(ports, config, staff))
+            .await
+            .unwrap_or(SessionCheck::Unknown);
         *heard = Some(Heard { at: now, revision: config.revision, check: check.clone() });
         check
     }
 
     fn person(&self, staff: &Staff) -> Person {
         let mut people = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if people.len() >= MOST {
+        if people.len() >= MAX_USERS {
             // Keep the entries that a request is using right now.
             people.retain(|_, person| Arc::strong_count(person) > 1);
         }

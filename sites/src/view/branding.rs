@@ -9,10 +9,10 @@ use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use http::{HeaderValue, header};
-use passquorum_domain::config::{Accent, Colour, Logo, Mode, Picture, RealmConfig};
+use passquorum_domain::config::{Accent, Colour, ColourScheme, Logo, Picture, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::ports::app::App;
 
 /// The built-in logo.
 const LOGO: &str = "/static/logo.svg";
@@ -101,7 +101,7 @@ async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
 
 /// The CSS variables that are derived from the accent colours.
 fn sheet(accent: Accent) -> String {
-    let tokens = |(mode, accent): (Mode, Colour)| {
+    let tokens = |(mode, accent): (ColourScheme, Colour)| {
         format!(
             "@media (prefers-color-scheme: {}) {{ :root {{ --brand: {accent}; --brand-strong: {}; --on-brand: {}; --tint: {}; }} }}\n",
             mode.name(),
@@ -121,7 +121,7 @@ mod tests {
     fn the_style_sheet_has_the_grounds_that_colours_are_held_against() {
         let style = include_str!("../../static/passquorum.css");
         let (light, dark) = style.split_once("prefers-color-scheme: dark").unwrap();
-        for (mode, part) in [(Mode::Light, light), (Mode::Dark, dark)] {
+        for (mode, part) in [(ColourScheme::Light, light), (ColourScheme::Dark, dark)] {
             let grounds = ["ground", "card", "good-tint", "warn-tint"].into_iter().zip(mode.grounds());
             for (token, colour) in grounds.chain(["text", "soft"].into_iter().zip(mode.inks())) {
                 assert!(part.contains(&format!("--{token}: {colour};")), "{mode:?} {token} {colour}");

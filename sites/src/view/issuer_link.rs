@@ -4,11 +4,11 @@
 
 use crate::extract::Visit;
 use passquorum_domain::types::address::SiteUrl;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::{Key, Message};
-use passquorum_sites_engine::people::openid::{LINK, Return, return_address, returning_to};
-use passquorum_sites_engine::ports::app::App;
-use passquorum_sites_engine::visitor::step_form::{Field, StepForm, Takes};
+use passquorum_sites_engine::methods::openid::{LINK, Return, return_address, returning_to};
+use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
 
 /// The form that takes a return.
 pub(crate) struct Waiting {
@@ -36,11 +36,11 @@ impl Waiting {
     /// Changes the link in a step, if it has one. A link that could not lead back gives way to the reason.
     pub(crate) fn lead_back(&self, app: &App, visit: &Visit, form: &mut StepForm) {
         let fields = form.groups.iter_mut().flat_map(|group| &mut group.fields);
-        for field in fields.filter(|field| field.name == LINK && matches!(field.takes, Takes::Link)) {
+        for field in fields.filter(|field| field.name == LINK && matches!(field.takes, InputKind::Link)) {
             match self.link(app, visit, &field.value) {
                 Ok(link) => field.value = link,
                 Err(failure) => {
-                    *field = Field::new(LINK, visit.spoken.texts.say(&failure.what()), Takes::Note)
+                    *field = Field::new(LINK, visit.spoken.texts.say(&failure.what()), InputKind::Note)
                 }
             }
         }

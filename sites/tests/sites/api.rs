@@ -33,7 +33,7 @@ use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::ids::{ApiTokenId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
-use passquorum_sites::api::{Access, ROUTES};
+use passquorum_sites::api::{ApiAccess, ROUTES};
 use passquorum_sites::{LocalOperator, PeerAddress, SiteSettings, Sites};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
@@ -154,8 +154,8 @@ async fn no_route_answers_without_credentials_but_those_that_need_none() {
             Request::builder().method(&route.method).uri(concrete(route.path)).body(Body::empty()).unwrap();
         let answer = api.send(request).await;
         match route.access {
-            Access::Open => assert!(OPEN.contains(&route.path), "{}", route.path),
-            Access::Scope(_) | Access::Monitor => drop(answer.problem(401, "PQ-UNAUTHENTICATED")),
+            ApiAccess::Open => assert!(OPEN.contains(&route.path), "{}", route.path),
+            ApiAccess::Scope(_) | ApiAccess::Monitor => drop(answer.problem(401, "PQ-UNAUTHENTICATED")),
         }
     }
 }
@@ -166,7 +166,7 @@ async fn each_route_takes_its_own_scope_and_no_other() {
     for (number, scope) in (10..).zip(ApiScope::ALL) {
         let token = api.token(number, "s", &[scope], None);
         for route in ROUTES {
-            let Access::Scope(needed) = route.access else { continue };
+            let ApiAccess::Scope(needed) = route.access else { continue };
             let request = Request::builder()
                 .method(&route.method)
                 .uri(concrete(route.path))

@@ -19,8 +19,8 @@ use uuid::Uuid;
 const FORGOT: WorkflowId = WorkflowId(Uuid::from_u128(101));
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-fn around(command: Option<&str>) -> Option<Box<Around>> {
-    Some(Box::new(Around {
+fn around(command: Option<&str>) -> Option<Box<Hooks>> {
+    Some(Box::new(Hooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
         command: command.map(|name| name.parse().unwrap()),

@@ -15,7 +15,7 @@ use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::mail::{MailResult, Notices, QueuedMail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
-use passquorum_domain::policy::profile::{HeldProfile, Place, RequirementsDigest};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::{
@@ -117,15 +117,19 @@ async fn whoever_leads_goes_on_where_a_leader_died_and_everybody_is_invited_once
     assert_eq!(mails(&world).len(), 0, "it waits for its time of the day");
     world.clock.forward(DAY);
     first.look().await;
-    assert_eq!(mails(&world).len(), TaskAdvance::MOST);
+    assert_eq!(mails(&world).len(), TaskAdvance::MAX_MAILS);
     // The leader's next step is committed, but the leader dies before it gets the answer.
     world.consensus.set_quorum(Quorum::Silent);
     first.look().await;
     world.consensus.set_quorum(Quorum::Whole);
-    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MOST);
+    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MAX_MAILS);
     let (second, _leads) = leader(&world, 2);
     first.look().await;
-    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MOST, "who led before does nothing in another's term");
+    assert_eq!(
+        mails(&world).len(),
+        2 * TaskAdvance::MAX_MAILS,
+        "who led before does nothing in another's term"
+    );
     finish(&world, &second).await;
     assert_eq!(mails(&world).len(), 41, "alice too");
     assert!(told(&world).values().all(|times| *times == 1), "{:?}", told(&world));
@@ -181,7 +185,7 @@ async fn a_task_that_takes_longer_than_a_day_leaves_room_in_the_outbox_and_the_n
         tasks.look().await;
     }
     let waiting = world.consensus.state().outbox_count().waiting;
-    assert!((TaskAdvance::ROOM - TaskAdvance::MOST..=TaskAdvance::ROOM).contains(&waiting), "{waiting}");
+    assert!((TaskAdvance::ROOM - TaskAdvance::MAX_MAILS..=TaskAdvance::ROOM).contains(&waiting), "{waiting}");
     assert!(waiting < QueuedMail::MOST_WAITING / 2 && run(&world).ended_at.is_none());
     let begun = run(&world).plan;
     world.clock.forward(Span(2 * DAY.0));
@@ -253,7 +257,7 @@ async fn other_requirements_call_those_back_who_had_registered() {
 async fn whoever_has_a_private_address_alone_is_invited_to_register() {
     let world = world(inviting(&[]));
     let guid = world.directory.user("alice").record.user.guid;
-    let held = HeldProfile::in_one(None, Place { attribute: "comment".into(), version: Some(0) });
+    let held = HeldProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
     let registered = Registered { profile, made_under: RequirementsDigest::NONE };

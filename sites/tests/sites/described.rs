@@ -3,8 +3,9 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "what a test reads must be there")]
 
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{ALL, Entry, Setting};
+use passquorum_sites_engine::configuration::settings::{ALL, Entry, Setting, times_in};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -23,7 +24,7 @@ fn hold(path: &str, wanted: &str) {
     assert!(
         present == wanted,
         "{path} does not describe the settings as the Admin site does; write it again with \
-         PASSQUORUM_WRITE_GOLDEN=1 cargo test --workspace --locked --test sites described: {differs:#?}"
+         PASSQUORUM_WRITE_GOLDEN=1 ops/check.sh sites described: {differs:#?}"
     );
 }
 
@@ -69,17 +70,101 @@ fn with_words(line: &str, setting: &Setting) -> String {
     text + "}"
 }
 
+/// The schema of a new setting. Bounds that are added to its line by hand stay.
+fn schema_of(entry: Entry) -> Option<&'static str> {
+    Some(match entry {
+        Entry::Line | Entry::Block | Entry::Paragraphs => "type: string",
+        Entry::LineOrNone => "type: [string, 'null']",
+        Entry::Lines => "type: array, items: {type: string}",
+        Entry::Number => "type: integer",
+        Entry::NumberOrNone => "type: [integer, 'null']",
+        Entry::Seconds => "$ref: '#/components/schemas/Span'",
+        Entry::Check => "type: boolean",
+        Entry::Choice(_) => "enum: []",
+        Entry::Several(_) => "type: array, items: {enum: []}",
+        Entry::Own => return None,
+    })
+}
+
+/// The document with a line for each setting that has none, and with the names of all factors.
+fn with_every_setting(mut document: String) -> String {
+    for (schema, settings) in types(&document) {
+        for setting in settings {
+            let start = document.find(&format!("\n    {schema}:\n")).unwrap() + schema.len() + 7;
+            let block: Vec<_> =
+                document[start..].lines().take_while(|line| line.starts_with("      ")).collect();
+            let line = format!("        {}: {{", setting.field);
+            if let Some(kind) =
+                schema_of(setting.entry).filter(|_| !block.iter().any(|one| one.starts_with(&line)))
+            {
+                let end = start + block.iter().map(|one| one.len() + 1).sum::<usize>();
+                document.insert_str(end, &format!("{line}{kind}}}\n"));
+            }
+        }
+    }
+    let (before, rest) = document.split_once("    Factor: {type: string, pattern: '^(").unwrap();
+    let mut names = Factor::UNNAMED.map(|factor| factor.to_string());
+    names.sort();
+    format!(
+        "{before}    Factor: {{type: string, pattern: '^({}|({}",
+        names.join("|"),
+        rest.split_once("|(").unwrap().1
+    )
+}
+
+/// The line with the values of a choice, if it lists them itself and they differ.
+fn with_values(line: &str, entry: Entry) -> String {
+    let (Entry::Choice(named) | Entry::Several(named), Some((before, rest))) =
+        (entry, line.split_once("enum: ["))
+    else {
+        return line.to_owned();
+    };
+    let (listed, after) = rest.split_once(']').unwrap();
+    let values: Vec<_> = named.iter().map(|named| named.value).collect();
+    if BTreeSet::from_iter(listed.split(", ").map(|one| one.trim_matches('\'')))
+        == values.iter().copied().collect()
+    {
+        return line.to_owned();
+    }
+    format!("{before}enum: [{}]{after}", values.join(", "))
+}
+
+#[test]
+fn a_setting_without_a_line_in_the_document_gets_one_from_its_description() {
+    let document = std::fs::read_to_string(project("sites/src/api/openapi.yaml")).unwrap();
+    let without = document.replace(&format!("{}\n", property(&document, "General", "session")), "");
+    let line = "        session: {$ref: '#/components/schemas/Span'}";
+    assert_eq!(property(&with_every_setting(without), "General", "session"), line);
+}
+
+#[test]
+fn a_tree_finds_every_length_of_time_by_the_place_of_its_type() {
+    for described in ALL {
+        let times =
+            described.settings.concat().into_iter().filter(|setting| matches!(setting.entry, Entry::Seconds));
+        let found = times_in(described.place.split(',').next().unwrap());
+        for time in times {
+            assert!(
+                found.iter().any(|path| path.ends_with(time.field)),
+                "{}.{}",
+                described.schema,
+                time.field
+            );
+        }
+    }
+}
+
 #[test]
 fn the_document_of_the_api_has_the_words_of_the_admin_site() {
     const PATH: &str = "sites/src/api/openapi.yaml";
-    let document = std::fs::read_to_string(project(PATH)).unwrap();
+    let document = with_every_setting(std::fs::read_to_string(project(PATH)).unwrap());
     let mut lines: Vec<String> = document.lines().map(str::to_owned).collect();
     for (schema, settings) in types(&document) {
         for setting in settings {
             let line = property(&document, &schema, setting.field);
             // Find the line by its memory address, since another type may have an identical line.
             let place = document[..line.as_ptr() as usize - document.as_ptr() as usize].lines().count();
-            *lines.get_mut(place).unwrap() = with_words(line, &setting);
+            *lines.get_mut(place).unwrap() = with_words(&with_values(line, setting.entry), &setting);
         }
     }
     hold(PATH, &(lines.join("\n") + "\n"));
@@ -146,7 +231,7 @@ fn table<'s>(page: &mut String, settings: impl IntoIterator<Item = &'s Setting>)
 fn the_manual_has_the_words_of_the_admin_site() {
     let mut page = "# Settings of the realm\n\n\
         Use this page to find a setting in a tree of files or in the API by what the Admin site calls it, and the other way \
-        round.\nTimes are in seconds on the Admin site, in milliseconds in the API, and have a unit in a tree: `15m`. \
+        round.\nTimes have a unit on the Admin site (`15 min`) and in a tree (`15m`), and are in milliseconds in the API. \
         *Find a setting* on the\nAdmin site searches the same words. [Configuration](configuration.md) says how to change \
         settings from files.\n"
         .to_owned();

@@ -48,7 +48,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, PolicyId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites::{Hashing, Ports, SiteSettings, Sites};
+use passquorum_sites::{Hashing, ManualPage, Ports, SiteSettings, Sites};
 use passquorum_sites_engine::self_service::SelfService;
 use realm::user;
 use std::collections::BTreeSet;
@@ -176,14 +176,14 @@ impl World {
             membership: Arc::new(Verbs),
             admission: Arc::new(Verbs),
             backups: Arc::new(Verbs),
-            key_care: Arc::new(Verbs),
+            key_admin: Arc::new(Verbs),
             upgrades: Arc::new(Verbs),
             breaches: self.breaches.clone(),
             extensions: self.extensions.clone(),
             bundles: Arc::new(FakeBundles),
             services: self.services.clone(),
             history: self.history.clone(),
-            history_care: Arc::new(passquorum_domain::ports::history::NoHistory),
+            history_admin: Arc::new(passquorum_domain::ports::history::NoHistory),
         }
     }
 
@@ -213,6 +213,10 @@ fn settings(name: &str, requests_per_source: usize) -> SiteSettings {
     settings.requests_per_source = requests_per_source;
     settings.answer_grid = Duration::ZERO;
     settings.hashing = Hashing::InPlace;
+    settings.manual = &[
+        ManualPage { name: "admin-site", text: include_str!("../../../docs/admin-site.md"), parts: &[] },
+        ManualPage { name: "roles", text: include_str!("../../../docs/roles.md"), parts: &["/admin/roles"] },
+    ];
     settings.trusted_proxies = BTreeSet::from([[192, 0, 2, 1].into()]);
     settings
 }

@@ -18,7 +18,7 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::helpdesk::{HelpdeskPolicy, HelpdeskTask, MustChange, Verification};
+use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskPolicy, HelpdeskTask, MustChange};
 use passquorum_domain::policy::password_rules::{BreachedRule, PasswordRule};
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::scope::RoleScope;
@@ -32,7 +32,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_sites::helpdesk::ROUTES;
 use uuid::Uuid;
 
-pub(crate) const VERIFIED: Verification = Verification::typing(1, Span::minutes(10));
+pub(crate) const VERIFIED: CallerVerification = CallerVerification::typing(1, Span::minutes(10));
 
 fn dn(text: &str) -> DistinguishedName {
     DistinguishedName::parse(text).unwrap()

@@ -75,6 +75,23 @@ async fn the_user_is_told_and_the_administrators_where_a_policy_says_so() {
 }
 
 #[tokio::test]
+async fn a_reset_that_the_directory_refuses_is_reported_to_the_user_and_the_administrators() {
+    let world = World::new();
+    let node = world.node("n1");
+    register(&node, "alice", "Alice-0ld-Secret").await;
+    with_mail(&world, Notices { user: true, administrators: true });
+    let mut browser = Browser::new(node);
+    start(&mut browser, "forgot-password", "alice").await;
+    browser.post(STEP, &ANSWERS).await;
+    world.directory.set_controller(Controller::Forbids);
+    browser.submit(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
+    let told = mails(&world);
+    assert_eq!(told.len(), 2, "{told:?}");
+    assert!(told[0].0 == "admin@corp.example" && told[0].2.contains("failed for"), "{told:?}");
+    assert!(told[1].0 == "alice@corp.example" && told[1].2.starts_with("Not done: "), "{told:?}");
+}
+
+#[tokio::test]
 async fn nobody_is_told_where_a_policy_does_not_or_no_address_is_known() {
     for (notices, address) in [
         (Notices { user: false, administrators: false }, Some("alice@corp.example")),

@@ -5,8 +5,9 @@
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::daily_tasks::leader;
 use crate::fakes::{Controller, SECOND, World};
+use crate::helpdesk_tasks::all;
 use crate::helpdesk_tasks::by_method::edit_policy;
-use crate::helpdesk_tasks::{act, all, hilda, named};
+use crate::helpdesk_tasks::{act, hilda, named};
 use crate::perimeter::Wire;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::{Computer, ComputerName, DistinguishedName, ObjectGuid};
@@ -18,7 +19,8 @@ use passquorum_offline::code::Challenge;
 use passquorum_offline::keys::SecretKey;
 use passquorum_offline::pairing::Pairing;
 use passquorum_offline::record::{self, Enrolment, Keys};
-use passquorum_sites_engine::people::offline::fleet::{self, Readiness};
+use passquorum_sites_engine::offline::fleet;
+use passquorum_sites_engine::offline::fleet::Readiness;
 use uuid::Uuid;
 
 const NEW: &str = "Correct-Horse-7";

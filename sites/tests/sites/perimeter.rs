@@ -12,7 +12,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_sites::Failure;
-use passquorum_sites_engine::self_service::{Answer, Ask, SelfService, Step};
+use passquorum_sites_engine::self_service::{Ask, SelfService, SelfServiceAnswer, StepState};
 use passquorum_sites_engine::visitor::Visitor;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -35,14 +35,15 @@ impl Wire {
 
 #[async_trait]
 impl SelfService for Wire {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure> {
+    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         if self.is_cut.load(Ordering::Relaxed) {
             return Err(Failure::new(ErrorCode::NoVoter));
         }
         let sent = serde_json::to_vec(&(visitor, &ask)).unwrap();
         let (visitor, ask): (Visitor, Ask) = serde_json::from_slice(&sent).unwrap();
         let answer = self.voter.ask(&visitor.told_by(NODE), ask).await;
-        serde_json::from_slice::<Result<Answer, Failure>>(&serde_json::to_vec(&answer).unwrap()).unwrap()
+        serde_json::from_slice::<Result<SelfServiceAnswer, Failure>>(&serde_json::to_vec(&answer).unwrap())
+            .unwrap()
     }
 }
 
@@ -74,10 +75,12 @@ struct LaterVoter(Arc<Wire>);
 
 #[async_trait]
 impl SelfService for LaterVoter {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure> {
-        let Answer::Shown(mut shown) = self.0.ask(visitor, ask).await? else { return Err(forbidden()) };
+    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+        let SelfServiceAnswer::Shown(mut shown) = self.0.ask(visitor, ask).await? else {
+            return Err(forbidden());
+        };
         assert!(shown.run.activities.is_empty(), "no activity is named to another node");
-        let Step::InWords(page) = &mut shown.step else { return Err(forbidden()) };
+        let StepState::InWords(page) = &mut shown.step else { return Err(forbidden()) };
         for (known, unknown) in [
             ("AuthenticateWithQuestions", "AuthenticateWithBadge"),
             ("Answer your security questions", "Hold your badge to the reader"),
@@ -86,7 +89,7 @@ impl SelfService for LaterVoter {
             assert!(page.contains(known), "{page}");
             *page = page.replace(known, unknown);
         }
-        Ok(Answer::Shown(shown))
+        Ok(SelfServiceAnswer::Shown(shown))
     }
 }
 

@@ -298,7 +298,7 @@ async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() 
 
 #[tokio::test]
 async fn whom_a_script_refuses_neither_goes_on_nor_has_a_code_sent() {
-    let script = Around { script: "fn pre_load(run) {}".into(), ..Around::default() };
+    let script = Hooks { script: "fn pre_load(run) {}".into(), ..Hooks::default() };
     let around = Some(Box::new(script));
     let world = world(CodeAddress::Private, RegisterPrivateAddress { required: false, around });
     let (browser, _) = managing(&world, "alice", PASSWORD).await;

@@ -14,7 +14,7 @@ use passquorum_domain::ports::{Answered, Phase, ScriptFault};
 
 /// A password check, then an unlock with a script around it.
 fn steps() -> Vec<Activity> {
-    let around = Around {
+    let around = Hooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
         command: None,
@@ -102,7 +102,7 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
 async fn what_a_command_writes_is_for_the_full_role_alone() {
     let world = realm();
     let command = Some(FakeExtensions::COMMAND.parse().unwrap());
-    let around = Some(Box::new(Around { command, ..Around::default() }));
+    let around = Some(Box::new(Hooks { command, ..Hooks::default() }));
     world.set_steps(vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::UnlockAccount(UnlockAccount { around }),

@@ -19,7 +19,8 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::Failure;
-use passquorum_sites_engine::people::sign_in::{self as engine, Admission};
+use passquorum_sites_engine::staff::sign_in as engine;
+use passquorum_sites_engine::staff::sign_in::Admission;
 use passquorum_sites_engine::visitor::session::Staff;
 
 async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Result<Staff, Failure> {

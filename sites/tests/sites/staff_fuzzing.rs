@@ -142,7 +142,7 @@ mod tests {
     #[tokio::test]
     async fn every_input_of_staff_forms_passes_and_each_admin_form_has_one() {
         let mut read = Vec::new();
-        let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("../fuzz/corpus/staff_forms");
+        let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/fuzz/corpus/staff_forms");
         for input in std::fs::read_dir(corpus).unwrap() {
             read.extend(staff_forms(&std::fs::read(input.unwrap().path()).unwrap()).await);
         }
@@ -154,6 +154,9 @@ mod tests {
         let forms = ROUTES.iter().filter(|route| route.method == Method::POST).map(|route| route.path);
         let with_fields = forms.filter(|path| !WITHOUT_FIELDS.iter().any(|part| path.contains(part)));
         let missed: Vec<_> = with_fields.filter(|path| !is_reached(path)).collect();
-        assert!(missed.is_empty(), "add a file to fuzz/corpus/staff_forms that sends each of {missed:?}");
+        assert!(
+            missed.is_empty(),
+            "add a file to tests/fuzz/corpus/staff_forms that sends each of {missed:?}"
+        );
     }
 }

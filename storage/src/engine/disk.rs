@@ -1,8 +1,9 @@
-//! The engine of a data directory: sled in `raft/` as long as the release before may have to read it, and from then on the journal in
-//! `log/`.
+//! The engine of a data directory: the journal in `log/`, or sled in `raft/`. Below format 7 it is always sled, which is all that the
+//! programs of that format read.
 //!
-//! The first sync at the new format copies everything into `log.part/` and renames that. So after a crash the directory has either no
-//! journal or a whole one, and a journal always wins. If the copy fails, as on a full disk, sled serves until the next start.
+//! The first sync after another engine is due copies the log there. Invariant: `log/` holds the log if it exists, and `raft/` otherwise.
+//! A move writes its copy where it does not count yet, syncs it, and then renames `log.part/` to `log/` or the reverse. So a crash at
+//! any moment leaves one whole log. If the copy fails, as on a full disk, the present engine serves until the next start.
 
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -10,27 +11,24 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
-use crate::engine::{Batch, Durability, Engine, JournalEngine, SledEngine, Visit};
+use crate::engine::{Batch, Durability, Engine, EngineKind, JournalEngine, SledEngine, Visit};
 use crate::error::StoreError;
 use crate::format::{Format, JOURNAL_FOLDER, SLED_FOLDER, sync_directory};
 
 /// The first format whose releases all read the journal.
 const JOURNAL_FROM: u32 = 7;
-const UNFINISHED: &str = "log.part";
+/// A journal that does not count: an unfinished copy, or one that sled has replaced.
+const UNUSED_JOURNAL: &str = "log.part";
 /// How many pairs one batch of the copy has.
 const COPIED_AT_ONCE: usize = 256;
 
 #[derive(Debug)]
-enum Present {
-    Sled(SledEngine),
-    Journal(JournalEngine),
-    /// The move failed after the journal may have replaced sled. Only a new start can tell.
-    Unknown(String),
-}
-
-#[derive(Debug)]
 pub(crate) struct DiskEngine {
-    present: RwLock<Present>,
+    /// An error if a move failed after its rename may have happened. Only a new start can tell.
+    present: RwLock<Result<Box<dyn Engine>, String>>,
+    /// Beside `present`, so that a status does not wait for a move.
+    is_sled: AtomicBool,
+    preferred: EngineKind,
     directory: PathBuf,
     format: Arc<Format>,
     lock: Arc<File>,
@@ -44,80 +42,124 @@ fn remove(path: &Path) -> Result<(), StoreError> {
     }
 }
 
+impl EngineKind {
+    /// The engine that holds the log of a data directory now.
+    ///
+    /// # Errors
+    /// [`StoreError::Io`].
+    pub fn of(directory: &Path) -> Result<Self, StoreError> {
+        let journal = directory.join(JOURNAL_FOLDER);
+        let has_journal = journal.try_exists().map_err(StoreError::io("look for", &journal))?;
+        Ok(if has_journal { Self::Journal } else { Self::Sled })
+    }
+
+    /// Opens the engine's own folder, and makes sure that a power failure cannot undo the rename that chose it.
+    fn open(self, directory: &Path, lock: &Arc<File>) -> Result<Box<dyn Engine>, StoreError> {
+        sync_directory(directory)?;
+        Ok(match self {
+            Self::Journal => {
+                Box::new(JournalEngine::open(&directory.join(JOURNAL_FOLDER), Arc::clone(lock))?)
+            }
+            Self::Sled => Box::new(SledEngine::open(&directory.join(SLED_FOLDER), Arc::clone(lock))?),
+        })
+    }
+
+    /// Removes the files that do not count while this engine holds the log.
+    fn remove_others(self, directory: &Path) -> Result<(), StoreError> {
+        remove(&directory.join(match self {
+            Self::Journal => SLED_FOLDER,
+            Self::Sled => UNUSED_JOURNAL,
+        }))
+    }
+}
+
 impl DiskEngine {
-    pub(crate) fn open(directory: &Path, format: Arc<Format>, lock: Arc<File>) -> Result<Self, StoreError> {
-        let (journal, sled) = (directory.join(JOURNAL_FOLDER), directory.join(SLED_FOLDER));
-        let present = if journal.try_exists().map_err(StoreError::io("look for", &journal))? {
-            let journal = JournalEngine::open(&journal, Arc::clone(&lock))?;
-            sync_directory(directory)?;
-            remove(&sled)?;
-            Present::Journal(journal)
-        } else {
-            Present::Sled(SledEngine::open(&sled, Arc::clone(&lock))?)
-        };
-        Ok(Self {
-            present: RwLock::new(present),
+    pub(crate) fn open(
+        directory: &Path,
+        preferred: EngineKind,
+        format: Arc<Format>,
+        lock: Arc<File>,
+    ) -> Result<Self, StoreError> {
+        let kind = EngineKind::of(directory)?;
+        let engine = Self {
+            present: RwLock::new(Ok(kind.open(directory, &lock)?)),
+            is_sled: AtomicBool::new(kind == EngineKind::Sled),
+            preferred,
             directory: directory.to_owned(),
             format,
             lock,
             has_tried: AtomicBool::new(false),
-        })
+        };
+        engine.clean_up();
+        Ok(engine)
+    }
+
+    fn in_use(&self) -> EngineKind {
+        if self.is_sled.load(Ordering::Acquire) { EngineKind::Sled } else { EngineKind::Journal }
+    }
+
+    fn clean_up(&self) {
+        if let Err(error) = self.in_use().remove_others(&self.directory) {
+            tracing::warn!(%error, "unused files of the log stay until the next start");
+        }
     }
 
     fn with<T>(&self, work: impl FnOnce(&dyn Engine) -> Result<T, StoreError>) -> Result<T, StoreError> {
         match &*self.present.read().unwrap_or_else(PoisonError::into_inner) {
-            Present::Sled(engine) => work(engine),
-            Present::Journal(engine) => work(engine),
-            Present::Unknown(failure) => Err(StoreError::Stopped(failure.clone())),
+            Ok(engine) => work(&**engine),
+            Err(failure) => Err(StoreError::Stopped(failure.clone())),
         }
     }
 
     fn move_if_due(&self) -> Result<(), StoreError> {
-        if self.format.version() < JOURNAL_FROM || self.has_tried.swap(true, Ordering::Relaxed) {
+        let to = self.preferred;
+        let is_due = self.format.version() >= JOURNAL_FROM && self.in_use() != to;
+        if !is_due || self.has_tried.swap(true, Ordering::Relaxed) {
             return Ok(());
         }
         let mut present = self.present.write().unwrap_or_else(PoisonError::into_inner);
-        let Present::Sled(sled) = &*present else { return Ok(()) };
-        let unfinished = self.directory.join(UNFINISHED);
-        if let Err(error) = self.copy(sled, &unfinished) {
-            tracing::warn!(%error, "cannot move the log into its faster form; the next start tries again");
-            // The next try removes what stays.
-            drop(remove(&unfinished));
-            return Ok(());
-        }
-        match self.put_in_place(&unfinished) {
-            Ok(journal) => *present = Present::Journal(journal),
+        let Ok(from) = &*present else { return Ok(()) };
+        match self.copy(&**from, to) {
             Err(error) => {
-                *present = Present::Unknown(error.to_string());
-                return Err(error);
+                tracing::warn!(%error, ?to, "cannot move the log to another engine; the next start tries again")
+            }
+            Ok(()) => {
+                let moved = self.switch(to).inspect_err(|error| *present = Err(error.to_string()))?;
+                *present = Ok(moved);
+                self.is_sled.store(to == EngineKind::Sled, Ordering::Release);
+                tracing::info!(?to, "moved the log to another engine");
             }
         }
         drop(present);
-        if let Err(error) = remove(&self.directory.join(SLED_FOLDER)) {
-            tracing::warn!(%error, "the log's former files stay until the next start");
-        }
+        self.clean_up();
         Ok(())
     }
 
-    fn copy(&self, sled: &SledEngine, unfinished: &Path) -> Result<(), StoreError> {
-        remove(unfinished)?;
-        let (journal, mut batch) =
-            (JournalEngine::create(unfinished, Arc::clone(&self.lock))?, Batch::default());
-        sled.scan(&[], &[u8::MAX], &mut |key, value| {
+    fn copy(&self, from: &dyn Engine, to: EngineKind) -> Result<(), StoreError> {
+        let unused = self.directory.join(UNUSED_JOURNAL);
+        self.in_use().remove_others(&self.directory)?;
+        remove(&unused)?;
+        let copy: Box<dyn Engine> = match to {
+            EngineKind::Journal => Box::new(JournalEngine::create(&unused, Arc::clone(&self.lock))?),
+            EngineKind::Sled => to.open(&self.directory, &self.lock)?,
+        };
+        let mut batch = Batch::default();
+        from.scan(&[], &[u8::MAX], &mut |key, value| {
             batch.put(key, value.to_vec());
             if batch.changes.len() >= COPIED_AT_ONCE {
-                journal.write(std::mem::take(&mut batch), Durability::Buffered)?;
+                copy.write(std::mem::take(&mut batch), Durability::Buffered)?;
             }
             Ok(true)
         })?;
-        journal.write(batch, Durability::Synced)
+        copy.write(batch, Durability::Synced)
     }
 
-    fn put_in_place(&self, unfinished: &Path) -> Result<JournalEngine, StoreError> {
-        let finished = self.directory.join(JOURNAL_FOLDER);
-        fs::rename(unfinished, &finished).map_err(StoreError::io("rename to", &finished))?;
-        sync_directory(&self.directory)?;
-        JournalEngine::open(&finished, Arc::clone(&self.lock))
+    /// Makes the finished copy the log.
+    fn switch(&self, to: EngineKind) -> Result<Box<dyn Engine>, StoreError> {
+        let [used, unused] = [JOURNAL_FOLDER, UNUSED_JOURNAL].map(|name| self.directory.join(name));
+        let (old, new) = if to == EngineKind::Journal { (unused, used) } else { (used, unused) };
+        fs::rename(old, &new).map_err(StoreError::io("rename to", &new))?;
+        to.open(&self.directory, &self.lock)
     }
 }
 
@@ -140,5 +182,9 @@ impl Engine for DiskEngine {
 
     fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
         self.with(|engine| engine.scan(from, to, visit))
+    }
+
+    fn kind(&self) -> Option<EngineKind> {
+        Some(self.in_use())
     }
 }

@@ -1,4 +1,4 @@
-//! The engine of the release before: a sled database with one tree.
+//! The engine `sled`: a sled database with one tree.
 //!
 //! This module works around two weaknesses of sled. Its flush uses `sync_file_range` on Linux, which leaves the data in
 //! the disk's volatile cache. So each flush is followed by `fdatasync` on another handle of the same file. And sled

@@ -44,14 +44,14 @@ impl MemorySnapshots {
 }
 
 #[derive(Debug)]
-enum Place {
+enum SnapshotLocation {
     Directory(PathBuf),
     Memory(MemorySnapshots),
 }
 
 #[derive(Debug)]
 pub(crate) struct SnapshotStore {
-    place: Place,
+    place: SnapshotLocation,
     /// The number for the name of the next unfinished file.
     started: AtomicU64,
     /// Held while a snapshot replaces the old one, so that an older one never replaces a newer one.
@@ -66,26 +66,26 @@ impl SnapshotStore {
             std::fs::remove_file(&file).map_err(StoreError::io("remove", &file))?;
         }
         sync_directory(path)?;
-        Ok(Self::at(Place::Directory(path.to_owned())))
+        Ok(Self::at(SnapshotLocation::Directory(path.to_owned())))
     }
 
     pub(crate) fn memory(snapshots: MemorySnapshots) -> Self {
-        Self::at(Place::Memory(snapshots))
+        Self::at(SnapshotLocation::Memory(snapshots))
     }
 
-    fn at(place: Place) -> Self {
+    fn at(place: SnapshotLocation) -> Self {
         Self { place, started: AtomicU64::new(0), placing: Mutex::new(()) }
     }
 
     /// Whether calls block on a disk.
     pub(crate) fn blocks(&self) -> bool {
-        matches!(self.place, Place::Directory(_))
+        matches!(self.place, SnapshotLocation::Directory(_))
     }
 
     /// Creates an empty snapshot to write to.
     pub(crate) fn begin(&self) -> Result<SnapshotBody, StoreError> {
         match &self.place {
-            Place::Directory(path) => {
+            SnapshotLocation::Directory(path) => {
                 let number = self.started.fetch_add(1, Ordering::Relaxed);
                 let path = path.join(format!("{number}.{UNFINISHED}"));
                 let file = std::fs::OpenOptions::new()
@@ -96,16 +96,16 @@ impl SnapshotStore {
                     .map_err(StoreError::io("create", &path))?;
                 Ok(SnapshotBody(Source::Arriving(Arriving { file, path, length: 0 })))
             }
-            Place::Memory(_) => Ok(SnapshotBody(Source::ArrivingInMemory(Vec::new()))),
+            SnapshotLocation::Memory(_) => Ok(SnapshotBody(Source::ArrivingInMemory(Vec::new()))),
         }
     }
 
     pub(crate) fn newest<C: RaftConfig>(&self) -> Result<Option<SnapshotBody>, StoreError> {
         match &self.place {
-            Place::Memory(snapshots) => {
+            SnapshotLocation::Memory(snapshots) => {
                 Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(Source::KeptInMemory(bytes))))
             }
-            Place::Directory(path) => loop {
+            SnapshotLocation::Directory(path) => loop {
                 match newest_in::<C>(path) {
                     // A newer snapshot has replaced this one since the directory was listed, so the loop lists it
                     // again.
@@ -128,7 +128,7 @@ impl SnapshotStore {
             return Ok(());
         }
         match &self.place {
-            Place::Memory(snapshots) => {
+            SnapshotLocation::Memory(snapshots) => {
                 let bytes = match body.0 {
                     Source::KeptInMemory(bytes) => bytes,
                     Source::ArrivingInMemory(bytes) => Arc::new(bytes),
@@ -137,7 +137,7 @@ impl SnapshotStore {
                 *snapshots.slot() = Some(bytes);
                 Ok(())
             }
-            Place::Directory(path) => {
+            SnapshotLocation::Directory(path) => {
                 let arriving = self.arriving(body)?;
                 let name = last.map_or_else(
                     || format!("empty.{KEPT}"),

@@ -1,4 +1,4 @@
-//! Tests the journal beside the engine in memory, with damaged files, and the move of a log out of sled.
+//! Tests the journal beside the engine in memory, with damaged files, and the move of a log between the engines.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ use std::sync::Arc;
 use openraft::storage::{RaftLogStorage as _, RaftStateMachine as _};
 use openraft::{RaftLogReader as _, Vote};
 use passquorum_storage::engine::{Batch, Durability, Engine, JournalEngine, MemoryEngine, Pair};
-use passquorum_storage::{Store, StoreError};
+use passquorum_storage::{EngineKind, Store, StoreError};
 use proptest::prelude::*;
 use tempfile::TempDir;
 
@@ -285,4 +285,36 @@ async fn sled_goes_on_serving_if_the_log_cannot_be_moved() {
     let Store { mut log, .. } = machine::open(directory.path()).unwrap();
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
     assert!(directory.path().join("log").exists());
+}
+
+#[tokio::test]
+async fn the_log_moves_to_sled_whatever_a_crash_has_left() {
+    let [journal, sled] = [(); 2].map(|()| machine::directory_for_any_engine());
+    let entries: Vec<_> =
+        (0..600).map(|index| note(index, "other", "x".repeat(index as usize * 10))).collect();
+    let Store { mut log, .. } = machine::open(journal.path()).unwrap();
+    log.save_vote(&Vote::new(3, 2)).await.unwrap();
+    append(&mut log, entries.clone()).await.unwrap();
+    drop(log);
+    copy(journal.path(), sled.path());
+    drop(machine::open_with(sled.path(), EngineKind::Sled).unwrap());
+
+    let (old, new) = (journal.path().join("log"), sled.path().join("raft"));
+    // Before the rename the copy may be torn. After it the old journal may be half removed.
+    for (journal_at, torn) in [("log", "raft/db"), ("log.part", "log.part/0000000001.segment")] {
+        for engine in machine::ENGINES {
+            let crashed = machine::directory_for_any_engine();
+            copy(&old, &crashed.path().join(journal_at));
+            copy(&new, &crashed.path().join("raft"));
+            fs::write(crashed.path().join(torn), "half a file").unwrap();
+            let Store { mut log, .. } = machine::open_with(crashed.path(), engine).unwrap();
+            assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
+            assert_eq!(
+                (log.read_vote().await.unwrap(), log.engine().kind()),
+                (Some(Vote::new(3, 2)), Some(engine))
+            );
+            let folders = ["raft", "log.part", "log"].map(|name| crashed.path().join(name).exists());
+            assert_eq!(folders, [engine == EngineKind::Sled, false, engine == EngineKind::Journal]);
+        }
+    }
 }

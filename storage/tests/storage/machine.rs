@@ -7,7 +7,7 @@ use std::sync::RwLock;
 use openraft::storage::RaftLogStorageExt;
 use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId};
 use passquorum_storage::{
-    LogStore, Machine, MachineError, Position, SnapshotBody, Store, StoreError, format,
+    EngineKind, LogStore, Machine, MachineError, Position, SnapshotBody, Store, StoreError, format,
 };
 use serde::{Deserialize, Serialize};
 
@@ -76,9 +76,23 @@ impl Machine for Notes {
 /// with them the lock of a directory that another test has just closed.
 pub(crate) static SPAWNING: RwLock<()> = RwLock::new(());
 
+pub(crate) const ENGINES: [EngineKind; 2] = [EngineKind::Journal, EngineKind::Sled];
+
+/// Opens a directory as a node without the setting does.
 pub(crate) fn open(directory: &Path) -> Result<Store<Config, Notes>, StoreError> {
+    open_with(directory, EngineKind::Journal)
+}
+
+/// An empty directory at the first format that allows both engines.
+pub(crate) fn directory_for_any_engine() -> tempfile::TempDir {
+    let directory = tempfile::TempDir::new().unwrap();
+    std::fs::write(directory.path().join("FORMAT"), "passquorum storage format 7\n").unwrap();
+    directory
+}
+
+pub(crate) fn open_with(directory: &Path, engine: EngineKind) -> Result<Store<Config, Notes>, StoreError> {
     let _no_process_is_starting = SPAWNING.read().unwrap();
-    Store::open(directory)
+    Store::open(directory, engine)
 }
 
 pub(crate) fn id(term: u64, index: u64) -> LogId<u64> {

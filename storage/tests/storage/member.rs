@@ -11,11 +11,10 @@ use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
 };
 use openraft::{AnyError, BasicNode, OptionalSend, Raft, Snapshot, Vote};
-use passquorum_storage::Published;
-use tempfile::TempDir;
+use passquorum_storage::{EngineKind, Published};
 use tokio::sync::watch;
 
-use crate::machine::{Config, Note, Notes, open};
+use crate::machine::{Config, ENGINES, Note, Notes, directory_for_any_engine, open_with};
 
 /// A network for a member that has no peers.
 struct NoPeers;
@@ -62,21 +61,21 @@ impl RaftNetwork<Config> for NoPeers {
 
 type State = watch::Receiver<Arc<Published<Config, Notes>>>;
 
-async fn start(directory: &Path) -> (Raft<Config>, State) {
+async fn start(directory: &Path, engine: EngineKind) -> (Raft<Config>, State) {
     let config = openraft::Config { max_in_snapshot_log_to_keep: 5, ..Default::default() };
-    let store = open(directory).unwrap();
+    let store = open_with(directory, engine).unwrap();
     let state = store.state.subscribe();
     let config = Arc::new(config.validate().unwrap());
     (Raft::new(1, config, NoPeers, store.log, store.state).await.unwrap(), state)
 }
 
 #[tokio::test]
-async fn a_member_keeps_committed_entries_over_restarts_snapshots_and_purges() {
+async fn a_member_keeps_committed_entries_over_restarts_snapshots_purges_and_changes_of_the_engine() {
     const DEADLINE: Option<Duration> = Some(Duration::from_secs(30));
-    let directory = TempDir::new().unwrap();
+    let directory = directory_for_any_engine();
     let mut expected = BTreeMap::new();
-    for round in 0..4_u8 {
-        let (raft, state) = start(directory.path()).await;
+    for round in 0..6_u8 {
+        let (raft, state) = start(directory.path(), ENGINES[usize::from(round / 2 % 2)]).await;
         if round == 0 {
             raft.initialize(BTreeMap::from([(1, BasicNode::new("only.example.test"))])).await.unwrap();
         }

@@ -1,21 +1,21 @@
 //! Runs openraft's own test suite for storage implementations.
 
+use crate::machine::{Config, ENGINES, Notes, directory_for_any_engine, open_with};
 use openraft::StorageError;
 use openraft::testing::{StoreBuilder, Suite};
-use passquorum_storage::{LogStore, MemoryDisk, StateStore, Store};
+use passquorum_storage::{EngineKind, LogStore, MemoryDisk, StateStore, Store};
 use tempfile::TempDir;
-
-use crate::machine::{Config, Notes, open};
 
 type State = StateStore<Config, Notes>;
 
-struct OnDisk;
+struct OnDisk(EngineKind);
 struct InMemory;
 
 impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
     async fn build(&self) -> Result<(TempDir, LogStore<Config>, State), StorageError<u64>> {
-        let directory = TempDir::new().unwrap();
-        let Store { log, state } = open(directory.path()).unwrap();
+        let directory = directory_for_any_engine();
+        let Store { log, state } = open_with(directory.path(), self.0).unwrap();
+        assert_eq!(log.engine().kind(), Some(self.0));
         Ok((directory, log, state))
     }
 }
@@ -28,8 +28,10 @@ impl StoreBuilder<Config, LogStore<Config>, State> for InMemory {
 }
 
 #[test]
-fn the_store_on_disk_passes_the_suite_of_openraft() {
-    Suite::test_all(OnDisk).unwrap();
+fn each_engine_passes_the_suite_of_openraft() {
+    for engine in ENGINES {
+        Suite::test_all(OnDisk(engine)).unwrap();
+    }
 }
 
 #[test]

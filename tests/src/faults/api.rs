@@ -9,10 +9,10 @@ use reqwest::header::{ETAG, HeaderMap, IF_MATCH, IF_NONE_MATCH};
 use reqwest::{Method, RequestBuilder, Response, StatusCode};
 use serde_json::Value;
 
-use super::history::{Answer, Condition, Deleted, Op, Present, Written};
+use super::history::{Condition, Deleted, Op, OperationResult, Present, Written};
 use super::network;
-use crate::https::{self, Trust};
-use crate::rig::RigError;
+use crate::rig::https::Trust;
+use crate::rig::{RigError, https};
 
 /// How long a client waits for one answer before it asks elsewhere.
 const TRY: Duration = Duration::from_secs(2);
@@ -23,7 +23,7 @@ pub const PORT: u16 = 8443;
 #[derive(Debug, PartialEq, Eq)]
 pub enum Reply {
     /// The node answered.
-    Answer(Answer),
+    Answer(OperationResult),
     /// The request certainly had no effect.
     NothingDone,
     /// The request may or may not have taken effect.
@@ -117,16 +117,20 @@ async fn told(op: &Op, response: Response) -> Reply {
     let Ok(text) = response.text().await else { return Reply::Unknown };
     let answer = match (op, status, tag) {
         (Op::Get { .. }, StatusCode::OK, Some(revision)) => {
-            Some(Answer::Get { value: Some(text), revision: Some(revision) })
+            Some(OperationResult::Get { value: Some(text), revision: Some(revision) })
         }
-        (Op::Get { .. }, StatusCode::NOT_FOUND, _) => Some(Answer::Get { value: None, revision: None }),
-        (Op::Put { .. }, StatusCode::OK, Some(revision)) => Some(Answer::Put(Written::Ok { revision })),
-        (Op::Delete { .. }, StatusCode::OK, _) => Some(Answer::Delete(Deleted::Ok(()))),
+        (Op::Get { .. }, StatusCode::NOT_FOUND, _) => {
+            Some(OperationResult::Get { value: None, revision: None })
+        }
+        (Op::Put { .. }, StatusCode::OK, Some(revision)) => {
+            Some(OperationResult::Put(Written::Ok { revision }))
+        }
+        (Op::Delete { .. }, StatusCode::OK, _) => Some(OperationResult::Delete(Deleted::Ok(()))),
         (Op::Put { .. }, StatusCode::PRECONDITION_FAILED, _) => {
-            Some(Answer::Put(Written::Refused(present(&text))))
+            Some(OperationResult::Put(Written::Refused(present(&text))))
         }
         (Op::Delete { .. }, StatusCode::PRECONDITION_FAILED | StatusCode::NOT_FOUND, _) => {
-            Some(Answer::Delete(Deleted::Refused(present(&text))))
+            Some(OperationResult::Delete(Deleted::Refused(present(&text))))
         }
         _ => None,
     };

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::api::Api;
 use super::editor::Edit;
-use super::history::{Answer, Op, Operation, Written};
+use super::history::{Op, Operation, OperationResult, Written};
 use crate::rig::RigError;
 
 const PAGE: usize = 1000;
@@ -62,7 +62,7 @@ pub fn problems(records: &[Value], history: &[Operation], edits: &[Edit]) -> Vec
         }
     }
     for operation in history {
-        let (Op::Put { key, .. }, Some(Answer::Put(Written::Ok { revision }))) =
+        let (Op::Put { key, .. }, Some(OperationResult::Put(Written::Ok { revision }))) =
             (&operation.op, &operation.result)
         else {
             continue;
@@ -90,7 +90,7 @@ mod tests {
 
     fn put(key: &str, revision: u64) -> Operation {
         let op = Op::Put { key: key.into(), value: "v".into(), condition: Condition::Always };
-        let result = Some(Answer::Put(Written::Ok { revision }));
+        let result = Some(OperationResult::Put(Written::Ok { revision }));
         Operation { client: 1, invoked: 1, returned: Some(2), op, result }
     }
 

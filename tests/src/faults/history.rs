@@ -18,7 +18,7 @@ pub struct Operation {
     /// When the answer arrived, possibly to a retry. `None` if the outcome is unknown.
     pub returned: Option<u64>,
     pub op: Op,
-    pub result: Option<Answer>,
+    pub result: Option<OperationResult>,
 }
 
 /// An operation on one label.
@@ -74,7 +74,7 @@ pub enum Condition {
 /// The result of an operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Answer {
+pub enum OperationResult {
     /// The result of a put.
     Put(Written),
     /// The result of a get.
@@ -123,7 +123,10 @@ pub struct Present {
 impl Operation {
     /// Whether it is a write that was acknowledged.
     pub fn is_acknowledged(&self) -> bool {
-        matches!(self.result, Some(Answer::Put(Written::Ok { .. }) | Answer::Delete(Deleted::Ok(()))))
+        matches!(
+            self.result,
+            Some(OperationResult::Put(Written::Ok { .. }) | OperationResult::Delete(Deleted::Ok(())))
+        )
     }
 }
 
@@ -150,7 +153,10 @@ pub fn figures(history: &[Operation], end: Duration) -> Figures {
     Figures {
         operations: history.len(),
         unknown: history.iter().filter(|operation| operation.result.is_none()).count(),
-        refused: history.iter().filter(|operation| operation.result == Some(Answer::NothingDone)).count(),
+        refused: history
+            .iter()
+            .filter(|operation| operation.result == Some(OperationResult::NothingDone))
+            .count(),
         max_gap: Duration::from_micros(longest),
     }
 }
@@ -174,14 +180,14 @@ pub fn write(history: &[Operation], file: &Path) -> Result<(), RigError> {
 mod tests {
     use super::*;
 
-    fn put(returned: Option<u64>, result: Option<Answer>) -> Operation {
+    fn put(returned: Option<u64>, result: Option<OperationResult>) -> Operation {
         let op = Op::Put { key: "k".into(), value: "v".into(), condition: Condition::Absent };
         Operation { client: 3, invoked: 5, returned, op, result }
     }
 
     #[test]
     fn an_operation_is_written_as_the_checker_reads_it() {
-        let ok = put(Some(9), Some(Answer::Put(Written::Ok { revision: 4 })));
+        let ok = put(Some(9), Some(OperationResult::Put(Written::Ok { revision: 4 })));
         assert_eq!(
             serde_json::to_string(&ok).unwrap(),
             r#"{"client":3,"invoked":5,"returned":9,"op":{"put":{"key":"k","value":"v","if":"absent"}},"result":{"put":{"ok":{"revision":4}}}}"#
@@ -195,13 +201,16 @@ mod tests {
             r#"{"client":3,"invoked":5,"returned":null,"op":{"delete":{"key":"k","if":{"revision":7}}},"result":null}"#
         );
         for (answer, text) in [
-            (Answer::Delete(Deleted::Ok(())), r#"{"delete":{"ok":null}}"#),
+            (OperationResult::Delete(Deleted::Ok(())), r#"{"delete":{"ok":null}}"#),
             (
-                Answer::Put(Written::Refused(Present { revision: None })),
+                OperationResult::Put(Written::Refused(Present { revision: None })),
                 r#"{"put":{"refused":{"revision":null}}}"#,
             ),
-            (Answer::Get { value: None, revision: None }, r#"{"get":{"value":null,"revision":null}}"#),
-            (Answer::NothingDone, r#""nothing_done""#),
+            (
+                OperationResult::Get { value: None, revision: None },
+                r#"{"get":{"value":null,"revision":null}}"#,
+            ),
+            (OperationResult::NothingDone, r#""nothing_done""#),
         ] {
             assert_eq!(serde_json::to_string(&answer).unwrap(), text);
         }
@@ -209,11 +218,11 @@ mod tests {
 
     #[test]
     fn the_longest_gap_counts_from_the_start_to_the_end_and_only_acknowledged_writes() {
-        let ok = || Some(Answer::Put(Written::Ok { revision: 1 }));
+        let ok = || Some(OperationResult::Put(Written::Ok { revision: 1 }));
         let history = [
             put(Some(50), ok()),
             put(Some(20), ok()),
-            put(Some(90), Some(Answer::NothingDone)),
+            put(Some(90), Some(OperationResult::NothingDone)),
             put(None, None),
         ];
         let counted = figures(&history, Duration::from_micros(85));

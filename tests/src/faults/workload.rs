@@ -12,7 +12,7 @@ use rand::{Rng as _, SeedableRng as _};
 use tokio::task::JoinSet;
 
 use super::api::{Api, Reply};
-use super::history::{Answer, Condition, Deleted, Op, Operation, Present, Written};
+use super::history::{Condition, Deleted, Op, Operation, OperationResult, Present, Written};
 use crate::rig::RigError;
 use crate::wait;
 
@@ -23,7 +23,7 @@ const LABELS: u32 = 5;
 /// The least time from one request of a client to its next, so that the audit window holds the whole trial.
 const PACE: Duration = Duration::from_millis(20);
 /// How long a client tries to learn an outcome.
-const PATIENCE: Duration = Duration::from_secs(8);
+const OUTCOME_TIMEOUT: Duration = Duration::from_secs(8);
 /// How long a node may take to answer a final read. It may first report that it has no quorum.
 const LAST_READ: Duration = Duration::from_secs(30);
 
@@ -91,7 +91,7 @@ impl Workload {
             }
             Ok(history)
         };
-        wait::within("the clients end their last operation", PATIENCE * 3, ended).await?
+        wait::within("the clients end their last operation", OUTCOME_TIMEOUT * 3, ended).await?
     }
 }
 
@@ -151,28 +151,31 @@ impl Client {
                 Reply::NothingDone => {}
                 Reply::Unknown => maybe = true,
             }
-            if began.elapsed() > PATIENCE {
+            if began.elapsed() > OUTCOME_TIMEOUT {
                 break;
             }
             pace.tick().await;
         }
         // A read without an answer did nothing.
         let nothing = !maybe || matches!(op, Op::Get { .. });
-        let (returned, result) =
-            if nothing { (Some(self.course.now()), Some(Answer::NothingDone)) } else { (None, None) };
+        let (returned, result) = if nothing {
+            (Some(self.course.now()), Some(OperationResult::NothingDone))
+        } else {
+            (None, None)
+        };
         Operation { client, invoked, returned, op, result }
     }
 
     fn remember(&mut self, operation: &Operation) {
         let revision = match &operation.result {
-            Some(Answer::Put(Written::Ok { revision })) => Some(*revision),
-            Some(Answer::Get { revision, .. }) => *revision,
-            Some(Answer::Delete(Deleted::Ok(()))) => None,
+            Some(OperationResult::Put(Written::Ok { revision })) => Some(*revision),
+            Some(OperationResult::Get { revision, .. }) => *revision,
+            Some(OperationResult::Delete(Deleted::Ok(()))) => None,
             Some(
-                Answer::Put(Written::Refused(Present { revision }))
-                | Answer::Delete(Deleted::Refused(Present { revision })),
+                OperationResult::Put(Written::Refused(Present { revision }))
+                | OperationResult::Delete(Deleted::Refused(Present { revision })),
             ) => *revision,
-            Some(Answer::NothingDone) | None => return,
+            Some(OperationResult::NothingDone) | None => return,
         };
         self.seen.insert(operation.op.key().to_owned(), revision);
     }

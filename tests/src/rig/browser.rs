@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::RigError;
+use super::chromium::{ChromiumBuild, capabilities};
 use super::process::{self, Group, Output};
 use super::webdriver::{By, Element, Session, field, text};
 use crate::wait;
@@ -74,13 +75,33 @@ impl Browser {
     /// [`RigError::Io`] when ChromeDriver is not installed, [`RigError::Browser`] when the browser does not
     /// start.
     pub async fn start(screenshots: &Path, viewport: Viewport, scripts: Scripts) -> Result<Self, RigError> {
+        let build = match scripts {
+            Scripts::Allowed => ChromiumBuild::HeadlessShell,
+            Scripts::Blocked => ChromiumBuild::FullWithoutScripts,
+        };
+        Self::start_build(build, screenshots, viewport).await
+    }
+
+    /// Starts a browser that asks before it sends a form again, as [`Browser::reload`] needs.
+    ///
+    /// # Errors
+    /// As for [`Browser::start`].
+    pub async fn start_with_dialogs(screenshots: &Path) -> Result<Self, RigError> {
+        Self::start_build(ChromiumBuild::Full, screenshots, Viewport::Desktop).await
+    }
+
+    async fn start_build(
+        build: ChromiumBuild,
+        screenshots: &Path,
+        viewport: Viewport,
+    ) -> Result<Self, RigError> {
         std::fs::create_dir_all(screenshots).map_err(RigError::io(screenshots.display().to_string()))?;
         let profile = TempDir::with_prefix("browser-").map_err(RigError::io("the browser's profile"))?;
         let mut command = Command::new("chromedriver");
         command.args(["--port=0", "--allowed-ips=127.0.0.1"]);
         let mut driver = Group::start(command, &profile.path().join("chromedriver.log"), Output::Piped)?;
         let port = driver_port(&mut driver).await?;
-        let capabilities = capabilities(profile.path(), scripts);
+        let capabilities = capabilities(build, profile.path());
         let session = Session::create(&format!("http://127.0.0.1:{port}"), capabilities).await?;
         let browser = Self { session, driver: Some(driver), profile, screenshots: screenshots.to_owned() };
         browser.resize(viewport).await?;
@@ -95,7 +116,8 @@ impl Browser {
         self.session.post("url", json!({ "url": url })).await.map(drop)
     }
 
-    /// Loads the page that is open again, as F5 does. The driver accepts no question that the browser asks before it.
+    /// Loads the page that is open again, as F5 does. The driver accepts no question that the browser asks before it;
+    /// see [`Browser::start_with_dialogs`].
     ///
     /// # Errors
     /// [`RigError::Browser`] when the browser asks whether a form is to be sent again.
@@ -419,37 +441,6 @@ fn quoted(text: &str) -> String {
     } else {
         format!("\"{text}\"")
     }
-}
-
-fn capabilities(profile: &Path, scripts: Scripts) -> Value {
-    let arguments = [
-        "--headless=new",
-        // The tests run as root, where Chromium's own sandbox does not start.
-        "--no-sandbox",
-        "--disable-gpu",
-        "--disable-quic",
-        "--disable-dev-shm-usage",
-        "--no-first-run",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-        "--hide-scrollbars",
-        // A new frame for each page, a spare process and the pages of the toolbar cost a fifth of its processor time.
-        "--disable-features=RenderDocument,SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI",
-    ];
-    let mut arguments: Vec<String> = arguments.map(str::to_owned).to_vec();
-    arguments.push(format!("--user-data-dir={}", profile.join("profile").display()));
-    // 2 is Chromium's "block".
-    let preferences = match scripts {
-        Scripts::Allowed => json!({}),
-        Scripts::Blocked => json!({ "profile.managed_default_content_settings.javascript": 2 }),
-    };
-    json!({
-        "browserName": "chrome",
-        "acceptInsecureCerts": true,
-        "goog:loggingPrefs": { "browser": "ALL" },
-        "goog:chromeOptions": { "args": arguments, "prefs": preferences },
-    })
 }
 
 /// ChromeDriver chooses a free port and prints it.

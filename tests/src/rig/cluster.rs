@@ -11,9 +11,9 @@ use std::time::Duration;
 use rustix::process::Signal;
 use serde::Deserialize;
 
-use super::RigError;
+use super::https::Trust;
 use super::process::{self, Group, Output};
-use crate::https::{self, Trust};
+use super::{RigError, https};
 use crate::wait;
 
 /// From the start of the processes until all of them serve.

@@ -9,11 +9,11 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::process::{Child, Command};
 
 use super::RigError;
-use super::samba::{Answer, Samba};
+use super::samba::{Samba, ToolOutput};
 use super::script::Script;
 use crate::wait;
 
-const PATIENCE: Duration = Duration::from_secs(120);
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A running laptop; it stops when dropped. It is offline while its [`Samba`] is interrupted.
 #[derive(Debug)]
@@ -83,9 +83,11 @@ impl Laptop {
     /// # Errors
     /// [`RigError::Failed`] with all output when the line fails.
     pub async fn run(&self, line: &str) -> Result<String, RigError> {
-        match wait::within(line, PATIENCE, Answer::of(self.command(&["sh", "-ec", line]), "")).await?? {
-            Answer { code: 0, output, .. } => Ok(output),
-            Answer { output, errors, .. } => {
+        match wait::within(line, COMMAND_TIMEOUT, ToolOutput::of(self.command(&["sh", "-ec", line]), ""))
+            .await??
+        {
+            ToolOutput { code: 0, output, .. } => Ok(output),
+            ToolOutput { output, errors, .. } => {
                 Err(RigError::Failed { what: line.to_owned(), output: output + &errors })
             }
         }
@@ -212,7 +214,8 @@ impl Screen {
     async fn read(&mut self) -> Result<(), RigError> {
         let mut shown = Vec::new();
         while let Some(output) = self.child.stdout.as_mut().filter(|_| !shown.ends_with(b": ")) {
-            let read = wait::within("the laptop prompts", PATIENCE, output.read_buf(&mut shown)).await?;
+            let read =
+                wait::within("the laptop prompts", COMMAND_TIMEOUT, output.read_buf(&mut shown)).await?;
             if read.map_err(RigError::io("pamtester"))? == 0 {
                 break;
             }
@@ -226,7 +229,7 @@ impl Screen {
     /// # Errors
     /// When it does not end.
     pub async fn end(self) -> Result<Logon, RigError> {
-        let ended = wait::within("the logon ends", PATIENCE, self.child.wait_with_output()).await?;
+        let ended = wait::within("the logon ends", COMMAND_TIMEOUT, self.child.wait_with_output()).await?;
         let accepted = ended.map_err(RigError::io("pamtester"))?.status.success();
         Ok(Logon { accepted, cached: self.text.contains("cached credentials"), text: self.text })
     }
@@ -238,6 +241,6 @@ fn built(name: &str) -> Result<PathBuf, RigError> {
     let found = test.ancestors().skip(1).take(2).map(|dir| dir.join(name)).find(|path| path.is_file());
     found.ok_or_else(|| RigError::Missing {
         program: name.to_owned(),
-        remedy: "build it first: cargo test --package passquorum-linux --no-run",
+        remedy: "build it first: ops/check.sh client/linux",
     })
 }

@@ -7,7 +7,7 @@ use super::script::Script;
 
 /// How the server treats the next mails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Answer {
+pub enum MailReply {
     /// Accepts them.
     Take,
     /// Refuses them temporarily, as a greylisting server does.
@@ -67,12 +67,12 @@ impl MailServer {
     ///
     /// # Errors
     /// The file cannot be written.
-    pub fn answer(&self, answer: Answer) -> Result<(), RigError> {
+    pub fn answer(&self, answer: MailReply) -> Result<(), RigError> {
         let word = match answer {
-            Answer::Take => "250",
-            Answer::Later => "451",
-            Answer::Never => "550",
-            Answer::Lose => "lose",
+            MailReply::Take => "250",
+            MailReply::Later => "451",
+            MailReply::Never => "550",
+            MailReply::Lose => "lose",
         };
         let path = self.script.dir().join("answer");
         std::fs::write(&path, word).map_err(RigError::io(path.display().to_string()))

@@ -9,7 +9,7 @@ use tempfile::NamedTempFile;
 use tokio::process::Command;
 
 use super::RigError;
-use super::samba::{Answer, DOMAIN, Samba};
+use super::samba::{DOMAIN, Samba, ToolOutput};
 use crate::wait::within;
 
 const SAMR_CHANGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../ops/rig/samr_change.py");
@@ -85,7 +85,7 @@ impl Samba {
         }
     }
 
-    async fn run_tool(&self, way: Way, user: &str, old: &str, new: &str) -> Result<Answer, RigError> {
+    async fn run_tool(&self, way: Way, user: &str, old: &str, new: &str) -> Result<ToolOutput, RigError> {
         let (settings, address) = (self.dir().join("etc/smb.conf"), self.address().to_string());
         let typed = format!("{old}\n{new}\n{new}\n");
         match way {
@@ -107,18 +107,18 @@ impl Samba {
                 ))?;
                 let mut command = Command::new("kpasswd");
                 command.arg(format!("{user}@{realm}")).env("KRB5_CONFIG", servers.path()).env("LC_ALL", "C");
-                Answer::of(command, &typed).await
+                ToolOutput::of(command, &typed).await
             }
             Way::Samr => {
                 // Only Debian's own Python has Samba's modules.
                 let mut command = Command::new("/usr/bin/python3");
                 command.arg(SAMR_CHANGE).arg(settings).args([&address, user]);
-                Answer::of(command, &typed).await
+                ToolOutput::of(command, &typed).await
             }
             Way::Smbpasswd => {
                 let mut command = Command::new("smbpasswd");
                 command.arg("-c").arg(settings).args(["-s", "-r", &address, "-U", user]);
-                Answer::of(command, &typed).await
+                ToolOutput::of(command, &typed).await
             }
         }
     }

@@ -149,8 +149,8 @@ impl Samba {
     pub async fn bind(&self, user: &str, password: &str) -> Result<Bind, RigError> {
         let probe = ["-LLL", "-s", "base", "-b", BASE, "dn"];
         match self.ldap("ldapsearch", user, password, &probe, None).await? {
-            Answer { code: 0, .. } => Ok(Bind::Accepted),
-            Answer { code: INVALID_CREDENTIALS, errors, .. } => Ok(Bind::Refused(refusal(&errors))),
+            ToolOutput { code: 0, .. } => Ok(Bind::Accepted),
+            ToolOutput { code: INVALID_CREDENTIALS, errors, .. } => Ok(Bind::Refused(refusal(&errors))),
             answer => Err(answer.into_error("a bind")),
         }
     }
@@ -259,7 +259,7 @@ impl Samba {
         password: &str,
         arguments: &[&str],
         file: Option<&Path>,
-    ) -> Result<Answer, RigError> {
+    ) -> Result<ToolOutput, RigError> {
         let mut command = Command::new(tool);
         // The password comes by standard input, so that no list of processes shows it.
         command.args(["-x", "-o", "nettimeout=10", "-y", "/dev/stdin", "-H", &self.url()]);
@@ -268,7 +268,7 @@ impl Samba {
             command.arg("-f").arg(file);
         }
         command.args(arguments).env("LDAPTLS_CACERT", self.authority());
-        Answer::of(command, password).await
+        ToolOutput::of(command, password).await
     }
 }
 
@@ -306,13 +306,13 @@ impl Object {
 }
 
 /// How a tool ended, and what it printed.
-pub(super) struct Answer {
+pub(super) struct ToolOutput {
     pub(super) code: i32,
     pub(super) output: String,
     pub(super) errors: String,
 }
 
-impl Answer {
+impl ToolOutput {
     /// Runs a tool with this standard input.
     pub(super) async fn of(mut command: Command, input: &str) -> Result<Self, RigError> {
         let tool = command.as_std().get_program().display().to_string();

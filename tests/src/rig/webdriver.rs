@@ -1,11 +1,10 @@
 //! The few commands of the W3C WebDriver recommendation that the tests use, over HTTP to a local ChromeDriver.
 //! Knows nothing of pages: [`super::browser`] does.
 
+use super::https::Trust;
+use super::{RigError, https};
 use reqwest::Method;
 use serde_json::{Value, json};
-
-use super::RigError;
-use crate::https::{self, Trust};
 
 /// The key under which WebDriver names an element (W3C WebDriver, 12.1).
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";

@@ -3,7 +3,8 @@
 use crate::World;
 use crate::recovery::{balance_as_shipped, serve_behind};
 use crate::visitor::Visitor;
-use passquorum_tests::https::{self, Trust};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
 use reqwest::Client;

@@ -2,10 +2,10 @@
 
 use crate::TURNS;
 use crate::visitor::Visitor;
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{self, Cluster};
-use passquorum_tests::rig::command_line;
+use passquorum_tests::rig::https::Trust;
+use passquorum_tests::rig::{command_line, https};
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 use std::path::Path;

@@ -1,7 +1,8 @@
 //! Configuration and label writes while nodes are killed: what was acknowledged is there, in order.
 
 use crate::World;
-use passquorum_tests::https::{self, Trust};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::wait;
 use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};

@@ -7,15 +7,16 @@ mod domain;
 
 use crate::journey::{look, screenshots};
 use domain::{CONTAINER, Domain};
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::password_change::{Changed, Way};
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 
-const PATIENCE: Duration = Duration::from_secs(180);
+const TIMEOUT: Duration = Duration::from_secs(180);
 /// Only the policy of the user `c-length` refuses this.
 const TOO_SHORT: &str = "Tiny-Fox-47";
 
@@ -176,7 +177,7 @@ impl Domain {
 
     async fn until_verdict(&self, place: usize, password: &str, expected: Changed) {
         let is_it = || async { (self.verdict(place, password).await == expected).then_some(()) };
-        wait::until(&format!("{password} is {expected:?}"), PATIENCE, is_it).await.unwrap();
+        wait::until(&format!("{password} is {expected:?}"), TIMEOUT, is_it).await.unwrap();
     }
 
     async fn until_shown(&self, after: &str, is_it: impl Fn(&Value) -> bool) {
@@ -185,7 +186,7 @@ impl Domain {
             let status = self.realm.status(self.node).await.ok()?;
             is_it(&status["controllers"][0]["controllers"]).then_some(())
         };
-        let waited = wait::until(after, PATIENCE, shown).await;
+        let waited = wait::until(after, TIMEOUT, shown).await;
         let said = self.realm.passquorum(self.node, &["passwords", "controllers"]);
         assert!(waited.is_ok(), "{waited:?}: {:?}", said.await);
         eprintln!("shown after {:.0?}: {after}", begun.elapsed());

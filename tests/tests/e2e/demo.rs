@@ -2,9 +2,10 @@
 
 use crate::TURNS;
 use crate::journey::{choose_password, screenshots, start_task};
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::cluster::Cluster;
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::{ports, wait};
 use std::time::Duration;
 

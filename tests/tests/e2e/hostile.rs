@@ -2,7 +2,8 @@
 
 use crate::World;
 use crate::visitor::Visitor;
-use passquorum_tests::https::{self, Trust};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use reqwest::StatusCode;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};

@@ -2,7 +2,8 @@
 
 use crate::World;
 use crate::visitor::Visitor;
-use passquorum_tests::https::{self, Trust};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
 use reqwest::{Client, StatusCode};

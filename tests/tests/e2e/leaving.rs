@@ -5,15 +5,16 @@
 use crate::World;
 use crate::journey::{ANSWERS, FORGOTTEN, give_answers, screenshots};
 use crate::visitor::Visitor;
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::wait;
 use reqwest::{Client, StatusCode, header};
 use std::time::Duration;
 
 /// How long the realm may take to recover. This is only a timeout, not a performance target.
-const PATIENCE: Duration = Duration::from_secs(60);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 const NEW_PASSWORD: &str = "Choose a new password";
 
 /// A copy of a page's form and cookies: enough to submit the form.
@@ -92,7 +93,8 @@ async fn nobody_goes_on_with_a_task_that_was_left() {
     world.realm.cluster.kill9(1).await.unwrap();
     for (copy, node) in copies.iter().zip([2, 3, 2, 3]) {
         let base = world.base(node);
-        let told = wait::until("a node can tell", PATIENCE, || copy.send(&client, &base)).await.unwrap();
+        let told =
+            wait::until("a node can tell", RECOVERY_TIMEOUT, || copy.send(&client, &base)).await.unwrap();
         assert_eq!(told, StatusCode::GONE, "{}", copy.step);
     }
     assert!(world.domain.bind_works("alice", &password).await.unwrap(), "the password is as it was");

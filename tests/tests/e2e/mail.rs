@@ -1,9 +1,10 @@
 //! Mail with three nodes and a real SMTP server that fails in every way. A user gets mail in their own language.
 
 use crate::TURNS;
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::cluster::{Cluster, binary};
-use passquorum_tests::rig::mail::{Answer, MailServer, header};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
+use passquorum_tests::rig::mail::{MailReply, MailServer, header};
 use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};
@@ -235,22 +236,22 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     let mut world = World::start().await;
 
     // Greylisting: the server refuses the first attempt temporarily, and accepts a later one.
-    world.server.answer(Answer::Later).unwrap();
+    world.server.answer(MailReply::Later).unwrap();
     let grey = world.queue(1, "grey@corp.example").await;
     let refused = || async { (world.server.refused() > 0).then_some(()) };
     wait::until("the mail was refused for now", SOON, refused).await.unwrap();
-    world.server.answer(Answer::Take).unwrap();
+    world.server.answer(MailReply::Take).unwrap();
     let sent = world.becomes(1, &grey, json!("sent")).await;
     assert!(sent["attempts"].as_u64().unwrap() >= 2, "{sent}");
 
     // After a permanent refusal the mail is not tried again.
-    world.server.answer(Answer::Never).unwrap();
+    world.server.answer(MailReply::Never).unwrap();
     let refused = world.queue(2, "nobody@corp.example").await;
     let refused = world.becomes(2, &refused, json!({ "refused": { "code": 550 } })).await;
     assert_eq!(refused["attempts"], 1);
 
     // The server is down while mails are queued, and the leader that tried to send them dies.
-    world.server.answer(Answer::Take).unwrap();
+    world.server.answer(MailReply::Take).unwrap();
     world.server.stop().await.unwrap();
     let leader = world.leader(1).await;
     let other = (1..=3).find(|id| *id != leader).unwrap();
@@ -268,11 +269,11 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
     }
 
     // The server accepts a mail, but its confirmation is lost. The mail is sent again with the same id.
-    world.server.answer(Answer::Lose).unwrap();
+    world.server.answer(MailReply::Lose).unwrap();
     let twice = world.queue(other, "twice@corp.example").await;
     let came = || async { world.came().contains_key(&message_id(&twice)).then_some(()) };
     wait::until("the mail came", SOON, came).await.unwrap();
-    world.server.answer(Answer::Take).unwrap();
+    world.server.answer(MailReply::Take).unwrap();
     world.becomes(other, &twice, json!("sent")).await;
 
     let mut expected: BTreeMap<String, usize> = waiting.iter().map(|id| (message_id(id), 1)).collect();

@@ -5,16 +5,17 @@ use crate::World;
 use crate::journey::{
     FORGOTTEN, choose_password, give_answers, nothing_planted_is_on_disk, picture, screenshots, start_task,
 };
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::haproxy::HaProxy;
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::samba::seeded_password;
 use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use std::time::Duration;
 
 /// How long the realm may take to recover. This is only a timeout, not a performance target.
-const PATIENCE: Duration = Duration::from_secs(60);
+const RECOVERY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The shipped configuration lists three nodes. Here all three are the perimeter node.
 async fn balance(world: &World, node: u64) -> HaProxy {
@@ -27,7 +28,7 @@ async fn balance(world: &World, node: u64) -> HaProxy {
 /// Waits until the perimeter node knows a new leader and has no reverse stream from `gone`. Then waits until a ready
 /// node answers through the balancer.
 async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Client, balancer: &HaProxy) {
-    wait::until("another voter leads, and the node knows it", PATIENCE, || async {
+    wait::until("another voter leads, and the node knows it", RECOVERY_TIMEOUT, || async {
         let status = world.realm.status(node).await.ok()?;
         let is_followed = status["leader"].as_u64().is_some_and(|leader| leader != gone);
         let lends = status["lenders"].as_array()?.iter().any(|lender| lender == gone);
@@ -35,7 +36,7 @@ async fn led_by_another_than(gone: u64, world: &World, node: u64, client: &Clien
     })
     .await
     .unwrap();
-    wait::until("the node is ready behind the balancer", PATIENCE, || async {
+    wait::until("the node is ready behind the balancer", RECOVERY_TIMEOUT, || async {
         let answer = client.get(format!("{}/ready", balancer.url())).send().await.ok()?;
         (answer.status() == StatusCode::OK && balancer.sees_a_ready_node().await.unwrap()).then_some(())
     })
@@ -98,7 +99,7 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     for voter in (1..=3).filter(|voter| *voter != leader) {
         world.realm.cluster.kill9(voter).await.unwrap();
     }
-    wait::until("the balancer has taken the node out", PATIENCE, || async {
+    wait::until("the balancer has taken the node out", RECOVERY_TIMEOUT, || async {
         (!balancer.sees_a_ready_node().await.unwrap()).then_some(())
     })
     .await

@@ -6,7 +6,7 @@ use crate::journey::{
     ANSWERS, FORGOTTEN, choose_password, give_answers, look, picture, screenshots, start_task,
 };
 use crate::visitor::Visitor;
-use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
+use passquorum_tests::rig::browser::Browser;
 use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::seeded_password;
 use serde_json::json;
@@ -22,7 +22,7 @@ async fn give_wrong_answers(browser: &Browser) {
 async fn one_wrong_answer_and_five_reloads_leave_four_attempts() {
     let world = World::start().await;
     Visitor::new().register(&world.base(1), "alice", &seeded_password("alice"), ANSWERS).await;
-    let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    let browser = Browser::start_with_dialogs(&screenshots()).await.unwrap();
     start_task(&browser, &world.base(2), "forgot-password", "alice").await;
     browser.wait_for_text(QUESTIONS[0]).await.unwrap();
     give_wrong_answers(&browser).await;
@@ -52,7 +52,7 @@ async fn one_wrong_answer_and_five_reloads_leave_four_attempts() {
 async fn a_tab_whose_task_gave_way_to_another_tabs_says_so_and_saves_nothing() {
     let world = World::start().await;
     Visitor::new().register(&world.base(1), "alice", &seeded_password("alice"), ANSWERS).await;
-    let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    let browser = Browser::start_with_dialogs(&screenshots()).await.unwrap();
     let site = world.base(3);
     start_task(&browser, &site, "register", "bob").await;
     browser.wait_for_text("Enter your password").await.unwrap();
@@ -99,7 +99,7 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
             }));
         })
         .await;
-    let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
+    let browser = Browser::start_with_dialogs(&screenshots()).await.unwrap();
     let site = world.base(1);
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
     browser.fill("User name", "hugo").await.unwrap();

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 const ANSWERS: [(&str, &str); 3] =
     [("answer-0", "Lindenhof"), ("answer-1", "Stavoren"), ("answer-2", "Biscuit")];
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 async fn send(browser: &Browser, entries: &[(&str, &str)], then: &str) {
     for (field, value) in entries {
@@ -66,11 +66,11 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("Name of your organisation", "Corp")], "Domain controllers").await;
     connect(&browser, &domain).await;
 
-    let leader = wait::until("a leader is known", PATIENCE, || realm.leader(1)).await.unwrap();
+    let leader = wait::until("a leader is known", TIMEOUT, || realm.leader(1)).await.unwrap();
     realm.cluster.kill9(leader).await.unwrap();
     let other = leader % 3 + 1;
     let is_led = || async { realm.leader(other).await.filter(|new| *new != leader) };
-    wait::until("another node leads", PATIENCE, is_led).await.unwrap();
+    wait::until("another node leads", TIMEOUT, is_led).await.unwrap();
     let site = realm.cluster.node(other).unwrap().health.clone();
     browser.open(&format!("{site}/admin/setup")).await.unwrap();
     send(&browser, &[("Users in these OUs", &format!("OU=Outside,{BASE}"))], "The access account cannot: ")
@@ -95,13 +95,15 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.open(&format!("{site}/admin/setup/finish")).await.unwrap();
     send(&browser, &[("Logon name of the test user", "alice")], "the service works").await;
     look(&browser, "setup-finish").await;
+    browser.open(&format!("{site}/admin/manual?on=backup")).await.unwrap();
+    browser.wait_for_text("All pages of the manual").await.unwrap();
 
     realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
     let is_counted = || async {
         browser.open(&format!("{site}/admin/")).await.ok()?;
         browser.text().await.ok()?.contains("1 of 8 users have registered").then_some(())
     };
-    wait::until("the dashboard has the count", PATIENCE, is_counted).await.unwrap();
+    wait::until("the dashboard has the count", TIMEOUT, is_counted).await.unwrap();
     look(&browser, "dashboard").await;
     browser.prefer(Colours::Dark).await.unwrap();
     assert_eq!(axe::violations(&browser, Rules::Colours).await.unwrap(), Vec::<String>::new());

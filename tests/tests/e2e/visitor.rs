@@ -1,7 +1,8 @@
 //! A user without a browser, who follows links, fills in the current page's form and keeps cookies. Each step may go to
 //! another node.
 
-use passquorum_tests::https::{self, Trust};
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::realm::QUESTIONS;
 use reqwest::{Client, Response, StatusCode};
 

@@ -2,12 +2,11 @@
 //! proxy may state a client's address. Service resumes after every loss, whatever ids the new nodes have.
 
 use crate::{LIMIT, TURN, authority, demo};
-use passquorum_tests::https::{self, Trust};
-use passquorum_tests::rig::RigError;
 use passquorum_tests::rig::cluster::{Cluster, binary};
-use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::haproxy::HaProxy;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::realm::write_secret;
+use passquorum_tests::rig::{RigError, command_line, https};
 use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use serde_json::Value;

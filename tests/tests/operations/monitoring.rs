@@ -1,8 +1,9 @@
 //! A real Prometheus reads the metrics of a real realm, with the shipped settings, alerts and dashboard.
 
 use crate::{LIMIT, TURN, authority, demo, shipped};
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::cluster::Cluster;
+use passquorum_tests::rig::https;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::process::{Group, Output};
 use passquorum_tests::{ports, wait};
 use reqwest::Client;

@@ -1,10 +1,10 @@
 //! One node as a service: its notifications to systemd, its log, the logging rules, and watching its status.
 
 use crate::{LIMIT, TURN, shipped};
-use passquorum_tests::https::{self, Trust};
 use passquorum_tests::rig::cluster::binary;
-use passquorum_tests::rig::command_line;
+use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::process::{Group, Output, signal};
+use passquorum_tests::rig::{command_line, https};
 use passquorum_tests::{ports, wait};
 use rustix::process::Signal;
 use serde_json::{Value, json};

@@ -4,11 +4,10 @@
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
 use crate::{LIMIT, TURN, authority};
-use passquorum_tests::https::{self, Trust};
-use passquorum_tests::rig::RigError;
 use passquorum_tests::rig::cluster::{self, Cluster};
-use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::haproxy::HaProxy;
+use passquorum_tests::rig::https::Trust;
+use passquorum_tests::rig::{RigError, command_line, https};
 use passquorum_tests::{ports, wait};
 use reqwest::Client;
 use serde_json::{Value, json};

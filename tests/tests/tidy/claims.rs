@@ -21,6 +21,16 @@ fn functions(source: &Source) -> impl Iterator<Item = &str> {
     })
 }
 
+/// The functions of a file that have `#[test]` or `#[tokio::test]` among their attributes.
+fn tests(source: &Source) -> impl Iterator<Item = &str> {
+    let mut is_test = false;
+    source.text.lines().map(str::trim).filter_map(move |line| {
+        is_test |= line == "#[test]" || line.starts_with("#[tokio::test");
+        let (name, _) = line.trim_start_matches("async ").strip_prefix("fn ")?.split_once('(')?;
+        std::mem::take(&mut is_test).then_some(name)
+    })
+}
+
 /// The functions below a folder as cargo names tests, such as `disks::a_full_disk`.
 fn named_below(folder: &str, sources: &[Source]) -> Vec<String> {
     let mut names = Vec::new();
@@ -74,5 +84,28 @@ fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
     assert!(named.len() > 80, "only {} tests were found", named.len());
     let gone: Vec<_> = named.difference(&known).copied().collect();
     assert!(gone.is_empty(), "these are gone:\n{}", gone.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn every_yes_of_the_features_page_names_tests_that_exist() -> std::io::Result<()> {
+    let (text, sources) = (document("features.md")?, sources());
+    let known: BTreeSet<&str> = sources.iter().filter(|source| source.is_rust()).flat_map(tests).collect();
+    let (mut looked, mut wrong) = (0, Vec::new());
+    for row in text.lines().filter(|line| line.starts_with('|')) {
+        let cells: Vec<_> = row.split('|').skip(1).map(str::trim).collect();
+        let [feature, built, rest @ ..] = cells.as_slice() else { continue };
+        let named: Vec<_> = rest.get(1).into_iter().flat_map(|cell| code(cell)).collect();
+        match *built {
+            "yes" if named.is_empty() => wrong.push(format!("{feature}: names no test")),
+            "yes" => looked += 1,
+            "part" | "no" | "built" | "---" => {}
+            other => wrong.push(format!("{feature}: `{other}` is not yes, part or no")),
+        }
+        let gone = named.into_iter().filter(|name| !known.contains(name));
+        wrong.extend(gone.map(|name| format!("{feature}: {name} is no test")));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(looked > 50, "only {looked} features were found");
     Ok(())
 }

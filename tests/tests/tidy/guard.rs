@@ -16,6 +16,6 @@ fn profiles_and_credentials_are_written_only_behind_the_guard() {
     found.sort_unstable();
     assert_eq!(
         found,
-        ["sites/engine/src/people/methods/credentials.rs", "sites/engine/src/profiles/profile_store.rs"]
+        ["sites/engine/src/methods/credential_changes.rs", "sites/engine/src/profiles/profile_store.rs"]
     );
 }

@@ -1,11 +1,13 @@
 //! The house rules that the compiler does not enforce: which crate may depend on which, what a file must and must not
 //! contain, and which documents exist. A failure names each offender and the rule.
 
-mod arrows;
 mod claims;
+mod dependencies;
 mod documents;
 mod files;
 mod guard;
+mod labels;
 mod links;
-mod rooms;
+mod modules;
+mod names;
 mod workspace;

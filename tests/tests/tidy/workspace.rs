@@ -7,27 +7,20 @@ use std::process::Command;
 
 use serde::Deserialize;
 
-/// The folders to whose files the rules apply.
-const FOLDERS: [&str; 19] = [
-    "reports",
-    "history",
-    "client",
-    "factors",
-    "node",
-    "raft",
-    "storage",
+/// The top-level folders.
+pub(crate) const FOLDERS: [&str; 12] = [
     "ad-sync",
-    "rules",
-    "samr",
-    "sites",
-    "simulation",
-    "tests",
-    "fuzz",
-    "ops",
-    "text",
-    "containment",
+    "client",
     "controller",
-    "allocator",
+    "docs",
+    "libs",
+    "node",
+    "ops",
+    "raft",
+    "simulation",
+    "sites",
+    "storage",
+    "tests",
 ];
 
 /// Folders of third-party code, which is kept unmodified.
@@ -108,4 +101,27 @@ fn collect(root: &Path, dir: &Path, sources: &mut Vec<Source>) {
             sources.push(Source { path, text });
         }
     }
+}
+
+/// A module of a crate's library or program.
+pub(crate) struct Module<'s> {
+    /// The crate's folder, then the names of the modules that lead to this one.
+    pub(crate) path: Vec<&'s str>,
+    /// Its code without comments and tests.
+    pub(crate) code: String,
+}
+
+/// The modules below each `src`, except those for tests, fuzzing and planted bugs.
+pub(crate) fn modules(sources: &[Source]) -> Vec<Module<'_>> {
+    fn module(source: &Source) -> Option<Module<'_>> {
+        let (folder, file) = source.path.strip_suffix(".rs")?.split_once("/src/")?;
+        let names = file.split('/').filter(|name| !["lib", "main"].contains(name));
+        let path: Vec<_> = std::iter::once(folder).chain(names).collect();
+        let is_for_tests =
+            path.iter().skip(1).any(|name| ["tests", "fuzzing", "planted", "bin"].contains(name));
+        let product = source.text.split("mod tests {").next()?;
+        let lines = product.lines().filter(|line| !line.trim_start().starts_with("//"));
+        (!is_for_tests).then(|| Module { path, code: lines.collect::<Vec<_>>().join("\n") })
+    }
+    sources.iter().filter_map(module).collect()
 }

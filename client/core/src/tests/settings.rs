@@ -2,9 +2,8 @@
 
 use crate::choice::instant;
 use crate::language::Language;
-use crate::log::Level;
 use crate::proxy::{ProxyError, Route};
-use crate::settings::{NAMES, Settings, Value, Values};
+use crate::settings::{Level, NAMES, Settings, Value, Values};
 use crate::target::Target;
 use crate::texts::Text;
 use proptest::prelude::*;

@@ -133,7 +133,7 @@ impl Layout {
 }
 
 /// A place on the primary monitor.
-pub(crate) enum Place {
+pub(crate) enum ScreenArea {
     Centre,
     Bottom,
 }
@@ -160,7 +160,7 @@ impl Object {
         unsafe { gtk_drag_dest_unset(self.pointer()) }
     }
 
-    pub(crate) fn place(&self, place: Place) {
+    pub(crate) fn place(&self, place: ScreenArea) {
         let (screen, mut monitor, mut size) = (gdk_screen_get_default(), [0; 4], [0; 2]);
         // SAFETY: the arrays have the layout of `GdkRectangle` and `GtkRequisition`.
         unsafe {
@@ -169,8 +169,8 @@ impl Object {
         }
         let ([left, top, width, height], [own_width, own_height]) = (monitor, size);
         let down = match place {
-            Place::Centre => (height - own_height) / 2,
-            Place::Bottom => height - own_height - height / 10,
+            ScreenArea::Centre => (height - own_height) / 2,
+            ScreenArea::Bottom => height - own_height - height / 10,
         };
         // SAFETY: the object is alive.
         unsafe { gtk_window_move(self.pointer(), left + (width - own_width) / 2, top + down.max(0)) }

@@ -1,6 +1,6 @@
 //! The core's directory over Windows' own LDAP client, signed and sealed, as the account of the process.
 
-use passquorum_client::directory::{Directory, DirectoryError, Entry, MOST, NOT_HERE, Scope, Search};
+use passquorum_client::directory::{Directory, DirectoryError, Entry, MAX_ENTRIES, NOT_HERE, Scope, Search};
 use passquorum_win32::computer;
 use passquorum_windows::ldap::{self, Connection, LdapError};
 use std::io;
@@ -37,12 +37,12 @@ impl Directory for Ldap {
         let Search { base, scope, filter, attributes } = search;
         let scope = match scope {
             Scope::Object => ldap::Scope::Object,
-            Scope::Children => ldap::Scope::Children { page: MOST as u16 },
-            Scope::Subtree => ldap::Scope::Subtree { page: MOST as u16 },
+            Scope::Children => ldap::Scope::Children { page: MAX_ENTRIES as u16 },
+            Scope::Subtree => ldap::Scope::Subtree { page: MAX_ENTRIES as u16 },
         };
         let mut entries = Vec::new();
         let mut keep = |ldap::Entry { dn, values }| {
-            if entries.len() < MOST {
+            if entries.len() < MAX_ENTRIES {
                 entries.push(Entry::new(dn, attributes.iter().map(|name| (*name).to_owned()).zip(values)));
             }
         };

@@ -28,11 +28,11 @@ pub(super) fn open() -> io::Result<()> {
     let log = state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
     let urls = machine::remembered(&log).urls(&settings);
     if urls.is_empty() {
-        return tell(&settings, &language, Text::NoSite.of(&Language::of(&language)));
+        return show_message(&settings, &language, Text::NoSite.of(&Language::of(&language)));
     }
     match try_each(&urls, &settings, &language, &log).inspect_err(|error| log.error(error)) {
         Ok(true) => Ok(()),
-        failed => tell(&settings, &language, not_opened(&language)).and(failed.map(drop)),
+        failed => show_message(&settings, &language, not_opened(&language)).and(failed.map(drop)),
     }
 }
 
@@ -114,7 +114,7 @@ fn not_opened(language: &str) -> &'static str {
     }
 }
 
-fn tell(settings: &Settings, language: &str, text: &str) -> io::Result<()> {
+fn show_message(settings: &Settings, language: &str, text: &str) -> io::Result<()> {
     let language = Language::of(language);
     let form = Form {
         title: settings.link_text(&language).to_owned(),

@@ -9,7 +9,7 @@ pub fn rules_file(body: &[u8]) {
 }
 
 #[cfg(test)]
-#[path = "../../../../fuzz/replay.rs"]
+#[path = "../../../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

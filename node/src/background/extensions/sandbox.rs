@@ -53,7 +53,7 @@ impl<'a> Job<'a> {
 }
 
 /// The output of the process: the result, and what the script printed.
-pub(super) type Said = (Result<Answered, ScriptFault>, Printed);
+pub(super) type SandboxOutput = (Result<Answered, ScriptFault>, Printed);
 
 /// Does the one job of this process.
 ///
@@ -75,7 +75,7 @@ fn bound_memory() {
     let _ = setrlimit(Resource::As, Rlimit { current: Some(least), maximum: Some(least) });
 }
 
-fn said(script: &str, told: Option<&ScriptInput>) -> Said {
+fn said(script: &str, told: Option<&ScriptInput>) -> SandboxOutput {
     let printed = Rc::default();
     let answer = answer(script, told, &printed);
     (answer, printed.take())

@@ -10,7 +10,7 @@ use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::time::Span;
 use passquorum_history::{Embedded, Head, Keys, Row, Store as _, peer};
 use passquorum_raft::Cluster;
-use passquorum_sites_engine::locale::audit_text;
+use passquorum_sites_engine::audit::audit_text;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -21,13 +21,13 @@ use tokio::time::Instant;
 
 const BATCH: usize = 1_000;
 /// How long a node waits for a voter that does not answer and may have the missing entries.
-const PATIENCE: Duration = Duration::from_secs(60);
+const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
 /// The same while the window has every record. A voter then adds only the users who have left.
 const SHORT_PATIENCE: Duration = Duration::from_secs(5);
 /// The history leaves this much of the disk to Raft.
 const RESERVE: u64 = 256 << 20;
 
-pub enum Progress {
+pub enum FillProgress {
     Done,
     More,
     /// For a voter that does not answer.
@@ -126,17 +126,19 @@ impl Filler {
     ///
     /// # Errors
     /// The store cannot be used, or its disk is nearly full.
-    pub async fn fill(&self) -> Result<Progress> {
+    pub async fn fill(&self) -> Result<FillProgress> {
         let mut copying = self.copying.lock().await;
         let (head, state) = (self.embedded.head().await?, self.cluster.local());
-        let Some(first) = state.audit().next().map(|record| record.seq) else { return Ok(Progress::Done) };
+        let Some(first) = state.audit().next().map(|record| record.seq) else {
+            return Ok(FillProgress::Done);
+        };
         let after = match next(&state, head.as_ref()) {
-            Next::After(seq) if seq >= state.totals().audit_seq => return Ok(Progress::Done),
+            Next::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
             Next::After(seq) => seq,
             Next::Gap => {
                 self.check_room()?;
                 match self.copy(&mut copying, head.as_ref(), first).await? {
-                    Progress::Done => head.as_ref().map_or(0, |head| head.seq),
+                    FillProgress::Done => head.as_ref().map_or(0, |head| head.seq),
                     progress => return Ok(progress),
                 }
             }
@@ -146,7 +148,7 @@ impl Filler {
         let vault = Arc::clone(&self.vault);
         let (made, taken) =
             self.embedded.append_made(head, move |keys| rows(&state, after, &*vault, keys)).await?;
-        Ok(if made == BATCH && taken > 0 { Progress::More } else { Progress::Done })
+        Ok(if made == BATCH && taken > 0 { FillProgress::More } else { FillProgress::Done })
     }
 
     pub(super) fn check_room(&self) -> Result<()> {
@@ -181,7 +183,7 @@ impl Filler {
 
     /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
     /// `first` is the first record of the window.
-    async fn copy(&self, copying: &mut Copying, head: Option<&Head>, first: u64) -> Result<Progress> {
+    async fn copy(&self, copying: &mut Copying, head: Option<&Head>, first: u64) -> Result<FillProgress> {
         if let Some(source) = copying.source
             && let Some(rows) = self.entries_of(source, head).await
             && rows.first().is_some_and(|row| row.follows(head))
@@ -197,13 +199,13 @@ impl Filler {
             Some((begin, voter, rows))
         });
         let best = offers.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(begin, ..)| *begin);
-        let patience = if first == 1 { SHORT_PATIENCE } else { PATIENCE };
+        let patience = if first == 1 { SHORT_PATIENCE } else { VOTER_TIMEOUT };
         let is_whole = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
         if !is_whole
             && !have_all_answered
             && copying.waiting_since.get_or_insert_with(Instant::now).elapsed() < patience
         {
-            return Ok(Progress::Waiting);
+            return Ok(FillProgress::Waiting);
         }
         let Some((_, voter, rows)) = best else {
             if first > 1 {
@@ -212,7 +214,7 @@ impl Filler {
                     "no voter has the audit records before this one; the history goes on without them"
                 );
             }
-            return Ok(Progress::Done);
+            return Ok(FillProgress::Done);
         };
         tracing::info!(%voter, "copying the history from a voter");
         self.copy_users(voter).await?;
@@ -220,10 +222,10 @@ impl Filler {
         self.take(head, rows).await
     }
 
-    async fn take(&self, head: Option<&Head>, rows: Vec<Row>) -> Result<Progress> {
+    async fn take(&self, head: Option<&Head>, rows: Vec<Row>) -> Result<FillProgress> {
         let taken = self.embedded.append(head.cloned(), rows).await?;
         self.copied.fetch_add(taken, Ordering::Relaxed);
-        Ok(if taken > 0 { Progress::More } else { Progress::Done })
+        Ok(if taken > 0 { FillProgress::More } else { FillProgress::Done })
     }
 
     /// The voter knows the users who have left. If it stops answering, the next census brings the others.

@@ -1,6 +1,6 @@
 //! The two tasks that keep the stores filled and remove what has expired. A slow database does not delay the embedded store.
 
-use super::{NodeHistory, Progress, Result};
+use super::{FillProgress, NodeHistory, Result};
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::types::sealed::Purpose;
@@ -66,7 +66,7 @@ impl NodeHistory {
         // This also runs without new records: a reader may have found the file damaged.
         let filled = loop {
             match self.filler.fill().await {
-                Ok(Progress::More) => {}
+                Ok(FillProgress::More) => {}
                 ended => break ended.map(drop),
             }
         };

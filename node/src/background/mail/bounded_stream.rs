@@ -4,15 +4,14 @@
 
 use lettre::transport::smtp::client::AsyncTokioStream;
 use passquorum_raft::net::BoxStream;
-use std::fmt;
-use std::io;
 use std::net::SocketAddr;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
+use std::{fmt, io};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
 /// Many times what a server sends for one mail, including its TLS certificates.
-const MOST: usize = 32 << 10;
+const MAX_BYTES: usize = 32 << 10;
 /// Many times the lines of one answer. In the allowed number of bytes, encrypted data has fewer accidental line ends
 /// than this.
 const MOST_LINES: usize = 256;
@@ -28,7 +27,7 @@ pub(super) struct BoundedStream {
 
 impl BoundedStream {
     pub(super) fn new(stream: BoxStream, peer: SocketAddr) -> Self {
-        Self { stream, peer, left: MOST, lines: 0 }
+        Self { stream, peer, left: MAX_BYTES, lines: 0 }
     }
 }
 
@@ -84,7 +83,7 @@ mod tests {
 
     #[tokio::test]
     async fn an_answer_has_so_many_lines_and_the_next_one_again() {
-        let (near, mut far) = duplex(MOST);
+        let (near, mut far) = duplex(MAX_BYTES);
         let mut stream = BoundedStream::new(Box::new(near), SocketAddr::from((Ipv4Addr::LOCALHOST, 25)));
         let mut answer = b"250-a\r\n".repeat(MOST_LINES);
         for _ in 0..2 {

@@ -5,7 +5,7 @@
 
 use super::bounded_stream::BoundedStream;
 use super::smtp::{Smtp, deliver, message};
-use super::{Account, Delivery, Handed};
+use super::{Delivery, SendOutcome, SmtpAccount};
 use passquorum_domain::config::Looks;
 use passquorum_domain::mail::{Mail, MailSettings};
 use passquorum_domain::types::language::Language;
@@ -14,7 +14,7 @@ use secrecy::SecretString;
 use std::net::{Ipv4Addr, SocketAddr};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-pub(crate) async fn answers(said: &[u8]) -> Result<(), Handed> {
+pub(crate) async fn answers(said: &[u8]) -> Result<(), SendOutcome> {
     let settings = MailSettings {
         servers: Vec::new(),
         sender: "realm@corp.example".parse().expect("an address"),
@@ -46,7 +46,7 @@ pub(crate) async fn answers(said: &[u8]) -> Result<(), Handed> {
         let _ = reads.read_to_end(&mut heard).await;
     });
     let stream = BoundedStream::new(Box::new(near), SocketAddr::from((Ipv4Addr::LOCALHOST, 25)));
-    let account = Account { user: "realm", password: SecretString::from("password"), oauth: None };
+    let account = SmtpAccount { user: "realm", password: SecretString::from("password"), oauth: None };
     let connection = Smtp::new("node".to_owned()).greet(stream, None, Some(account)).await?;
     deliver(connection, &message, &Delivery::default()).await
 }

@@ -2,7 +2,7 @@
 
 use super::bounded_stream::BoundedStream;
 use super::oauth::Tokens;
-use super::{Account, Delivery, Handed, Setback, Transport, letterhead};
+use super::{Delivery, SendOutcome, SmtpAccount, TransientError, Transport, letterhead};
 use crate::http::client::{self, TrustError};
 use async_trait::async_trait;
 use lettre::Address;
@@ -51,7 +51,7 @@ impl Smtp {
     }
 
     /// Greets the server, over TLS if it is configured so, and leaves. The reply to QUIT does not matter.
-    pub(crate) async fn reach(&self, server: &MailServer) -> Result<(), Setback> {
+    pub(crate) async fn reach(&self, server: &MailServer) -> Result<(), TransientError> {
         let _ = timeout(GOODBYE, self.connect(server, None).await?.quit()).await;
         Ok(())
     }
@@ -59,41 +59,41 @@ impl Smtp {
 
 #[async_trait]
 impl Transport for Smtp {
-    async fn hand(
+    async fn send(
         &self,
         server: &MailServer,
-        account: Option<Account<'_>>,
+        account: Option<SmtpAccount<'_>>,
         settings: &MailSettings,
         looks: &Looks,
         mail: &mail::Mail,
         delivery: &Delivery,
-    ) -> Handed {
+    ) -> SendOutcome {
         let written = contain(|| message(settings, looks, mail)).map_err(|panicked| panicked.to_string());
         let message = match written.flatten() {
             Ok(message) => message,
-            Err(why) => return Setback::new(MailTrouble::Unsendable, why).into(),
+            Err(why) => return TransientError::new(MailTrouble::Unsendable, why).into(),
         };
         // The library parses whatever the server sends.
-        match contained(self.send(server, account, &message, delivery)).await {
-            Ok(Ok(())) => Handed::Taken,
+        match contained(self.transmit(server, account, &message, delivery)).await {
+            Ok(Ok(())) => SendOutcome::Taken,
             Ok(Err(handed)) => handed,
-            Err(_) if delivery.was_made() => Handed::Unanswered,
-            Err(panicked) => Setback::new(MailTrouble::Broken, panicked.to_string()).into(),
+            Err(_) if delivery.was_made() => SendOutcome::Unanswered,
+            Err(panicked) => TransientError::new(MailTrouble::Broken, panicked.to_string()).into(),
         }
     }
 }
 
 /// Translates an error of the library that does not decide about the mail. The server's text may contain the
 /// account's name or the recipient's address, so only its code is reported.
-fn setback(error: &Error) -> Setback {
+fn setback(error: &Error) -> TransientError {
     match error.status().map(u16::from) {
         Some(code) if ACCOUNT.contains(&code) => {
-            Setback::new(MailTrouble::Account, format!("it answered {code}"))
+            TransientError::new(MailTrouble::Account, format!("it answered {code}"))
         }
-        Some(code) => Setback::new(MailTrouble::PutOff(code), format!("it answered {code}")),
-        None if error.is_timeout() => Setback::new(MailTrouble::Silent, "it did not answer in time"),
-        None if error.is_tls() => Setback::new(MailTrouble::Untrusted, error.to_string()),
-        None => Setback::new(MailTrouble::Broken, error.to_string()),
+        Some(code) => TransientError::new(MailTrouble::PutOff(code), format!("it answered {code}")),
+        None if error.is_timeout() => TransientError::new(MailTrouble::Silent, "it did not answer in time"),
+        None if error.is_tls() => TransientError::new(MailTrouble::Untrusted, error.to_string()),
+        None => TransientError::new(MailTrouble::Broken, error.to_string()),
     }
 }
 
@@ -105,26 +105,27 @@ fn is_about_sender(error: &Error) -> bool {
 }
 
 /// Whether an error decides about the mail. A problem with this node or its account does not.
-fn refusal(error: &Error) -> Handed {
+fn refusal(error: &Error) -> SendOutcome {
     let code = error.status().map(u16::from).filter(|code| error.is_permanent() && !ACCOUNT.contains(code));
     if let Some(code) = code.filter(|_| is_about_sender(error)) {
-        return Setback::new(MailTrouble::Relay(code), format!("it refused this node with {code}")).into();
+        return TransientError::new(MailTrouble::Relay(code), format!("it refused this node with {code}"))
+            .into();
     }
     let setback = || match setback(error) {
         setback if error.status().is_some() => setback,
-        Setback { trouble, .. } => Setback::new(trouble, "the connection broke"),
+        TransientError { trouble, .. } => TransientError::new(trouble, "the connection broke"),
     };
-    code.map_or_else(|| setback().into(), Handed::Refused)
+    code.map_or_else(|| setback().into(), SendOutcome::Refused)
 }
 
 impl Smtp {
-    async fn send(
+    async fn transmit(
         &self,
         server: &MailServer,
-        account: Option<Account<'_>>,
+        account: Option<SmtpAccount<'_>>,
         message: &Written,
         delivery: &Delivery,
-    ) -> Result<(), Handed> {
+    ) -> Result<(), SendOutcome> {
         let connection = self.connect(server, account).await?;
         deliver(connection, message, delivery).await
     }
@@ -132,11 +133,11 @@ impl Smtp {
     async fn connect(
         &self,
         server: &MailServer,
-        account: Option<Account<'_>>,
-    ) -> Result<AsyncSmtpConnection, Setback> {
+        account: Option<SmtpAccount<'_>>,
+    ) -> Result<AsyncSmtpConnection, TransientError> {
         let starttls = match server.security {
             MailSecurity::Starttls => {
-                Some(starttls(server).map_err(|why| Setback::new(MailTrouble::Untrusted, why))?)
+                Some(starttls(server).map_err(|why| TransientError::new(MailTrouble::Untrusted, why))?)
             }
             MailSecurity::None | MailSecurity::Tls => None,
         };
@@ -148,8 +149,8 @@ impl Smtp {
         &self,
         stream: BoundedStream,
         starttls: Option<TlsParameters>,
-        account: Option<Account<'_>>,
-    ) -> Result<AsyncSmtpConnection, Setback> {
+        account: Option<SmtpAccount<'_>>,
+    ) -> Result<AsyncSmtpConnection, TransientError> {
         let said = |error| setback(&error);
         let hello = match self.host.trim_matches(['[', ']']).parse() {
             Ok(IpAddr::V4(address)) => ClientId::Ipv4(address),
@@ -161,7 +162,7 @@ impl Smtp {
         if let Some(tls) = starttls {
             if !connection.can_starttls() {
                 connection.abort().await;
-                return Err(Setback::new(MailTrouble::Untrusted, "it does not offer STARTTLS"));
+                return Err(TransientError::new(MailTrouble::Untrusted, "it does not offer STARTTLS"));
             }
             connection.starttls(tls, &hello).await.map_err(said)?;
         }
@@ -174,8 +175,8 @@ impl Smtp {
     async fn sign_in(
         &self,
         connection: &mut AsyncSmtpConnection,
-        Account { user, password, oauth }: Account<'_>,
-    ) -> Result<(), Setback> {
+        SmtpAccount { user, password, oauth }: SmtpAccount<'_>,
+    ) -> Result<(), TransientError> {
         let credentials =
             |secret: &SecretString| Credentials::new(user.to_owned(), secret.expose_secret().to_owned());
         let Some(client) = oauth else {
@@ -183,7 +184,7 @@ impl Smtp {
             return signed_in.map(drop).map_err(|error| setback(&error));
         };
         let token = self.tokens.get(client, &password).await;
-        let token = token.map_err(|error| Setback::new(MailTrouble::NoToken, error.to_string()))?;
+        let token = token.map_err(|error| TransientError::new(MailTrouble::NoToken, error.to_string()))?;
         if let Err(error) = connection.auth(&[Mechanism::Xoauth2], &credentials(&token)).await {
             self.tokens.forget(client).await;
             return Err(setback(&error));
@@ -196,7 +197,7 @@ pub(super) async fn deliver(
     mut connection: AsyncSmtpConnection,
     message: &Written,
     delivery: &Delivery,
-) -> Result<(), Handed> {
+) -> Result<(), SendOutcome> {
     let sent = transmit(&mut connection, message, delivery).await;
     // The server has decided; its reply to QUIT does not matter.
     tokio::spawn(contained(async move { timeout(GOODBYE, connection.quit()).await.map(drop) }));
@@ -208,35 +209,38 @@ async fn transmit(
     connection: &mut AsyncSmtpConnection,
     message: &Written,
     delivery: &Delivery,
-) -> Result<(), Handed> {
+) -> Result<(), SendOutcome> {
     let refused = |error| refusal(&error);
     let Written { sender, recipient, content } = message;
     connection.command(Mail::new(Some(sender.clone()), Vec::new())).await.map_err(refused)?;
     connection.command(Rcpt::new(recipient.clone(), Vec::new())).await.map_err(refused)?;
     let ready = connection.command(Data).await.map_err(refused)?;
     if ready.code().severity != Severity::PositiveIntermediate {
-        return Err(
-            Setback::new(MailTrouble::Broken, "it closed the connection before the mail was sent").into()
-        );
+        return Err(TransientError::new(
+            MailTrouble::Broken,
+            "it closed the connection before the mail was sent",
+        )
+        .into());
     }
-    delivery.is_made();
+    delivery.mark_sent();
     match connection.message(content).await {
         Ok(answer) if answer.code().severity == Severity::PositiveCompletion => Ok(()),
         Err(error) if error.status().is_some() => Err(refusal(&error)),
-        Ok(_) | Err(_) => Err(Handed::Unanswered),
+        Ok(_) | Err(_) => Err(SendOutcome::Unanswered),
     }
 }
 
 /// Connects, with TLS from the first byte if the server is configured so.
-async fn open(server: &MailServer) -> Result<BoundedStream, Setback> {
-    let failed =
-        |error: io::Error| Setback::new(MailTrouble::Unreachable, format!("it cannot be reached: {error}"));
+async fn open(server: &MailServer) -> Result<BoundedStream, TransientError> {
+    let failed = |error: io::Error| {
+        TransientError::new(MailTrouble::Unreachable, format!("it cannot be reached: {error}"))
+    };
     let stream = client::dial(&server.host, server.port).await.map_err(failed)?;
     let peer = stream.peer_addr().map_err(failed)?;
     let stream: BoxStream = match server.security {
         MailSecurity::None | MailSecurity::Starttls => Box::new(stream),
         MailSecurity::Tls => {
-            let untrusted = |why: String| Setback::new(MailTrouble::Untrusted, why);
+            let untrusted = |why: String| TransientError::new(MailTrouble::Untrusted, why);
             let (tls, name) = direct_tls(server).map_err(|error| untrusted(error.to_string()))?;
             let trusted = tls.connect(name, stream).await;
             Box::new(trusted.map_err(|error| untrusted(format!("it cannot be trusted: {error}")))?)
@@ -427,15 +431,15 @@ mod tests {
             let (server, served) = serving(MailSecurity::None, String::new(), greet).await;
             let smtp = smtp();
             let handed = smtp
-                .hand(&server, None, &settings("Realm"), &Looks::default(), &mail("x"), &Delivery::default())
+                .send(&server, None, &settings("Realm"), &Looks::default(), &mail("x"), &Delivery::default())
                 .await;
-            assert!(matches!(handed, Handed::NotNow(_)), "{handed:?} to {}", answer.escape_ascii());
+            assert!(matches!(handed, SendOutcome::NotNow(_)), "{handed:?} to {}", answer.escape_ascii());
             served.await.unwrap();
         }
     }
 
     /// A relay on this host that accepts a mail, except that it gives this answer to one command.
-    async fn refusing(command: &'static str, answer: &'static str) -> Handed {
+    async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
         let serve = move |stream: TcpStream| async move {
             let mut stream = BufReader::new(stream);
             stream.write_all(b"220 relay\r\n").await.unwrap();
@@ -459,7 +463,7 @@ mod tests {
         let smtp = smtp();
         let delivery = Delivery::default();
         let handed =
-            smtp.hand(&server, None, &settings("Realm"), &Looks::default(), &mail("x"), &delivery).await;
+            smtp.send(&server, None, &settings("Realm"), &Looks::default(), &mail("x"), &delivery).await;
         served.abort();
         handed
     }
@@ -473,13 +477,13 @@ mod tests {
         ] {
             let handed = refusing("RCPT", answer).await;
             assert!(
-                matches!(&handed, Handed::NotNow(Setback { trouble: MailTrouble::Relay(_), .. })),
+                matches!(&handed, SendOutcome::NotNow(TransientError { trouble: MailTrouble::Relay(_), .. })),
                 "{handed:?}"
             );
         }
-        assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, Handed::Refused(550));
-        assert_eq!(refusing("RCPT", "550 No such user").await, Handed::Refused(550));
-        assert_eq!(refusing("nothing", "").await, Handed::Taken);
+        assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, SendOutcome::Refused(550));
+        assert_eq!(refusing("RCPT", "550 No such user").await, SendOutcome::Refused(550));
+        assert_eq!(refusing("nothing", "").await, SendOutcome::Taken);
     }
 
     proptest! {

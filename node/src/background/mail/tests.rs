@@ -2,8 +2,8 @@
 //! committed.
 
 use super::*;
-use crate::host::alone::Alone;
 use crate::host::env::{SystemClock, SystemEntropy};
+use crate::host::fake_consensus::FakeConsensus;
 use crate::keys::bootstrap::Bootstrap;
 use crate::keys::node_keys::NewKeys;
 use passquorum_domain::mail::{MailSecurity, MailState, MailTries};
@@ -27,7 +27,7 @@ impl Clock for Watch {
     }
 }
 
-struct Reads(Arc<Alone>);
+struct Reads(Arc<FakeConsensus>);
 
 #[async_trait]
 impl LeaderReads for Reads {
@@ -39,7 +39,7 @@ impl LeaderReads for Reads {
 /// Servers by name, each with its answer. Records which ones were asked.
 #[derive(Default)]
 struct Servers {
-    answers: BTreeMap<&'static str, Handed>,
+    answers: BTreeMap<&'static str, SendOutcome>,
     /// The servers that answer late, and whether they have the whole mail by then.
     slow: Mutex<Vec<(&'static str, Duration, bool)>>,
     clock: Arc<Watch>,
@@ -48,20 +48,20 @@ struct Servers {
 
 #[async_trait]
 impl Transport for Servers {
-    async fn hand(
+    async fn send(
         &self,
         server: &MailServer,
-        _: Option<Account<'_>>,
+        _: Option<SmtpAccount<'_>>,
         _: &MailSettings,
         _: &Looks,
         mail: &Mail,
         delivery: &Delivery,
-    ) -> Handed {
+    ) -> SendOutcome {
         self.asked.lock().unwrap().push((server.host.clone(), mail.message_id.clone()));
         let slow = self.slow.lock().unwrap().iter().copied().find(|(host, ..)| *host == server.host);
         if let Some((_, after, has_mail)) = slow {
             if has_mail {
-                delivery.is_made();
+                delivery.mark_sent();
             }
             sleep(after).await;
             self.clock.0.fetch_add(after.as_secs() * 1000, Ordering::Relaxed);
@@ -71,15 +71,15 @@ impl Transport for Servers {
 }
 
 struct World {
-    postman: Arc<Postman>,
-    cluster: Arc<Alone>,
+    postman: Arc<MailSender>,
+    cluster: Arc<FakeConsensus>,
     clock: Arc<Watch>,
     servers: Arc<Servers>,
     leads: watch::Sender<Leadership>,
 }
 
 impl World {
-    async fn with(answers: &[(&'static str, Handed)]) -> Self {
+    async fn with(answers: &[(&'static str, SendOutcome)]) -> Self {
         let entropy: Arc<dyn Entropy> = Arc::new(SystemEntropy);
         let keys = NewKeys::generate(&SystemEntropy).unwrap();
         let first = NewNode {
@@ -105,7 +105,7 @@ impl World {
             texts: Vec::new(),
         }));
         let bootstrap = Bootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
-        let cluster = Arc::new(Alone::default());
+        let cluster = Arc::new(FakeConsensus::default());
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
         cluster.upgrade().await;
         let clock = Arc::new(Watch(AtomicU64::new(SystemClock.now().0)));
@@ -113,7 +113,7 @@ impl World {
         let servers = Arc::new(Servers { answers, clock: Arc::clone(&clock), ..Servers::default() });
         let (leads, leadership) = watch::channel(Leadership { leader: Some(ONE), term: TERM });
         let (_, states) = watch::channel(cluster.local());
-        let postman = Arc::new(Postman {
+        let postman = Arc::new(MailSender {
             node: ONE,
             leadership,
             states,
@@ -177,13 +177,13 @@ impl World {
     }
 }
 
-fn later() -> Handed {
-    Setback::new(MailTrouble::PutOff(451), "later").into()
+fn later() -> SendOutcome {
+    TransientError::new(MailTrouble::PutOff(451), "later").into()
 }
 
 #[tokio::test]
 async fn the_first_server_that_takes_a_mail_gets_it_once() {
-    let world = World::with(&[("a", later()), ("b", Handed::Taken), ("c", Handed::Taken)]).await;
+    let world = World::with(&[("a", later()), ("b", SendOutcome::Taken), ("c", SendOutcome::Taken)]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
     assert_eq!(world.result(id), Some(MailResult::Sent));
@@ -194,7 +194,7 @@ async fn the_first_server_that_takes_a_mail_gets_it_once() {
 
 #[tokio::test]
 async fn a_refusal_is_final_once_all_servers_refuse_and_what_the_mail_said_is_gone() {
-    let world = World::with(&[("a", Handed::Refused(550)), ("b", Handed::Refused(554))]).await;
+    let world = World::with(&[("a", SendOutcome::Refused(550)), ("b", SendOutcome::Refused(554))]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
     assert_eq!(world.result(id), Some(MailResult::Refused { code: 550 }));
@@ -204,10 +204,10 @@ async fn a_refusal_is_final_once_all_servers_refuse_and_what_the_mail_said_is_go
 
 #[tokio::test]
 async fn what_one_server_refuses_another_may_take_now_or_later() {
-    let gone = Setback::new(MailTrouble::Unreachable, "gone").into();
+    let gone = TransientError::new(MailTrouble::Unreachable, "gone").into();
     let refused = Some(MailResult::Refused { code: 550 });
-    for (other, result) in [(Handed::Taken, Some(MailResult::Sent)), (later(), None), (gone, refused)] {
-        let world = World::with(&[("a", Handed::Refused(550)), ("b", other)]).await;
+    for (other, result) in [(SendOutcome::Taken, Some(MailResult::Sent)), (later(), None), (gone, refused)] {
+        let world = World::with(&[("a", SendOutcome::Refused(550)), ("b", other)]).await;
         let id = world.queue(1).await;
         world.attempt(id).await;
         assert_eq!((world.result(id), world.asked()), (result, vec!["a".to_owned(), "b".to_owned()]));
@@ -216,7 +216,7 @@ async fn what_one_server_refuses_another_may_take_now_or_later() {
 
 #[tokio::test(start_paused = true)]
 async fn who_has_the_whole_mail_gets_ten_minutes_and_nobody_else_gets_it_meanwhile() {
-    let world = World::with(&[("a", Handed::Taken), ("b", Handed::Taken)]).await;
+    let world = World::with(&[("a", SendOutcome::Taken), ("b", SendOutcome::Taken)]).await;
     world.slow_down("a", Duration::from_secs(9 * 60), true);
     let id = world.queue(1).await;
     world.attempt(id).await;
@@ -225,7 +225,7 @@ async fn who_has_the_whole_mail_gets_ten_minutes_and_nobody_else_gets_it_meanwhi
 
 #[tokio::test(start_paused = true)]
 async fn one_that_never_answers_for_a_whole_mail_gets_it_twice_and_then_it_is_set_aside() {
-    let world = World::with(&[("a", Handed::Taken), ("b", Handed::Taken)]).await;
+    let world = World::with(&[("a", SendOutcome::Taken), ("b", SendOutcome::Taken)]).await;
     world.slow_down("a", Duration::from_secs(60 * 60), true);
     let id = world.queue(1).await;
     for unfinished in [1, 2] {
@@ -243,7 +243,7 @@ async fn one_that_never_answers_for_a_whole_mail_gets_it_twice_and_then_it_is_se
 #[tokio::test(start_paused = true)]
 async fn a_slow_server_gives_way_to_the_next_and_the_last_one_has_time() {
     for (slow, asked) in [("a", vec!["a", "b"]), ("b", vec!["a", "b"])] {
-        let world = World::with(&[("a", later()), ("b", Handed::Taken)]).await;
+        let world = World::with(&[("a", later()), ("b", SendOutcome::Taken)]).await;
         world.slow_down(slow, Duration::from_secs(4 * 60), false);
         let id = world.queue(1).await;
         world.attempt(id).await;
@@ -269,7 +269,7 @@ async fn a_mail_that_a_slow_server_puts_off_is_tried_again_after_the_usual_pause
 
 #[tokio::test(start_paused = true)]
 async fn the_other_servers_get_their_time_after_a_slow_one_has_put_a_whole_mail_off() {
-    let answers = [("a", later()), ("b", Handed::Taken), ("c", Handed::Taken)];
+    let answers = [("a", later()), ("b", SendOutcome::Taken), ("c", SendOutcome::Taken)];
     // The second server is quick; or it is slow too, and has the whole mail.
     for (seconds, has_mail) in [(1, false), (2 * 60, true)] {
         let world = World::with(&answers).await;
@@ -303,7 +303,7 @@ async fn what_no_server_takes_is_tried_again_after_pauses_that_grow_until_it_exp
 
 #[tokio::test]
 async fn why_a_mail_waits_is_known_to_every_node() {
-    let silent = Setback::new(MailTrouble::Silent, "no answer").into();
+    let silent = TransientError::new(MailTrouble::Silent, "no answer").into();
     let world = World::with(&[("a", later()), ("b", silent)]).await;
     let id = world.queue(1).await;
     world.attempt(id).await;
@@ -313,7 +313,7 @@ async fn why_a_mail_waits_is_known_to_every_node() {
 
 #[tokio::test]
 async fn a_mail_over_which_a_leader_may_have_ended_is_tried_with_no_other_beside_it() {
-    let world = World::with(&[("a", Handed::Taken)]).await;
+    let world = World::with(&[("a", SendOutcome::Taken)]).await;
     let doubtful = world.queue(1).await;
     let until = world.clock.now().plus(QueuedMail::ATTEMPT);
     world
@@ -341,7 +341,7 @@ async fn a_mail_over_which_a_leader_may_have_ended_is_tried_with_no_other_beside
 
 #[tokio::test]
 async fn nobody_else_tries_while_a_claim_holds_and_who_does_not_lead_sends_nothing() {
-    let world = World::with(&[("a", Handed::Taken)]).await;
+    let world = World::with(&[("a", SendOutcome::Taken)]).await;
     let id = world.queue(1).await;
     let until = world.clock.now().plus(QueuedMail::ATTEMPT);
     let other = MailClaim { term: TERM - 1, until };

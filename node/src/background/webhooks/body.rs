@@ -1,11 +1,12 @@
 //! What a receiver gets for a batch, in the format that its webhook names.
 
-use super::Messenger;
+use super::WebhookSender;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::AuditRecord;
 use passquorum_domain::state::webhook::WebhookBatch;
 use passquorum_domain::webhook::{RecordFormat, Webhook};
-use passquorum_sites_engine::locale::siem::{self, Disclosure, SiemRecord, cef, ocsf, syslog};
+use passquorum_sites_engine::audit::siem;
+use passquorum_sites_engine::audit::siem::{Disclosure, SiemRecord, cef, ocsf, syslog};
 use serde::Serialize;
 
 const JSON: &str = "application/json";
@@ -24,7 +25,7 @@ struct Native<'a> {
     records: &'a [&'a AuditRecord],
 }
 
-impl Messenger {
+impl WebhookSender {
     pub(super) async fn body(&self, state: &State, webhook: &Webhook, batch: &WebhookBatch<'_>) -> Body {
         let missed = batch.missed;
         let write: fn(&SiemRecord) -> String = match webhook.format {

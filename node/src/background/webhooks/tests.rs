@@ -2,8 +2,8 @@
 //! with which id.
 
 use super::*;
-use crate::host::alone::Alone;
 use crate::host::env::{SystemClock, SystemEntropy};
+use crate::host::fake_consensus::FakeConsensus;
 use crate::host::stop::{self, Stopper};
 use crate::http::connection;
 use crate::keys::bootstrap::Bootstrap;
@@ -25,7 +25,7 @@ use passquorum_domain::state::outcome::Outcome;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::webhook::{EventGroup, RecordFormat, SigningKey};
-use passquorum_sites_engine::profiles::logon_names::Names;
+use passquorum_sites_engine::profiles::logon_names::NamesByHash;
 use serde::Deserialize;
 use std::collections::{BTreeSet, VecDeque};
 use std::future::pending;
@@ -45,7 +45,7 @@ async fn soon<T>(coming: impl Future<Output = T>) -> T {
 
 /// A cluster of one node that publishes each new state. The test decides whether its leader is confirmed.
 struct Cluster {
-    alone: Alone,
+    alone: FakeConsensus,
     states: watch::Sender<Arc<State>>,
     confirmed: watch::Sender<Option<u64>>,
     refused: watch::Sender<u32>,
@@ -208,8 +208,8 @@ struct NoNames;
 
 #[async_trait]
 impl LogonNames for NoNames {
-    async fn of(&self, _: BTreeSet<KeyedHash>) -> Names {
-        Names::new()
+    async fn of(&self, _: BTreeSet<KeyedHash>) -> NamesByHash {
+        NamesByHash::new()
     }
 }
 
@@ -232,7 +232,7 @@ impl World {
         };
         let bootstrap =
             Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
-        let alone = Alone::default();
+        let alone = FakeConsensus::default();
         alone.propose(bootstrap.command).await.unwrap().unwrap();
         alone.upgrade().await;
         let (states, seen) = watch::channel(alone.local());
@@ -257,7 +257,7 @@ impl World {
             }
         });
         let general = GeneralSettings { webhooks: webhooks.collect(), ..RealmConfig::empty().general };
-        let messenger = Messenger {
+        let messenger = WebhookSender {
             node: ONE,
             leadership,
             states: seen,
@@ -267,7 +267,7 @@ impl World {
             clock: Arc::new(SystemClock),
             entropy,
             names: Arc::new(NoNames),
-            timing: Timing {
+            timing: WebhookTiming {
                 gathering: Duration::from_millis(1),
                 patience: SOON * 2,
                 first_pause: Duration::from_millis(1),
@@ -340,7 +340,7 @@ async fn what_was_not_taken_comes_again_as_it_was_before_anything_else() {
 
 #[test]
 fn a_receiver_is_left_alone_for_as_long_as_it_says() {
-    let timing = Timing::default();
+    let timing = WebhookTiming::default();
     let after = |status, wanted| {
         let why = NotTaken::Answered(status, Some(Duration::from_secs(wanted)));
         timing.pause(3, &why).as_secs()
@@ -416,7 +416,7 @@ async fn what_another_leader_told_meanwhile_is_not_told_again_and_the_rest_follo
 
 #[test]
 fn pauses_grow_up_to_the_longest() {
-    let pauses =
-        [1, 2, 3, 5, 6, 99].map(|failures| Timing::default().pause(failures, &NotTaken::Silent).as_secs());
+    let pauses = [1, 2, 3, 5, 6, 99]
+        .map(|failures| WebhookTiming::default().pause(failures, &NotTaken::Silent).as_secs());
     assert_eq!(pauses, [2, 4, 8, 32, 60, 60]);
 }

@@ -1,6 +1,6 @@
 //! `breaches`: builds and searches the file in which nodes look up breached passwords.
 
-use super::{Exit, Failure, answer, plain, secret_input, tell};
+use super::{Exit, Failure, answer, log, plain, secret_input};
 use crate::breaches::{BreachFile, ListForm, build, check_export};
 use crate::cli::args::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
@@ -35,10 +35,10 @@ fn make(args: &BuildArgs) -> Result<Exit, Failure> {
     }
     let built = built?;
     if built.unread > 0 {
-        tell(&format!("{} lines are not passwords and were skipped", built.unread));
+        log(&format!("{} lines are not passwords and were skipped", built.unread));
     }
     if built.is_odd {
-        tell(
+        log(
             "the list lacks the most common passwords, such as 123456. Check that it holds passwords, or their \
              plain SHA-1 or NTLM hashes",
         );
@@ -75,7 +75,7 @@ fn check(ExportedArgs { file, hashes, json }: &ExportedArgs) -> Result<Exit, Fai
         answer(&serde_json::to_string(&findings)?)?;
     } else {
         findings.breached.iter().try_for_each(|account| answer(&plain(account)))?;
-        tell(&format!(
+        log(&format!(
             "{} of {} users have a password that is on the list",
             findings.breached.len(),
             findings.checked

@@ -8,7 +8,7 @@ mod tree;
 
 pub(super) use tree::readable;
 
-use super::{Exit, Failure, answer, brought, data_dir, plain, tell_warnings};
+use super::{Exit, Failure, answer, data_dir, input_file, plain, tell_warnings};
 use crate::cli::args::{ConfigCommand, ExportArgs, ImportArgs, Local, ShowArgs};
 use crate::cli::client::Client;
 use http::{Method, header};
@@ -67,7 +67,7 @@ async fn export(local: &Local, file: &std::path::Path) -> Result<(), Failure> {
 
 async fn import(local: &Local, file: &std::path::Path) -> Result<(), Failure> {
     let name = file.display();
-    let text = brought::text(file)?;
+    let text = input_file::text(file)?;
     let config: Value = serde_json::from_str(&text)
         .map_err(|error| Failure::usage(format!("{name} is not an exported configuration: {error}")))?;
     let revision = config.get("revision").and_then(Value::as_u64);

@@ -1,6 +1,6 @@
 //! Asks the operator to type a name before a command does something that cannot be undone.
 
-use super::{Failure, plain, tell};
+use super::{Failure, log, plain};
 use std::io::IsTerminal as _;
 
 /// Returns when the operator has typed the name at a terminal. `what` describes the name. `flag` is the option that
@@ -13,7 +13,7 @@ pub(super) fn by_name(what: &str, name: &str, flag: &str) -> Result<(), Failure>
     if !input.is_terminal() {
         return Err(refused());
     }
-    tell(&format!("Type {what} ({}) to continue:", plain(name)));
+    log(&format!("Type {what} ({}) to continue:", plain(name)));
     let mut typed = String::new();
     input.read_line(&mut typed)?;
     if typed.trim() == name.trim() && !name.trim().is_empty() { Ok(()) } else { Err(refused()) }

@@ -3,7 +3,7 @@
 
 mod place;
 
-use super::{Failure, answer, brought, data_dir, doctor, first_steps, secret_input, tell};
+use super::{Failure, answer, data_dir, doctor, first_steps, input_file, log, secret_input};
 use crate::cli::args::{ConnectionArgs, ConnectionCommand};
 use crate::cli::client::Client;
 use crate::host::env::SystemEntropy;
@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
 pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), Failure> {
-    let authorities = brought::authorities(&args.authorities)?;
+    let authorities = input_file::authorities(&args.authorities)?;
     check(&args)?;
     let client = Client::of(data_dir(&args.output.local.dir)?);
     // The operator learns of a missing node before typing a password.
@@ -42,7 +42,7 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
     answer(&format!("connection {id} is set; the configuration is at revision {revision} now"))?;
     // The connection stays as it is set: its controllers may be reachable later.
     for check in doctor::directory::connection(&client, ConnectionId(id), &args.alias).await {
-        tell(&check.in_words());
+        log(&check.in_words());
     }
     first_steps::tell_next(&client).await;
     Ok(())

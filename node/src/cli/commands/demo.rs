@@ -8,7 +8,7 @@ mod realm;
 mod report;
 
 use super::fleet::{self, DIRECTORY, DemoNode, Fleet};
-use super::{Failure, answer, init, tell};
+use super::{Failure, answer, init, log};
 use crate::cli::args::DemoArgs;
 use crate::cli::client::Client;
 use crate::host::env::SystemEntropy;
@@ -17,7 +17,7 @@ use crate::server::supervise;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, fresh_uuid};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::token::ApiScope;
-use report::Report;
+use report::DemoReport;
 use serde_json::{Value, json};
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
@@ -36,7 +36,7 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
     let mut fleet = Fleet::plan(&dir, args.nodes, args.base_port)?;
     refuse_running(&dir, &fleet)?;
     if !args.json {
-        tell(&format!("Starting {} nodes in {} …", args.nodes, dir.display()));
+        log(&format!("Starting {} nodes in {} …", args.nodes, dir.display()));
     }
     let started = tokio::select! {
         started = start(&mut fleet) => Some(started),
@@ -52,7 +52,7 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
         None => Ok(()),
     };
     if !args.json {
-        tell("Stopping the nodes …");
+        log("Stopping the nodes …");
     }
     fleet.stop().await;
     done
@@ -111,9 +111,9 @@ fn refuse_running(dir: &Path, fleet: &Fleet) -> Result<(), Failure> {
     )))
 }
 
-async fn start(fleet: &mut Fleet) -> Result<Report, Failure> {
+async fn start(fleet: &mut Fleet) -> Result<DemoReport, Failure> {
     let api_token = bring_up(fleet).await?;
-    Report::new(fleet, api_token)
+    DemoReport::new(fleet, api_token)
 }
 
 /// Starts every node. New nodes create the realm and join it. Returns an API token with every scope.

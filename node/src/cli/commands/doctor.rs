@@ -6,8 +6,9 @@ pub(super) mod directory;
 mod host;
 mod mail;
 mod report;
+mod unanswered;
 
-use super::{Exit, Failure, answer, data_dir, tell};
+use super::{Exit, Failure, answer, data_dir, log};
 use crate::cli::args::DoctorArgs;
 use passquorum_domain::types::error_code::ErrorCode;
 
@@ -23,7 +24,7 @@ pub(super) async fn run(args: &DoctorArgs) -> Result<Exit, Failure> {
 fn explain(args: &DoctorArgs) -> Result<(), Failure> {
     let Some(wanted) = &args.explain else {
         ErrorCode::ALL.iter().try_for_each(|code| answer(&format!("{code}: {}", code.meaning())))?;
-        tell(
+        log(
             "\nWhat to do about a code: passquorum doctor --explain CODE. What is wrong with the realm now: passquorum status; with \
              a domain: passquorum directory check --alias ALIAS",
         );

@@ -7,28 +7,28 @@
 mod balancer;
 mod breakdowns;
 mod claim;
+mod cluster;
 mod conditions;
 mod full_disk;
 mod journal;
 mod live;
 mod load;
 mod perimeter;
-mod rehearsal;
 mod relay;
 mod report;
+mod restore_check;
 mod rotation;
-mod scene;
 mod site;
 mod upgrade;
 
-use super::{Exit, Failure, answer, tell};
+use super::{Exit, Failure, answer, log};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file;
 use crate::server::supervise;
+use cluster::DrillCluster;
 use passquorum_domain::ports::fresh_uuid;
-use report::Report;
-use scene::Scene;
+use report::DrillReport;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::time::Duration;
@@ -50,15 +50,15 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     let signal = supervise::stop_signal()?;
     let dir = directory(args.dir.as_deref())?;
     if !args.json {
-        tell(&format!("Starting a cluster in {} …", dir.display()));
+        log(&format!("Starting a cluster in {} …", dir.display()));
     }
     let others = u16::from(args.drill == DrillName::PartitionDmz);
-    let mut scene = Scene::plan(&dir, args.nodes, others)?;
+    let mut cluster = DrillCluster::plan(&dir, args.nodes, others)?;
     let done = tokio::select! {
-        done = perform(&mut scene, &args) => done,
+        done = perform(&mut cluster, &args) => done,
         _ = signal => Err(Failure::not_now("the drill was stopped")),
     };
-    scene.stop().await;
+    cluster.stop().await;
     if args.own_mounts {
         full_disk::take_away(&dir);
     }
@@ -76,7 +76,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-fn keep(report: &Report, file: &Path, args: &DrillArgs) -> Result<(), Failure> {
+fn keep(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), Failure> {
     for file in std::iter::once(file).chain(args.report.as_deref()) {
         secret_file::write(file, report.json().as_bytes())?;
     }
@@ -110,18 +110,18 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
     Ok(dir)
 }
 
-async fn perform(scene: &mut Scene, args: &DrillArgs) -> Result<Report, Failure> {
+async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, Failure> {
     match args.drill {
-        DrillName::KillLeader => breakdowns::kill_leader(scene).await?,
-        DrillName::LoseQuorum => breakdowns::lose_quorum(scene).await?,
-        DrillName::RestoreBackup => breakdowns::restore_backup(scene).await?,
-        DrillName::PartitionDmz => perimeter::partition(scene).await?,
-        DrillName::FullDisk => full_disk::fill(scene).await?,
-        DrillName::RotateKeys => rotation::rotate(scene).await?,
-        DrillName::RollingUpgrade => upgrade::roll(scene, args.earlier.as_deref()).await?,
+        DrillName::KillLeader => breakdowns::kill_leader(cluster).await?,
+        DrillName::LoseQuorum => breakdowns::lose_quorum(cluster).await?,
+        DrillName::RestoreBackup => breakdowns::restore_backup(cluster).await?,
+        DrillName::PartitionDmz => perimeter::partition(cluster).await?,
+        DrillName::FullDisk => full_disk::fill(cluster).await?,
+        DrillName::RotateKeys => rotation::rotate(cluster).await?,
+        DrillName::RollingUpgrade => upgrade::roll(cluster, args.earlier.as_deref()).await?,
     }
-    scene.serves_again().await?;
-    scene.judge(args.drill).await
+    cluster.serves_again().await?;
+    cluster.judge(args.drill).await
 }
 
 /// Runs a command of this program for the node in a data directory.

@@ -1,7 +1,7 @@
 //! `policy add` and `access set`: what a new realm needs before an administrator can sign in to the Admin site.
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
-use super::{Failure, answer, connection_of, data_dir, plain, tell};
+use super::{Failure, answer, connection_of, data_dir, log, plain};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::Client;
 use crate::host::env::SystemEntropy;
@@ -54,7 +54,7 @@ pub(super) fn next(config: &RealmConfig) -> Option<NextStep> {
 pub(super) async fn tell_next(client: &Client) {
     let config = client.get("/api/v1/config").await.ok();
     if let Some(step) = config.as_ref().and_then(next) {
-        tell(&step.to_string());
+        log(&step.to_string());
     }
 }
 

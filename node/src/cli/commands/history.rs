@@ -1,11 +1,11 @@
 //! `history`: the stores that keep audit records beyond the window. A database's password is sent only over the node's
 //! local socket.
 
-use super::{Failure, confirm, data_dir, day, print, secret_input, tell};
+use super::{Failure, confirm, data_dir, day, log, print, secret_input};
 use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, Output};
 use crate::cli::client::Client;
-use passquorum_domain::ports::history_care::{
-    ChainFinding, ChainFindingKind, Extent, HistoryStatus, MoveStep, StoreStatus, Verification,
+use passquorum_domain::ports::history_admin::{
+    ChainFinding, ChainFindingKind, Extent, HistoryStatus, MoveStep, StoreStatus, StoreVerification,
 };
 use passquorum_text::Certificates;
 use secrecy::ExposeSecret as _;
@@ -17,7 +17,7 @@ const HISTORY: &str = "/api/v1/history";
 
 #[derive(Deserialize)]
 struct Verified {
-    stores: Vec<Verification>,
+    stores: Vec<StoreVerification>,
 }
 
 fn client(output: &Output) -> Result<Client, Failure> {
@@ -85,7 +85,7 @@ async fn verify(output: &Output) -> Result<(), Failure> {
     let answered: Value = client(output)?.post(&format!("{HISTORY}/verify"), &json!({})).await?;
     let is_whole = Verified::deserialize(&answered)?.stores.iter().all(|store| store.faults == 0);
     print(output, answered, |Verified { stores }| {
-        let lines = stores.iter().flat_map(|Verification { location, entries, faults, findings }| {
+        let lines = stores.iter().flat_map(|StoreVerification { location, entries, faults, findings }| {
             let verdict = match faults {
                 0 => "none was changed, added or removed".to_owned(),
                 _ => format!("faults: {faults}"),
@@ -139,7 +139,7 @@ async fn move_to(args: &MoveHistoryArgs) -> Result<(), Failure> {
         if step.done {
             break;
         }
-        tell(&format!("{copied} entries are copied so far"));
+        log(&format!("{copied} entries are copied so far"));
     }
     print(&args.output, json!({ "copied": copied, "done": true }), |_: Value| {
         Ok(vec![

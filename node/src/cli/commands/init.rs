@@ -1,6 +1,6 @@
 //! `init`: creates a new realm with this host as its first node.
 
-use super::{Failure, answer, brought, join};
+use super::{Failure, answer, input_file, join};
 use crate::cli::args::InitArgs;
 use crate::config::{NodeConfig, file};
 use crate::host::env::{Env, SystemClock};
@@ -36,7 +36,7 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
 
 /// Reads the files of the operator's own authority.
 fn bring(certificate: &Path, key: &Path) -> Result<NewAuthority, Failure> {
-    let certificate = brought::authorities(certificate)?;
+    let certificate = input_file::authorities(certificate)?;
     let key = passquorum_text::plain_pem(&secret_file::read(key)?)
         .map_err(|error| Failure::usage(format!("--authority-key: {error}")))?;
     NewAuthority::bring(&certificate, &Zeroizing::new(key), SystemClock.now())

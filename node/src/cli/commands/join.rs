@@ -58,7 +58,7 @@ pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, Failure> {
         found.map(|found| found.map(|address| address.ip()).collect()).unwrap_or_default()
     });
     let config = NodeConfig::new(data, name.to_owned(), cluster, site, args.site_url.clone());
-    Ok(NodeConfig { cluster_listen, ..config })
+    Ok(NodeConfig { cluster_listen, engine: args.engine, ..config })
 }
 
 /// Where to listen for peers if this host resolves its own name to loopback, where no peer could connect. Debian's
@@ -116,7 +116,7 @@ pub(super) async fn join(
         JoinRequest { token: parsed.reveal(), node: introduce(config, &keys), csr: keys.signing_request()? };
     let mut refusals = Vec::new();
     for server in servers {
-        let failed = match join_client::join(server, &parsed, &request).await {
+        let failed = match join_client::join(server, &parsed, &request, config.engine).await {
             Ok(grant) => {
                 config.data.create()?;
                 let folder = KeyFolder { path: config.data.keys(), protection: env.protection };

@@ -1,7 +1,7 @@
 //! `mail`: the mail servers, a test mail, and the outbox. A password is read from standard input and sent only over
 //! the node's local socket. The node encrypts it before it proposes the change.
 
-use super::{Failure, answer, brought, data_dir, secret_input};
+use super::{Failure, answer, data_dir, input_file, secret_input};
 use crate::cli::args::{MailCommand, Output, RetryMailArgs, SetMailArgs, TestMailArgs};
 use crate::cli::client::Client;
 use http::{Method, header};
@@ -83,7 +83,7 @@ fn oauth(args: &SetMailArgs) -> Option<OauthClient> {
 
 async fn set(args: &SetMailArgs) -> Result<(), Failure> {
     let authorities = match &args.authorities {
-        Some(path) => brought::authorities(path)?,
+        Some(path) => input_file::authorities(path)?,
         None => String::new(),
     };
     let login = match &args.user {

@@ -5,7 +5,7 @@ use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, Output, R
 use crate::cli::client::Client;
 use http::Method;
 use passquorum_domain::types::utc;
-use passquorum_sites_engine::people::offline::fleet::{ListedComputer, OfflineStatus, Readiness};
+use passquorum_sites_engine::offline::fleet::{ListedComputer, OfflineStatus, Readiness};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

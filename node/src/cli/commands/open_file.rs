@@ -1,6 +1,6 @@
 //! Sealed files on the command line: chooses who can open a new one, and opens an existing one.
 
-use super::{Failure, secret_input, tell};
+use super::{Failure, log, secret_input};
 use crate::cli::args::{OpenArgs, SealArgs};
 use crate::host::env::SystemEntropy;
 use crate::keys::keyring::WrapKey;
@@ -26,8 +26,8 @@ pub(super) fn seal(args: &SealArgs) -> Result<Sealing, Failure> {
         Some(file) => secret_input::choose(file)?,
         None => {
             let passphrase = generate_passphrase(&SystemEntropy);
-            tell("The passphrase of this file. It is shown only once; keep it apart from the file:");
-            tell(&format!("\n    {}\n", passphrase.expose_secret()));
+            log("The passphrase of this file. It is shown only once; keep it apart from the file:");
+            log(&format!("\n    {}\n", passphrase.expose_secret()));
             passphrase
         }
     };

@@ -11,8 +11,8 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::types::ids::RealmId;
-use passquorum_sites_engine::people::passwords::explained::Explained;
-use passquorum_sites_engine::people::passwords::what_if::Effect;
+use passquorum_sites_engine::passwords::explained::RulesExplanation;
+use passquorum_sites_engine::passwords::what_if::Effect;
 use serde::Deserialize;
 use serde_json::json;
 
@@ -43,11 +43,11 @@ async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failu
     let client = Client::of(data_dir(&output.local.dir)?);
     print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| {
         match explained {
-            Explained::Nobody => Err(Failure::not_now("no user of a domain has this name")),
-            Explained::Several => Err(Failure::not_now(
+            RulesExplanation::Nobody => Err(Failure::not_now("no user of a domain has this name")),
+            RulesExplanation::Several => Err(Failure::not_now(
                 "more than one user has this name; use DOMAIN\\name or the user principal name",
             )),
-            Explained::One { dn, rules, shadow, remarks } => {
+            RulesExplanation::One { dn, rules, shadow, remarks } => {
                 let rules = rules.into_iter().map(|rule| {
                     let place = if rule.everywhere { "everywhere" } else { "at the sites only" };
                     let effect = if rule.decides { "" } else { "; another rule is as strict or stricter" };

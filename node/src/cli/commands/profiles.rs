@@ -8,12 +8,12 @@ mod progress;
 mod separated;
 mod workbook;
 
-use super::{Failure, answer, confirm, data_dir, tell};
+use super::{Failure, answer, confirm, data_dir, log};
 use crate::cli::args::{
     ImportProfilesArgs, MigrateArgs, Output, ProfilesCommand, UnregisterArgs, UsersArgs, WhoArgs,
 };
 use crate::cli::client::Client;
-use progress::{Bar, Progress};
+use progress::{Bar, TaskProgress};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -50,7 +50,7 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
     };
     if !args.dry_run && !args.yes {
         let alias = &args.alias;
-        tell(&format!(
+        log(&format!(
             "This removes the Q&A profiles and methods of {whom} in {alias}. These users have to register again."
         ));
         confirm::by_name("the domain's alias", alias, "--yes")?;
@@ -68,7 +68,7 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
 
 async fn import(args: &ImportProfilesArgs) -> Result<(), Failure> {
     let answers = answers_file::read(&args.file)?;
-    answers.faults.iter().for_each(|fault| tell(fault));
+    answers.faults.iter().for_each(|fault| log(fault));
     let mut bar = Bar::new(Some(answers.people() as u64));
     bar.leave_out(answers.left_out as u64);
     for people in answers.batches {
@@ -84,10 +84,10 @@ async fn one(output: &Output, path: &str, body: &Value, bar: &mut Bar) -> Result
     let mut download = client.stream(path, body).await?;
     let mut lines = progress::Lines::default();
     while let Some(piece) = download.piece().await? {
-        for progress in lines.take::<Progress>(&piece)? {
+        for progress in lines.take::<TaskProgress>(&piece)? {
             for problem in &progress.problems {
                 bar.clear();
-                tell(&format!(
+                log(&format!(
                     "{}: {}: {}",
                     super::plain(&problem.user),
                     problem.code,
@@ -109,13 +109,13 @@ struct Counted {
     #[serde(default)]
     left_out: Vec<LeftOut>,
     #[serde(default)]
-    people: Vec<Owing>,
+    people: Vec<UserToRegister>,
     done: bool,
 }
 
 /// A user who still has to register or update their profile.
 #[derive(Deserialize, Serialize)]
-struct Owing {
+struct UserToRegister {
     user: String,
     policy: String,
     must: String,
@@ -172,7 +172,7 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
         });
         answer(&line.to_string())?;
     } else {
-        for Owing { user, must, .. } in &people {
+        for UserToRegister { user, must, .. } in &people {
             answer(&format!("{} must {must}", super::plain(user)))?;
         }
         for policy in &counted.policies {
@@ -188,17 +188,17 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
     for CountedPolicy { name, users, gone, .. } in &counted.policies {
         let name = super::plain(name);
         if *users == 0 {
-            tell(&format!("warning: the policy {name} serves no users"));
+            log(&format!("warning: the policy {name} serves no users"));
         }
         for gone in gone {
-            tell(&format!(
+            log(&format!(
                 "warning: the policy {name} names {}, which does not exist in its domain; correct or remove it",
                 super::plain(gone)
             ));
         }
     }
     for LeftOut { domain, code, why } in &counted.left_out {
-        tell(&format!("{}: {}: {}", super::plain(domain), super::plain(code), super::plain(why)));
+        log(&format!("{}: {}: {}", super::plain(domain), super::plain(code), super::plain(why)));
     }
     match counted.left_out.len() {
         0 => Ok(()),
@@ -206,8 +206,8 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
     }
 }
 
-fn conclude(output: &Output, total: &Progress, what: &str) -> Result<(), Failure> {
-    let Progress { seen, changed, unchanged, failed, .. } = total;
+fn conclude(output: &Output, total: &TaskProgress, what: &str) -> Result<(), Failure> {
+    let TaskProgress { seen, changed, unchanged, failed, .. } = total;
     if output.json {
         let line = json!({ "seen": seen, "changed": changed, "unchanged": unchanged, "failed": failed });
         answer(&line.to_string())?;

@@ -6,7 +6,7 @@
 //! and can be started again.
 
 use super::ownership::own_data_dir;
-use super::{Failure, answer, confirm, data_dir, tell};
+use super::{Failure, answer, confirm, data_dir, log};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
 use crate::host::env::Env;
@@ -34,7 +34,7 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), Failure> {
     let env = Env::real()?;
     let folder = KeyFolder { path: data.keys(), protection: env.protection.clone() };
     let keys = NodeKeys::load(&folder)?;
-    let survivor = look(&data).await?;
+    let survivor = inspect(&data).await?;
     compare(args, &data, &survivor).await?;
     let node = keys.tls.identity.node;
     let own = survivor.state.instance(node).cloned();
@@ -64,7 +64,7 @@ fn failed(message: String) -> Failure {
     Failure { exit: super::Exit::Failed, message }
 }
 
-async fn look(data: &DataDir) -> Result<Survivor, Failure> {
+async fn inspect(data: &DataDir) -> Result<Survivor, Failure> {
     // Opening a directory that does not exist would create it.
     if !data.store().is_dir() {
         return Err(Failure::usage(format!("{} contains no node", data.path().display())));
@@ -83,11 +83,11 @@ async fn compare(args: &RecoverArgs, data: &DataDir, own: &Survivor) -> Result<(
     for dir in &args.compare {
         let other_data = data_dir(dir)?;
         let _claim = PidFile::claim(&other_data.pid())?;
-        let other = look(&other_data).await?;
+        let other = inspect(&other_data).await?;
         if other.state.realm().map(|realm| realm.id) != own.state.realm().map(|realm| realm.id) {
             return Err(Failure::usage(format!("{} belongs to another realm", dir.display())));
         }
-        tell(&format!("{}: {}", dir.display(), words(other.reached)));
+        log(&format!("{}: {}", dir.display(), words(other.reached)));
         if other.reached > best.0 {
             best = (other.reached, other_data.path().to_owned());
         }
@@ -110,7 +110,7 @@ fn words(reached: Reached) -> String {
 
 fn show(data: &DataDir, survivor: &Survivor, own: &Instance) {
     let epoch = survivor.state.realm().map_or(0, |realm| realm.epoch);
-    tell(&format!(
+    log(&format!(
         "{} is node {} ({}, {}) of realm {:?}, epoch {epoch}. It has {}.",
         data.path().display(),
         own.id,
@@ -123,9 +123,9 @@ fn show(data: &DataDir, survivor: &Survivor, own: &Instance) {
     let others: Vec<String> =
         others.map(|other| format!("{} ({})", other.id, super::plain(&other.name))).collect();
     if !others.is_empty() {
-        tell(&format!("To be removed: node {}.", others.join(", node ")));
+        log(&format!("To be removed: node {}.", others.join(", node ")));
     }
-    tell(
+    log(
         "Do this only when a majority of the voters is lost for good. Data that only the lost nodes had is lost. If \
          a majority still runs somewhere, two realms will change the same accounts.",
     );

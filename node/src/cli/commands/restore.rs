@@ -26,6 +26,8 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), Failure> {
     let (sealed, opener) = open_file::open(&args.file, &args.open)?;
     let backup = Backup::read(sealed, &opener).map_err(|error| open_file::named(&args.file, &error))?;
     let Backup { header, mut state, key, .. } = backup;
+    let allowed = config.engine.map_or(Ok(()), |engine| engine.check(state.level()));
+    allowed.map_err(|error| Failure::usage(error.to_string()))?;
 
     let env = Env::real()?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));

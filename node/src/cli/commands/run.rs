@@ -11,10 +11,11 @@ use crate::server::compose::{Node, StartError};
 use crate::server::supervise;
 use crate::telemetry::log;
 use crate::telemetry::log::LogControl;
+use passquorum_sites::ManualPage;
 
-pub(super) async fn run(args: &Local) -> Result<(), Failure> {
+pub(super) async fn run(args: &Local, manual: &'static [ManualPage]) -> Result<(), Failure> {
     let config = file::load(&data_dir_to_run(&args.dir)?)?;
-    let env = Env::real()?.with_clock_offset(config.drill_clock_offset_ms);
+    let env = Env { manual, ..Env::real()?.with_clock_offset(config.drill_clock_offset_ms) };
     let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
     let identity = NodeKeys::load(&folder)?.tls.identity;
     let (log, exporter) = log::install(&config, &identity)?;

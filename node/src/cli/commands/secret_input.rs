@@ -1,7 +1,7 @@
 //! Reads secrets from a file, from standard input, or from the terminal without showing them. Secrets are never read
 //! from the command line, which other users of the host can see.
 
-use super::{Failure, tell};
+use super::{Failure, log};
 use crate::host::secret_file;
 use passquorum_text::raw_line;
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
@@ -55,7 +55,7 @@ fn readings_of(saved: &[u8], name: &str) -> Result<Vec<SecretString>, Failure> {
 fn typed(question: &str) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let input = std::io::stdin();
     let hidden = input.is_terminal().then(|| {
-        tell(question);
+        log(question);
         Hidden::begin(&input)
     });
     let line = Zeroizing::new(raw_line(&mut input.lock())?);

@@ -1,8 +1,8 @@
 //! `spe`: diagnoses what a legacy client at the logon screen would find.
 
-use super::{Exit, Failure, answer, brought, plain, secret_input};
+use super::{Exit, Failure, answer, input_file, plain, secret_input};
 use crate::cli::args::{DiagnoseArgs, SpeCommand};
-use crate::cli::spe::report::Report;
+use crate::cli::spe::report::DiagnosisReport;
 use crate::cli::spe::walk::{self, Domain, Start};
 use passquorum_client::settings::{ProxyPlace, ProxySettings, Settings, SettingsError};
 use passquorum_domain::types::time::Timestamp;
@@ -16,7 +16,7 @@ pub(super) async fn run(command: SpeCommand) -> Result<Exit, Failure> {
 
 async fn diagnose(args: DiagnoseArgs) -> Result<Exit, Failure> {
     let json = args.json;
-    let authorities = brought::authorities(&args.authorities)?;
+    let authorities = input_file::authorities(&args.authorities)?;
     let settings = settings(&args)?;
     let domain = match args.bind_name {
         Some(account) => Some(Domain {
@@ -43,7 +43,7 @@ async fn diagnose(args: DiagnoseArgs) -> Result<Exit, Failure> {
     })
 }
 
-fn print(report: &Report, json: bool) -> Result<(), Failure> {
+fn print(report: &DiagnosisReport, json: bool) -> Result<(), Failure> {
     if json {
         let line = serde_json::json!({ "good": report.is_good(), "url": report.url, "steps": report.steps });
         return answer(&line.to_string());
@@ -64,7 +64,7 @@ fn print(report: &Report, json: bool) -> Result<(), Failure> {
 
 fn settings(args: &DiagnoseArgs) -> Result<Settings, Failure> {
     let mut settings = match &args.settings {
-        Some(file) => Settings::read_route(&brought::text(file)?)
+        Some(file) => Settings::read_route(&input_file::text(file)?)
             .map_err(|error: SettingsError| Failure::usage(format!("{}: {error}", file.display())))?,
         None => Settings::default(),
     };

@@ -157,7 +157,7 @@ fn render(told: &NodeStatus) -> String {
         "leader {leader}   term {term}   quorum {quorum}   configuration revision {revision}   feature level {level}\n\
          state checked to {checked}   mirror {mirror}   certificate for browsers ends {}\n\
          service connection points {points}\n\
-         {:>4}  {:<20} {:<8} {:<15} {:>10} {:>8}  {:<11}  {}",
+         {:>4}  {:<20} {:<8} {:<15} {:>10} {:>8}  {:<11}  {:<7}  {}",
         site_certificate.map_or_else(|| "?".to_owned(), day),
         "node",
         "name",
@@ -166,6 +166,7 @@ fn render(told: &NodeStatus) -> String {
         "applied",
         "lag",
         "certificate",
+        "engine",
         "address"
     );
     for member in &status.members {
@@ -178,11 +179,12 @@ fn render(told: &NodeStatus) -> String {
         let (applied, lag) = (number(member.applied), number(member.lag));
         let standing = MemberStanding::of(member, status).as_str();
         let at = address(member, &status.members);
+        let engine = member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string());
         let (id, name) = (member.id.0, &member.name);
         let ends = certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| day(*end));
         let _ = write!(
             out,
-            "\n{id:>4}  {name:<20} {role:<8} {standing:<15} {applied:>10} {lag:>8}  {ends:<11}  {at}"
+            "\n{id:>4}  {name:<20} {role:<8} {standing:<15} {applied:>10} {lag:>8}  {ends:<11}  {engine:<7}  {at}"
         );
     }
     if has_shared_names(status) {

@@ -1,6 +1,6 @@
 //! `token`: creates, lists and revokes tokens. `replace` also creates one.
 
-use super::{Failure, answer, data_dir, plain, tell};
+use super::{Failure, answer, data_dir, log, plain};
 use crate::cli::args::{Output, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
 use crate::cli::client::{Client, ClientError};
 use http::Method;
@@ -24,7 +24,7 @@ async fn create(args: &TokenArgs) -> Result<(), Failure> {
     let (path, body) = request(args);
     show(&args.output, path, &body).await?;
     if args.api && args.life.is_none() {
-        tell(
+        log(
             "This token never expires. Use --life 90d for one that does; revoke a token with passquorum token revoke.",
         );
     }
@@ -142,7 +142,7 @@ pub(super) async fn replace(args: &ReplaceArgs) -> Result<(), Failure> {
     let body = json!({ "replaces": of.node, "life_seconds": life.0 / 1000 });
     show(&of.output, "/api/v1/join-tokens", &body).await?;
     if !of.output.json {
-        tell(&format!(
+        log(&format!(
             "Give this token to `passquorum join` on the new host. Node {} is removed once the new node has taken over.",
             of.node
         ));

@@ -2,7 +2,7 @@
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
 use super::config::readable;
-use super::{Exit, Failure, answer, brought, data_dir, plain, tell, tell_warnings};
+use super::{Exit, Failure, answer, data_dir, input_file, log, plain, tell_warnings};
 use crate::cli::args::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 use crate::cli::client::Client;
 use http::Method;
@@ -76,13 +76,13 @@ struct Plan {
 }
 
 async fn import(args: &ImportWorkflowsArgs) -> Result<Exit, Failure> {
-    let text = brought::text(&args.file)?;
+    let text = input_file::text(&args.file)?;
     let client = Client::of(data_dir(&args.output.local.dir)?);
     let policy = policy(&client, &args.policy).await?;
     let request = json!({ "policy": policy.id, "bundle": text, "trust": args.trust });
     let plan: Plan = client.post("/api/v1/workflows/plan", &request).await?;
     let Plan { signer, base, change, differences, warnings } = plan;
-    warnings.iter().for_each(|warning| tell(&plain(warning)));
+    warnings.iter().for_each(|warning| log(&plain(warning)));
     let is_done = args.dry_run || differences.is_empty();
     let revision = if is_done {
         base

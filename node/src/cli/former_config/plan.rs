@@ -5,7 +5,7 @@
 
 use super::reader::{self, Element, NotReadable};
 use super::words::{self, Word};
-use super::{Inventory, Item};
+use super::{FormerSetting, Inventory};
 use crate::config::HostPort;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::ConnectionId;
@@ -38,7 +38,7 @@ pub struct Connection {
 
 /// The result for some files.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize)]
-pub struct Plan {
+pub struct ImportPlan {
     /// The connections to create.
     pub connections: Vec<Connection>,
     /// Every element.
@@ -46,7 +46,7 @@ pub struct Plan {
     pub inventory: Inventory,
 }
 
-impl Plan {
+impl ImportPlan {
     /// Reads files, each given by name and content.
     pub fn of(files: &[(String, Vec<u8>)]) -> Result<Self, (String, NotReadable)> {
         let mut plan = Self::default();
@@ -81,7 +81,7 @@ impl Plan {
             let beside = groups.get_mut(&element.parent);
             let (verdict, note) = judged(element, beside, attribute, &mut said);
             let value = if verdict == Verdict::Unknown { None } else { element.value.clone() };
-            let item = Item {
+            let item = FormerSetting {
                 file: file.to_owned(),
                 path: element.path.clone(),
                 name: element.name.clone(),

@@ -1,6 +1,6 @@
 //! Reports which service connection points a client uses, and what is wrong with the others.
 
-use super::report::{Fault, Report, Stage};
+use super::report::{DiagnosisReport, Fault, Stage};
 use passquorum_client::choice::{Rule, Verdict, instant};
 use passquorum_client::point::Point;
 use std::time::Duration;
@@ -29,7 +29,11 @@ fn described(point: &Point, now: Duration) -> String {
 }
 
 /// The points that a client uses, in its order. The report names what is wrong with the others.
-pub(super) fn choose<'p>(points: &'p [Point], rule: Rule<'_>, report: &mut Report) -> Vec<&'p Point> {
+pub(super) fn choose<'p>(
+    points: &'p [Point],
+    rule: Rule<'_>,
+    report: &mut DiagnosisReport,
+) -> Vec<&'p Point> {
     if points.is_empty() {
         report.wrong(Stage::Points, None, Fault::NoPoint, "there is no service connection point");
         return Vec::new();
@@ -110,7 +114,7 @@ mod tests {
     }
 
     fn taken(points: &[Point], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
-        let mut report = Report::default();
+        let mut report = DiagnosisReport::default();
         let taken = choose(points, Rule { affinity, now: now(), max_age: MAX_AGE }, &mut report);
         let names = taken.iter().map(|point| point.name.clone()).collect();
         (names, report.steps.iter().filter_map(|step| step.fault).collect())

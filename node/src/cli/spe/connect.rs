@@ -24,7 +24,7 @@ use tokio_rustls::TlsConnector;
 use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate};
 
 /// The time limit of each step.
-const PATIENCE: Duration = Duration::from_secs(8);
+const STEP_TIMEOUT: Duration = Duration::from_secs(8);
 /// The limit for the proxy's answer to `CONNECT`, which is short.
 const HEAD: usize = 16 * 1024;
 
@@ -33,14 +33,14 @@ pub(super) type Notes = Vec<(Stage, String)>;
 
 /// Why the connection failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Problem {
+pub(super) struct ConnectError {
     pub(super) stage: Stage,
     pub(super) fault: Fault,
     pub(super) saw: String,
 }
 
-fn problem(stage: Stage, fault: Fault, saw: impl Into<String>) -> Problem {
-    Problem { stage, fault, saw: saw.into() }
+fn problem(stage: Stage, fault: Fault, saw: impl Into<String>) -> ConnectError {
+    ConnectError { stage, fault, saw: saw.into() }
 }
 
 trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
@@ -69,7 +69,7 @@ impl Net {
         target: &Target,
         way: &Way,
         notes: &mut Notes,
-    ) -> Result<Response<Bytes>, Problem> {
+    ) -> Result<Response<Bytes>, ConnectError> {
         let stream = self.connect(target, way, notes).await?;
         let request = Request::get(&target.path)
             .header(http::header::HOST, target.authority())
@@ -77,7 +77,7 @@ impl Net {
             .header(http::header::ACCEPT, "text/html, */*")
             .body(Full::new(Bytes::new()))
             .map_err(|error| problem(Stage::Page, Fault::UrlInvalid, error.to_string()))?;
-        match tokio::time::timeout(PATIENCE, ask(stream, request)).await {
+        match tokio::time::timeout(STEP_TIMEOUT, ask(stream, request)).await {
             Ok(Ok(answer)) => Ok(answer),
             Ok(Err(error)) => Err(problem(Stage::Page, Fault::NoHttp, error.to_string())),
             Err(_) => Err(problem(Stage::Page, Fault::NoHttp, "no answer in time")),
@@ -89,7 +89,7 @@ impl Net {
         target: &Target,
         way: &Way,
         notes: &mut Notes,
-    ) -> Result<Box<dyn Stream>, Problem> {
+    ) -> Result<Box<dyn Stream>, ConnectError> {
         let tcp = match way {
             Way::Direct => {
                 let at = resolve(&target.host, target.port)
@@ -111,7 +111,7 @@ impl Net {
         tcp: TcpStream,
         target: &Target,
         notes: &mut Notes,
-    ) -> Result<tokio_rustls::client::TlsStream<TcpStream>, Problem> {
+    ) -> Result<tokio_rustls::client::TlsStream<TcpStream>, ConnectError> {
         let failed = |fault, saw: String| problem(Stage::Certificate, fault, saw);
         let name = ServerName::try_from(target.host.clone())
             .map_err(|error| failed(Fault::UrlInvalid, error.to_string()))?;
@@ -123,7 +123,7 @@ impl Net {
             .with_custom_certificate_verifier(Arc::<Witness>::clone(&witness))
             .with_no_client_auth();
         let connecting = TlsConnector::from(Arc::new(config)).connect(name, tcp);
-        let outcome = match tokio::time::timeout(PATIENCE, connecting).await {
+        let outcome = match tokio::time::timeout(STEP_TIMEOUT, connecting).await {
             Ok(outcome) => outcome,
             Err(late) => Err(late.into()),
         };
@@ -142,7 +142,7 @@ impl Net {
 }
 
 pub(super) async fn resolve(host: &str, port: u16) -> Result<Vec<SocketAddr>, String> {
-    let looked_up = tokio::time::timeout(PATIENCE, tokio::net::lookup_host((host, port))).await;
+    let looked_up = tokio::time::timeout(STEP_TIMEOUT, tokio::net::lookup_host((host, port))).await;
     let found: Vec<_> = match looked_up {
         Ok(Ok(found)) => found.collect(),
         Ok(Err(error)) => return Err(format!("{host} could not be resolved: {error}")),
@@ -156,7 +156,7 @@ fn listed(addresses: &[SocketAddr]) -> String {
 }
 
 async fn dial(addresses: &[SocketAddr]) -> Result<TcpStream, String> {
-    match tokio::time::timeout(PATIENCE, TcpStream::connect(addresses)).await {
+    match tokio::time::timeout(STEP_TIMEOUT, TcpStream::connect(addresses)).await {
         Ok(Ok(tcp)) => Ok(tcp),
         Ok(Err(error)) => Err(format!("{}: {error}", listed(addresses))),
         Err(_) => Err(format!("{}: no answer in time", listed(addresses))),
@@ -164,7 +164,12 @@ async fn dial(addresses: &[SocketAddr]) -> Result<TcpStream, String> {
 }
 
 /// Sends `CONNECT` (RFC 9110, 9.3.6) without an account at the proxy.
-async fn tunnel(host: &str, port: u16, target: &Target, notes: &mut Notes) -> Result<TcpStream, Problem> {
+async fn tunnel(
+    host: &str,
+    port: u16,
+    target: &Target,
+    notes: &mut Notes,
+) -> Result<TcpStream, ConnectError> {
     let unreachable =
         |why: String| problem(Stage::Proxy, Fault::ProxyUnreachable, format!("{host}:{port}: {why}"));
     let at = resolve(host, port).await.map_err(unreachable)?;
@@ -174,7 +179,7 @@ async fn tunnel(host: &str, port: u16, target: &Target, notes: &mut Notes) -> Re
         tcp.write_all(format!("CONNECT {to} HTTP/1.1\r\nHost: {to}\r\n\r\n").as_bytes()).await?;
         head(&mut tcp).await
     };
-    let answer = match tokio::time::timeout(PATIENCE, exchange).await {
+    let answer = match tokio::time::timeout(STEP_TIMEOUT, exchange).await {
         Ok(answer) => answer.map_err(|error| unreachable(error.to_string()))?,
         Err(_) => return Err(unreachable("no answer in time".to_owned())),
     };

@@ -1,7 +1,7 @@
 //! Reports whether a client uses a proxy, and which. A proxy script is read but not run.
 
 use super::connect::{Net, Notes};
-use super::report::{Fault, Report, Stage};
+use super::report::{DiagnosisReport, Fault, Stage};
 use passquorum_client::proxy::{Route, Script, Way};
 use passquorum_client::settings::ProxySettings;
 use passquorum_client::target::Target;
@@ -13,7 +13,7 @@ pub(super) async fn ways(
     settings: Option<&ProxySettings>,
     target: &Target,
     net: &Net,
-    report: &mut Report,
+    report: &mut DiagnosisReport,
 ) -> Vec<Way> {
     let Some(settings) = settings else { return vec![Way::Direct] };
     let mut ways = match settings.route(target) {
@@ -52,7 +52,7 @@ async fn read(script: &str, net: &Net) -> Result<String, String> {
     Ok(String::from_utf8_lossy(answer.body()).into_owned())
 }
 
-fn of_script(script: &str, text: &str, report: &mut Report) -> Vec<Way> {
+fn of_script(script: &str, text: &str, report: &mut DiagnosisReport) -> Vec<Way> {
     let Some(read) = Script::read(text) else {
         let saw = "the script contains neither PROXY host:port nor DIRECT";
         report.wrong(Stage::Proxy, Some(script), Fault::ProxyScriptUnreadable, saw);
@@ -81,7 +81,7 @@ mod tests {
 
     #[test]
     fn a_script_that_returns_one_thing_is_read_and_any_other_is_assumed() {
-        let mut report = Report::default();
+        let mut report = DiagnosisReport::default();
         let one = "function FindProxyForURL(url, host) { // \"DIRECT\"\n return \"PROXY p.example:8080; DIRECT\"; }";
         assert_eq!(of_script("s", one, &mut report), [through("p.example", 8080), Way::Direct]);
         assert_eq!(report.steps[0].fault, None);

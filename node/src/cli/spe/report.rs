@@ -31,7 +31,7 @@ pub enum Stage {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub enum StepVerdict {
     Good,
     /// The client continues, but an administrator should look at it.
     Doubtful,
@@ -41,11 +41,11 @@ pub enum Verdict {
 }
 
 macro_rules! faults {
-    ($($name:ident = $code:literal, $mend:literal;)*) => {
+    ($($name:ident = $code:literal, $remedy:literal;)*) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
         #[serde(rename_all = "kebab-case")]
         pub enum Fault {
-            $(#[doc = $mend] $name,)*
+            $(#[doc = $remedy] $name,)*
         }
 
         impl Fault {
@@ -55,8 +55,8 @@ macro_rules! faults {
             }
 
             #[must_use]
-            pub fn mend(self) -> &'static str {
-                match self { $(Self::$name => $mend),* }
+            pub fn remedy(self) -> &'static str {
+                match self { $(Self::$name => $remedy),* }
             }
         }
     };
@@ -117,40 +117,40 @@ pub struct Step {
     /// The URL or the object that it is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<String>,
-    pub verdict: Verdict,
+    pub verdict: StepVerdict,
     pub saw: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fault: Option<Fault>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub mend: Option<&'static str>,
+    pub remedy: Option<&'static str>,
 }
 
 #[derive(Debug, Default, Serialize)]
-pub struct Report {
+pub struct DiagnosisReport {
     /// The URL of the page that a client reaches.
     pub url: Option<String>,
     pub steps: Vec<Step>,
 }
 
-impl Report {
+impl DiagnosisReport {
     fn add(
         &mut self,
         stage: Stage,
         about: Option<&str>,
-        verdict: Verdict,
+        verdict: StepVerdict,
         saw: String,
         fault: Option<Fault>,
     ) {
-        let mend = fault.map(Fault::mend);
-        self.steps.push(Step { stage, about: about.map(str::to_owned), verdict, saw, fault, mend });
+        let remedy = fault.map(Fault::remedy);
+        self.steps.push(Step { stage, about: about.map(str::to_owned), verdict, saw, fault, remedy });
     }
 
     pub(super) fn good(&mut self, stage: Stage, about: Option<&str>, saw: impl Into<String>) {
-        self.add(stage, about, Verdict::Good, saw.into(), None);
+        self.add(stage, about, StepVerdict::Good, saw.into(), None);
     }
 
     pub(super) fn skipped(&mut self, stage: Stage, saw: impl Into<String>) {
-        self.add(stage, None, Verdict::Skipped, saw.into(), None);
+        self.add(stage, None, StepVerdict::Skipped, saw.into(), None);
     }
 
     pub(super) fn doubtful(
@@ -160,15 +160,15 @@ impl Report {
         fault: Fault,
         saw: impl Into<String>,
     ) {
-        self.add(stage, about, Verdict::Doubtful, saw.into(), Some(fault));
+        self.add(stage, about, StepVerdict::Doubtful, saw.into(), Some(fault));
     }
 
     pub(super) fn wrong(&mut self, stage: Stage, about: Option<&str>, fault: Fault, saw: impl Into<String>) {
-        self.add(stage, about, Verdict::Wrong, saw.into(), Some(fault));
+        self.add(stage, about, StepVerdict::Wrong, saw.into(), Some(fault));
     }
 
     fn wrongs(&self) -> impl Iterator<Item = Fault> {
-        self.steps.iter().filter(|step| step.verdict == Verdict::Wrong).filter_map(|step| step.fault)
+        self.steps.iter().filter(|step| step.verdict == StepVerdict::Wrong).filter_map(|step| step.fault)
     }
 
     /// Whether a client reaches the page without any fault on its way.
@@ -207,18 +207,18 @@ impl fmt::Display for Stage {
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let verdict = match self.verdict {
-            Verdict::Good => "ok",
-            Verdict::Doubtful => "doubtful",
-            Verdict::Wrong => "WRONG",
-            Verdict::Skipped => "skipped",
+            StepVerdict::Good => "ok",
+            StepVerdict::Doubtful => "doubtful",
+            StepVerdict::Wrong => "WRONG",
+            StepVerdict::Skipped => "skipped",
         };
         write!(f, "{verdict:<8}  {:<11}  ", self.stage)?;
         if let Some(about) = &self.about {
             write!(f, "{about}: ")?;
         }
         f.write_str(&self.saw)?;
-        if let (Some(fault), Some(mend)) = (self.fault, self.mend) {
-            write!(f, "\n{:23}{}: {mend}", "", fault.code())?;
+        if let (Some(fault), Some(remedy)) = (self.fault, self.remedy) {
+            write!(f, "\n{:23}{}: {remedy}", "", fault.code())?;
         }
         Ok(())
     }
@@ -230,7 +230,7 @@ mod tests {
 
     #[test]
     fn the_result_depends_only_on_faults_with_the_verdict_wrong() {
-        let mut report = Report { url: Some("https://a/".to_owned()), steps: Vec::new() };
+        let mut report = DiagnosisReport { url: Some("https://a/".to_owned()), steps: Vec::new() };
         report.good(Stage::Page, None, "ours");
         report.doubtful(Stage::Points, Some("CN=x"), Fault::PointStale, "old");
         assert!(report.is_good() && !report.is_temporary());

@@ -1,8 +1,8 @@
 //! Checks one URL: the connection, the redirects, the page at the end, and which nodes answer repeated requests.
 
-use super::connect::{Net, Notes, Problem};
+use super::connect::{ConnectError, Net, Notes};
 use super::proxy;
-use super::report::{Fault, Report, Stage};
+use super::report::{DiagnosisReport, Fault, Stage};
 use bytes::Bytes;
 use http::{Response, StatusCode, header};
 use passquorum_client::proxy::Way;
@@ -30,7 +30,7 @@ pub(super) async fn walk(
     settings: Option<&ProxySettings>,
     nodes: &BTreeSet<String>,
     net: &Net,
-    report: &mut Report,
+    report: &mut DiagnosisReport,
 ) -> bool {
     let Some(target) = Target::parse(url) else {
         report.wrong(Stage::Choice, Some(url), Fault::UrlInvalid, "it is not the URL of a web site");
@@ -51,7 +51,7 @@ pub(super) async fn walk(
             Err(problem) => {
                 // A client tries the next connection only if the proxy itself cannot be reached.
                 let ends = problem.fault != Fault::ProxyUnreachable;
-                let Problem { stage, fault, saw } = problem;
+                let ConnectError { stage, fault, saw } = problem;
                 if ends {
                     report.wrong(stage, Some(url), fault, saw);
                     return false;
@@ -71,8 +71,8 @@ async fn arrive(
     target: &Target,
     way: &Way,
     net: &Net,
-    report: &mut Report,
-) -> Result<(Response<Bytes>, Target), Problem> {
+    report: &mut DiagnosisReport,
+) -> Result<(Response<Bytes>, Target), ConnectError> {
     let mut at = target.clone();
     for hop in 0..=HOPS {
         let about = at.to_string();
@@ -90,7 +90,7 @@ async fn arrive(
         }
         let location = answer.headers().get(header::LOCATION).and_then(|value| value.to_str().ok());
         let next = location.and_then(|location| at.follow(location));
-        let problem = |fault, saw| Problem { stage: Stage::Redirects, fault, saw };
+        let problem = |fault, saw| ConnectError { stage: Stage::Redirects, fault, saw };
         let Some(next) = next else {
             return Err(problem(
                 Fault::RedirectElsewhere,
@@ -104,7 +104,7 @@ async fn arrive(
         at = next;
     }
     let saw = format!("more than {HOPS} redirects");
-    Err(Problem { stage: Stage::Redirects, fault: Fault::RedirectLoop, saw })
+    Err(ConnectError { stage: Stage::Redirects, fault: Fault::RedirectLoop, saw })
 }
 
 /// What kind of page was found.
@@ -153,7 +153,7 @@ async fn judge(
     way: &Way,
     nodes: &BTreeSet<String>,
     net: &Net,
-    report: &mut Report,
+    report: &mut DiagnosisReport,
 ) -> bool {
     let url = at.to_string();
     let about = Some(url.as_str());
@@ -181,7 +181,7 @@ async fn ask_again(
     way: &Way,
     nodes: &BTreeSet<String>,
     net: &Net,
-    report: &mut Report,
+    report: &mut DiagnosisReport,
 ) {
     let url = at.to_string();
     let about = Some(url.as_str());

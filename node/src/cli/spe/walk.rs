@@ -1,12 +1,11 @@
 //! Runs all steps of the diagnosis: settings, domain controllers, service connection points, the choice of a URL, and
 //! each URL in turn until one leads to the page.
 
-use super::choice;
 use super::connect::Net;
-use super::report::{Fault, Report, Stage};
-use super::site;
+use super::report::{DiagnosisReport, Fault, Stage};
+use super::{choice, site};
 use passquorum_ad_sync::Names;
-use passquorum_ad_sync::client_view::{self, Looker, OpenError, Opened};
+use passquorum_ad_sync::client_view::{self, BindSettings, OpenError, Opened};
 use passquorum_client::choice::{MAX_AGE, Rule, Source};
 use passquorum_client::point::{self, Point};
 use passquorum_client::settings::Settings;
@@ -49,14 +48,14 @@ pub struct AuthoritiesError(String);
 ///
 /// # Errors
 /// The authorities cannot be used. Every other problem is in the report.
-pub async fn walk(start: Start) -> Result<Report, AuthoritiesError> {
+pub async fn walk(start: Start) -> Result<DiagnosisReport, AuthoritiesError> {
     let Start { settings, domain, authorities, max_age, now } = start;
     let net = Net::new(&authorities).map_err(AuthoritiesError)?;
-    let mut report = Report::default();
+    let mut report = DiagnosisReport::default();
     report.good(Stage::Settings, None, summary(&settings));
     let affinity = settings.affinity.as_deref();
     let points = match &domain {
-        Some(domain) => look(domain, &authorities, affinity, &mut report).await?,
+        Some(domain) => inspect_points(domain, &authorities, affinity, &mut report).await?,
         None => {
             report.skipped(Stage::Points, "skipped because no domain controller was given");
             None
@@ -95,18 +94,18 @@ fn summary(settings: &Settings) -> String {
 }
 
 /// Reads the points of the domain. `None` when they cannot be read.
-async fn look(
+async fn inspect_points(
     domain: &Domain,
     authorities: &str,
     affinity: Option<&str>,
-    report: &mut Report,
+    report: &mut DiagnosisReport,
 ) -> Result<Option<Vec<Point>>, AuthoritiesError> {
     let names = match domain.name_servers.as_slice() {
         [] => Names::of_host(),
         servers => Names::of_servers(servers),
     };
     let names = Arc::new(names);
-    let looker = Looker::new(Arc::clone(&names), authorities, &domain.account, domain.password.clone())
+    let looker = BindSettings::new(Arc::clone(&names), authorities, &domain.account, domain.password.clone())
         .map_err(|error| AuthoritiesError(error.to_string()))?;
     let Some(opened) = sign_in(domain, &names, &looker, report).await else { return Ok(None) };
     match opened.registration(&domain.account, affinity).await {
@@ -134,7 +133,12 @@ async fn look(
     }
 }
 
-async fn sign_in(domain: &Domain, names: &Names, looker: &Looker, report: &mut Report) -> Option<Opened> {
+async fn sign_in(
+    domain: &Domain,
+    names: &Names,
+    looker: &BindSettings,
+    report: &mut DiagnosisReport,
+) -> Option<Opened> {
     for server in &domain.servers {
         let controllers = match client_view::controllers(names, server).await {
             Ok(controllers) => controllers,
@@ -143,7 +147,7 @@ async fn sign_in(domain: &Domain, names: &Names, looker: &Looker, report: &mut R
                 continue;
             }
         };
-        let named: Vec<_> = controllers.iter().map(client_view::Controller::name).collect();
+        let named: Vec<_> = controllers.iter().map(client_view::LocatedController::name).collect();
         report.good(Stage::Controllers, Some(server), named.join(", "));
         for controller in controllers {
             let name = controller.name();
@@ -171,7 +175,7 @@ async fn sign_in(domain: &Domain, names: &Names, looker: &Looker, report: &mut R
 }
 
 /// The URLs that a client tries, in order.
-fn urls(settings: &Settings, taken: &[&Point], report: &mut Report) -> Vec<String> {
+fn urls(settings: &Settings, taken: &[&Point], report: &mut DiagnosisReport) -> Vec<String> {
     let of_points = passquorum_client::choice::urls_of(taken);
     let Some((source, urls)) = passquorum_client::choice::urls(settings, &of_points) else {
         let saw = "neither a service connection point nor group policy contains a URL";
@@ -211,7 +215,7 @@ mod tests {
             ..Point::default()
         };
         let (a, b) = (point("https://lb/PMUser/", "1"), point("https://LB:443/PMUser/", "2"));
-        let mut report = Report::default();
+        let mut report = DiagnosisReport::default();
         let mut settings = Settings { url: Some("https://gpo/".to_owned()), ..Settings::default() };
         assert_eq!(urls(&settings, &[&a, &a], &mut report), ["https://lb/PMUser/"]);
         assert_eq!(urls(&settings, &[], &mut report), ["https://gpo/"]);

@@ -56,6 +56,10 @@ pub fn render(config: &NodeConfig) -> String {
     line("heartbeat_ms", config.timing.heartbeat.as_millis().to_string());
     line("election_min_ms", config.timing.election_min.as_millis().to_string());
     line("election_max_ms", config.timing.election_max.as_millis().to_string());
+    if let Some(engine) = config.engine {
+        line("storage", String::new());
+        line("engine", text(&engine.to_string()));
+    }
     line("log", String::new());
     line("format", text(if config.log.format == LogFormat::Json { "json" } else { "text" }));
     line("filter", text(&config.log.filter));

@@ -2,8 +2,8 @@
 
 use super::{custom, text, texts, uuid};
 use passquorum_domain::policy::helpdesk::{
-    CallerCheck, CallerQuestions, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow, MustChange, TaskOrder,
-    Verification,
+    CallerCheck, CallerQuestions, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow,
+    MustChange, TaskOrder,
 };
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::time::Span;
@@ -42,7 +42,7 @@ pub(super) fn helpdesk() -> impl Strategy<Value = HelpdeskPolicy> {
         (1_u32..=8).prop_map(CallerCheck::Characters),
     ];
     let verification = (verification, from, how).prop_map(|(valid_for, from, how)| {
-        valid_for.map(|valid_for| Verification { questions: 1, valid_for, from, how })
+        valid_for.map(|valid_for| CallerVerification { questions: 1, valid_for, from, how })
     });
     let tasks = btree_set(prop::sample::select(HelpdeskTask::ALL.to_vec()), 0..8);
     (tasks, vec(workflow(), 0..3), must_change, verification).prop_map(

@@ -17,7 +17,7 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
     let by_length = vec![LongerAge { length: 16, days: 365 }];
     let age = Rule::Age(AgeRule { least_days: None, most_days: Some(90), by_length });
     let all: Vec<_> = groups.into_iter().flat_map(|group| group.rules).chain([age]).collect();
-    let mode = prop::sample::select(vec![Mode::Off, Mode::Shadow, Mode::On]);
+    let mode = prop::sample::select(vec![PolicyMode::Off, PolicyMode::Shadow, PolicyMode::On]);
     let drawn = (prop::sample::subsequence(all, 0..5), mode, text(), vec(dn(), 0..3), any::<bool>());
     (config, proptest::option::of(drawn).boxed()).prop_map(move |(mut config, drawn)| {
         let Some((rules, mode, name, ous, has_texts)) = drawn else { return config };

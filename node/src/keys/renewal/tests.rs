@@ -117,7 +117,7 @@ fn world_since(made: Timestamp) -> World {
         peers: Arc::new(peers),
         site: SiteTls::open(&chain, &keys.tls.key, None).unwrap(),
         clock: Arc::clone(&clock) as _,
-        plan: Mutex::new(Plan::of(keys.tls.valid, &SystemEntropy)),
+        plan: Mutex::new(RenewalPlan::of(keys.tls.valid, &SystemEntropy)),
     });
     World { _kept: kept, folder, renewal, source, clock }
 }
@@ -261,7 +261,7 @@ fn a_plan_falls_between_seventeen_thirtieths_and_two_thirds_of_the_life() {
         }
     }
     let valid = Validity { from: Timestamp(0), until: Timestamp(90 * DAY.0) };
-    assert_eq!(Plan::of(valid, &All(0)).due, Timestamp(60 * DAY.0));
-    let earliest = Plan::of(valid, &All(255)).due;
+    assert_eq!(RenewalPlan::of(valid, &All(0)).due, Timestamp(60 * DAY.0));
+    let earliest = RenewalPlan::of(valid, &All(255)).due;
     assert!(earliest > Timestamp(51 * DAY.0) && earliest < Timestamp(51 * DAY.0 + 60_000 * 60));
 }

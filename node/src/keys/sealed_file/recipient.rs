@@ -40,12 +40,12 @@ const GENERATED: usize = 30;
 #[serde(try_from = "String", into = "String")]
 pub struct Recipient {
     public: WrapPublicKey,
-    stretch: Option<Stretch>,
+    stretch: Option<KdfParams>,
 }
 
 /// The parameters for deriving a key from a passphrase.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Stretch {
+struct KdfParams {
     salt: [u8; 16],
     memory_kib: u32,
     passes: u32,
@@ -95,7 +95,7 @@ impl Recipient {
         }
         let mut salt = [0; 16];
         entropy.fill(&mut salt);
-        let stretch = Stretch { salt, memory_kib: MEMORY_KIB, passes: PASSES, lanes: LANES };
+        let stretch = KdfParams { salt, memory_kib: MEMORY_KIB, passes: PASSES, lanes: LANES };
         // Argon2 accepts these costs and any passphrase below 4 GiB.
         let key = stretch.key(passphrase).ok_or(WeakPassphrase)?;
         Ok((Self { public: key.public(), stretch: Some(stretch) }, key))
@@ -127,7 +127,7 @@ impl Recipient {
     }
 }
 
-impl Stretch {
+impl KdfParams {
     fn key(&self, passphrase: &SecretString) -> Option<WrapKey> {
         let params = Params::new(self.memory_kib, self.passes, self.lanes, Some(32)).ok()?;
         let mut material = Zeroizing::new([0; 32]);
@@ -143,7 +143,7 @@ impl fmt::Display for Recipient {
         let public = URL_SAFE_NO_PAD.encode(self.public.to_bytes());
         match &self.stretch {
             None => write!(f, "pqr1.{public}"),
-            Some(Stretch { salt, memory_kib, passes, lanes }) => {
+            Some(KdfParams { salt, memory_kib, passes, lanes }) => {
                 let salt = URL_SAFE_NO_PAD.encode(salt);
                 write!(f, "pqp1.{public}.{salt}.{memory_kib}.{passes}.{lanes}")
             }
@@ -173,7 +173,7 @@ impl FromStr for Recipient {
         let (public, stretch) = match parts.as_slice() {
             ["pqr1", public] => (public, None),
             ["pqp1", public, salt, memory, passes, lanes] => {
-                let stretch = Stretch {
+                let stretch = KdfParams {
                     salt: bytes(salt)?,
                     memory_kib: number(memory, &MEMORY_KIB_ALLOWED)?,
                     passes: number(passes, &PASSES_ALLOWED)?,

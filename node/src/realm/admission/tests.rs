@@ -1,12 +1,12 @@
 //! Which nodes are admitted with which token, and what the realm stores about it.
 
 use super::*;
-use crate::host::alone::Alone;
 use crate::host::env::SystemEntropy;
+use crate::host::fake_consensus::FakeConsensus;
 use crate::keys::bootstrap::Bootstrap;
 use crate::keys::keyring::WrapKey;
 use crate::keys::node_keys::NewKeys;
-use crate::keys::rotation::RealmKeyCare;
+use crate::keys::rotation::KeyRotation;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
@@ -33,7 +33,7 @@ impl Clock for SetClock {
 
 struct World {
     admission: RealmAdmission,
-    cluster: Arc<Alone>,
+    cluster: Arc<FakeConsensus>,
     clock: Arc<SetClock>,
     /// The key that opens the first node's wraps.
     own: WrapKey,
@@ -55,7 +55,7 @@ async fn world() -> World {
     let first = node(&keys.wrap);
     let bootstrap =
         Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), clock.as_ref(), &entropy).unwrap();
-    let cluster = Arc::new(Alone::default());
+    let cluster = Arc::new(FakeConsensus::default());
     assert_eq!(cluster.propose(bootstrap.command).await, Ok(Ok(Effect::Admitted(NodeId(1)))));
     let keyring = Arc::new(bootstrap.keyring);
     let certifier = RealmCertifier {
@@ -138,7 +138,7 @@ async fn a_token_admits_one_node_which_can_then_open_what_the_realm_seals() {
 async fn a_node_that_comes_in_the_middle_of_a_rotation_waits_for_the_new_keys() {
     let world = world().await;
     let token = token(&world, Role::Voter).await;
-    let care = RealmKeyCare {
+    let care = KeyRotation {
         consensus: Arc::clone(&world.cluster) as _,
         keyring: Arc::clone(&world.admission.keyring),
         clock: Arc::clone(&world.clock) as _,

@@ -4,8 +4,8 @@
 use super::{Parts, named, until_stop};
 use crate::background::controllers::{ControllerWatch, SharedList};
 use crate::background::history::NodeHistory;
-use crate::background::mail::{Postman, Smtp};
-use crate::background::webhooks::{Messenger, Timing};
+use crate::background::mail::{MailSender, Smtp};
+use crate::background::webhooks::{WebhookSender, WebhookTiming};
 use crate::breaches::BreachFile;
 use crate::host::stop::Stop;
 use crate::realm::directories::RealmDirectories;
@@ -20,8 +20,8 @@ use tokio::task::JoinSet;
 pub(super) struct Duties {
     pub(super) mirror: Mirror,
     pub(super) daily: DailyTasks,
-    pub(super) postman: Postman,
-    pub(super) messenger: Messenger,
+    pub(super) postman: MailSender,
+    pub(super) messenger: WebhookSender,
     pub(super) controllers: ControllerWatch,
     /// Its embedded store is filled whether or not the node leads.
     pub(super) history: Arc<NodeHistory>,
@@ -41,11 +41,11 @@ impl Duties {
 }
 
 impl Parts<'_> {
-    pub(super) fn postman(&self) -> Postman {
+    pub(super) fn postman(&self) -> MailSender {
         let (cluster, env) = (self.cluster, self.env);
         let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
         let host = site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned();
-        Postman {
+        MailSender {
             node: cluster.node(),
             leadership: cluster.leadership(),
             states: cluster.states(),
@@ -74,9 +74,9 @@ impl Parts<'_> {
         }
     }
 
-    pub(super) fn messenger(&self, ports: &Ports) -> Messenger {
+    pub(super) fn messenger(&self, ports: &Ports) -> WebhookSender {
         let (cluster, env) = (self.cluster, self.env);
-        Messenger {
+        WebhookSender {
             node: cluster.node(),
             leadership: cluster.leadership(),
             states: cluster.states(),
@@ -86,7 +86,7 @@ impl Parts<'_> {
             clock: Arc::clone(&env.clock),
             entropy: Arc::clone(&env.entropy),
             names: Arc::new(CensusNames::new(ports.clone())),
-            timing: Timing::default(),
+            timing: WebhookTiming::default(),
         }
     }
 }

@@ -5,7 +5,9 @@ use crate::config::NodeConfig;
 use crate::host::env::Env;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::feature_level::RealmTooOld;
+use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::{Cluster, ClusterSettings, PeerTls, Store, Tuning};
+use passquorum_storage::EngineKind;
 use std::sync::Arc;
 
 /// Opens the storage and starts the Raft member.
@@ -15,7 +17,11 @@ pub(crate) async fn start_cluster(
     env: &Env,
 ) -> Result<Arc<Cluster>, StartError> {
     let identity = tls.identity();
-    let store = Store::open(&config.data.store())?;
+    let engine = match config.engine {
+        Some(StorageEngine::Sled) => EngineKind::Sled,
+        Some(StorageEngine::Journal) | None => EngineKind::Journal,
+    };
+    let store = Store::open(&config.data.store(), engine)?;
     check_age(&store)?;
     let settings = ClusterSettings {
         node: identity.node,

@@ -13,7 +13,7 @@ use std::time::Duration;
 use zeroize::Zeroizing;
 
 /// The time limit from connecting to the end of the answer.
-const PATIENCE: Duration = Duration::from_secs(10);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most bytes that are read of an answer.
 const ANSWER_SIZE: usize = 64 * 1024;
 /// Headers that the client sets itself.
@@ -55,7 +55,7 @@ pub enum CollectorError {
 pub(super) enum PostError {
     #[error("{0}")]
     Send(#[from] SendError),
-    #[error("it did not answer within {} s", PATIENCE.as_secs())]
+    #[error("it did not answer within {} s", REQUEST_TIMEOUT.as_secs())]
     Silent,
     /// The collector does not accept records at the moment.
     #[error("it answered {0}")]
@@ -103,7 +103,7 @@ impl Collector {
 
     /// Sends a batch and returns the collector's answer in protobuf.
     pub(super) async fn post(&self, signal: Signal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
-        tokio::time::timeout(PATIENCE, self.ask(signal, batch)).await.unwrap_or(Err(PostError::Silent))
+        tokio::time::timeout(REQUEST_TIMEOUT, self.ask(signal, batch)).await.unwrap_or(Err(PostError::Silent))
     }
 
     async fn ask(&self, signal: Signal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {

@@ -2,7 +2,7 @@
 
 use super::TRACE;
 use super::fields::Fields;
-use super::queue::{Item, Outbox};
+use super::queue::{OtlpRecord, Outbox};
 use crate::config::Signals;
 use crate::telemetry::component::component_of;
 use opentelemetry_proto::tonic::common::v1::AnyValue;
@@ -113,7 +113,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
         span.end_time_unix_nano = now();
         span.attributes = fields.attributes;
         span.dropped_attributes_count = fields.left_out;
-        self.outbox.put(Item::Span(span));
+        self.outbox.put(OtlpRecord::Span(span));
     }
 
     fn on_event(&self, event: &Event<'_>, context: Context<'_, S>) {
@@ -145,7 +145,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
                 break;
             }
         }
-        self.outbox.put(Item::Log(record));
+        self.outbox.put(OtlpRecord::Log(record));
     }
 }
 
@@ -157,7 +157,7 @@ mod tests {
     use tracing_subscriber::layer::SubscriberExt as _;
 
     /// The records that a function produces: the log first, then traces.
-    fn heard(send: Signals, act: impl FnOnce()) -> Vec<Item> {
+    fn heard(send: Signals, act: impl FnOnce()) -> Vec<OtlpRecord> {
         let (outbox, mut inboxes) = queue::channel(Arc::new(Counts::default()));
         let subscriber = tracing_subscriber::registry().with(OtlpLayer::new(outbox, send));
         tracing::subscriber::with_default(subscriber, act);
@@ -184,8 +184,12 @@ mod tests {
     #[test]
     fn a_span_is_its_parents_child_and_a_record_says_in_which_span_it_was() {
         let items = heard(Signals::default(), act);
-        let [Item::Log(inside), Item::Log(outside), Item::Span(propose), Item::Span(request)] =
-            items.as_slice()
+        let [
+            OtlpRecord::Log(inside),
+            OtlpRecord::Log(outside),
+            OtlpRecord::Span(propose),
+            OtlpRecord::Span(request),
+        ] = items.as_slice()
         else {
             panic!("{items:?}")
         };
@@ -211,9 +215,9 @@ mod tests {
     #[test]
     fn only_what_was_asked_for_is_handed_over_and_nothing_of_the_thread_that_sends() {
         let logs = heard(Signals { logs: true, traces: false }, act);
-        assert!(matches!(logs.as_slice(), [Item::Log(_), Item::Log(_)]), "{logs:?}");
+        assert!(matches!(logs.as_slice(), [OtlpRecord::Log(_), OtlpRecord::Log(_)]), "{logs:?}");
         let traces = heard(Signals { logs: false, traces: true }, act);
-        assert!(matches!(traces.as_slice(), [Item::Span(_), Item::Span(_)]), "{traces:?}");
+        assert!(matches!(traces.as_slice(), [OtlpRecord::Span(_), OtlpRecord::Span(_)]), "{traces:?}");
         let sending = std::thread::spawn(|| {
             leave_this_thread_out();
             heard(Signals { logs: true, traces: false }, act).len()

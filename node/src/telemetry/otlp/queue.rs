@@ -71,12 +71,12 @@ impl Counts {
 }
 
 #[derive(Debug)]
-pub(super) enum Item {
+pub(super) enum OtlpRecord {
     Log(LogRecord),
     Span(Span),
 }
 
-impl Item {
+impl OtlpRecord {
     pub(super) fn log(&self) -> Option<&LogRecord> {
         if let Self::Log(record) = self { Some(record) } else { None }
     }
@@ -96,14 +96,14 @@ impl Item {
 /// The end of the queues where records are added.
 #[derive(Debug)]
 pub(super) struct Outbox {
-    logs: mpsc::Sender<Item>,
-    traces: mpsc::Sender<Item>,
+    logs: mpsc::Sender<OtlpRecord>,
+    traces: mpsc::Sender<OtlpRecord>,
     counts: Arc<Counts>,
 }
 
 impl Outbox {
     /// Never waits. If the queue is full, the record is dropped and counted.
-    pub(super) fn put(&self, item: Item) {
+    pub(super) fn put(&self, item: OtlpRecord) {
         let signal = item.signal();
         let queue = match signal {
             Signal::Logs => &self.logs,
@@ -117,8 +117,8 @@ impl Outbox {
 
 /// The ends of the queues where records are taken out.
 pub(super) struct Inboxes {
-    pub(super) logs: mpsc::Receiver<Item>,
-    pub(super) traces: mpsc::Receiver<Item>,
+    pub(super) logs: mpsc::Receiver<OtlpRecord>,
+    pub(super) traces: mpsc::Receiver<OtlpRecord>,
 }
 
 /// Creates the queues.
@@ -137,14 +137,14 @@ mod tests {
         let counts = Arc::new(Counts::default());
         let (outbox, inboxes) = channel(Arc::clone(&counts));
         let dropped = || Signal::ALL.map(|signal| counts.read(signal, Count::Dropped));
-        (0..ROOM).for_each(|_| outbox.put(Item::Log(LogRecord::default())));
+        (0..ROOM).for_each(|_| outbox.put(OtlpRecord::Log(LogRecord::default())));
         assert_eq!(dropped(), [0, 0]);
-        outbox.put(Item::Log(LogRecord::default()));
-        outbox.put(Item::Span(Span::default()));
+        outbox.put(OtlpRecord::Log(LogRecord::default()));
+        outbox.put(OtlpRecord::Span(Span::default()));
         assert_eq!(dropped(), [1, 0], "there is room for the other kind");
         drop(inboxes);
-        outbox.put(Item::Span(Span::default()));
-        outbox.put(Item::Span(Span::default()));
+        outbox.put(OtlpRecord::Span(Span::default()));
+        outbox.put(OtlpRecord::Span(Span::default()));
         assert_eq!(dropped(), [1, 2]);
     }
 }

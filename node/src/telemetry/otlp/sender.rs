@@ -2,8 +2,8 @@
 //! pauses.
 
 use super::collector::{Collector, PostError};
-use super::queue::{Count, Counts, Item, Signal};
-use super::trouble::Trouble;
+use super::outage_log::OutageLog;
+use super::queue::{Count, Counts, OtlpRecord, Signal};
 use opentelemetry_proto::tonic::collector::logs::v1::{ExportLogsServiceRequest, ExportLogsServiceResponse};
 use opentelemetry_proto::tonic::collector::trace::v1::{
     ExportTraceServiceRequest, ExportTraceServiceResponse,
@@ -28,23 +28,23 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(16);
 
 pub(super) struct Sender {
     signal: Signal,
-    inbox: mpsc::Receiver<Item>,
+    inbox: mpsc::Receiver<OtlpRecord>,
     /// The next records to send.
-    batch: Vec<Item>,
+    batch: Vec<OtlpRecord>,
     collector: Arc<Collector>,
     resource: Resource,
     counts: Arc<Counts>,
-    trouble: Arc<Trouble>,
+    trouble: Arc<OutageLog>,
 }
 
 impl Sender {
     pub(super) fn new(
         signal: Signal,
-        inbox: mpsc::Receiver<Item>,
+        inbox: mpsc::Receiver<OtlpRecord>,
         collector: Arc<Collector>,
         resource: Resource,
         counts: Arc<Counts>,
-        trouble: Arc<Trouble>,
+        trouble: Arc<OutageLog>,
     ) -> Self {
         Self { signal, inbox, batch: Vec::new(), collector, resource, counts, trouble }
     }
@@ -113,7 +113,7 @@ impl Sender {
         // An answer that cannot be parsed counts as full acceptance.
         let refused = |answer: Vec<u8>| contain(|| refused(self.signal, &answer)).ok().flatten();
         let result = self.settle(answer.map(refused));
-        self.trouble.tell(self.signal, &result, self.collector.url());
+        self.trouble.record(self.signal, &result, self.collector.url());
         result
     }
 
@@ -121,13 +121,13 @@ impl Sender {
         let resource = Some(self.resource.clone());
         match self.signal {
             Signal::Logs => {
-                let log_records = self.batch.iter().filter_map(Item::log).cloned().collect();
+                let log_records = self.batch.iter().filter_map(OtlpRecord::log).cloned().collect();
                 let scope_logs = vec![ScopeLogs { scope: scope(), log_records, ..ScopeLogs::default() }];
                 let logs = ResourceLogs { resource, scope_logs, ..ResourceLogs::default() };
                 ExportLogsServiceRequest { resource_logs: vec![logs] }.encode_to_vec()
             }
             Signal::Traces => {
-                let spans = self.batch.iter().filter_map(Item::span).cloned().collect();
+                let spans = self.batch.iter().filter_map(OtlpRecord::span).cloned().collect();
                 let scope_spans = vec![ScopeSpans { scope: scope(), spans, ..ScopeSpans::default() }];
                 let spans = ResourceSpans { resource, scope_spans, ..ResourceSpans::default() };
                 ExportTraceServiceRequest { resource_spans: vec![spans] }.encode_to_vec()

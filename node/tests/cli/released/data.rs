@@ -158,3 +158,31 @@ async fn a_data_directory_of_the_sixth_level_opens_whole_and_again_after_its_log
     node.assert_config_and_audit(&held).await;
     assert_eq!([node.get("labels/in-log").await, node.get("labels/later").await], ["two", "three"]);
 }
+
+#[tokio::test]
+async fn the_journal_is_refused_at_the_sixth_level_by_join_and_by_run() {
+    let (folder, held) = copy_of(&golden().join("13072faf/level-6"));
+    let node = Node::start(folder.path(), &held).await;
+    let (dir, new) = (node.dir.to_str().unwrap().to_owned(), folder.path().join("new"));
+    let settings = std::fs::read_to_string(node.dir.join("node.toml")).unwrap();
+    let site = settings.lines().find_map(|line| line.strip_prefix("site.url = ")).unwrap().trim_matches('\'');
+    let token = run(&["token", "create", "--role", "site-learner", "--dir", &dir]).out;
+    let words = format!(
+        "--name n2 --cluster-address 127.0.0.1:1 --site-address 127.0.0.1:2 --server {site} --engine journal"
+    );
+    let join = ["join", "--dir", new.to_str().unwrap(), "--token", token.trim()];
+    let refused = run(&join.into_iter().chain(words.split(' ')).collect::<Vec<_>>());
+    assert!(refused.code != 0 && refused.err.contains("needs feature level 7"), "{}", refused.err);
+    assert_eq!(
+        node.run("status --json")["members"].as_array().unwrap().len(),
+        1,
+        "the token admitted no node"
+    );
+
+    drop(node);
+    std::fs::write(Path::new(&dir).join("node.toml"), settings + "storage.engine = 'journal'\n").unwrap();
+    let refused = run(&["run", "--dir", &dir]);
+    assert!(refused.code != 0 && refused.err.contains("needs feature level 7"), "{}", refused.err);
+    assert_eq!(["raft", "log"].map(|name| Path::new(&dir).join("store").join(name).exists()), [true, false]);
+    Node::start(folder.path(), &held).await.assert_config_and_audit(&held).await;
+}

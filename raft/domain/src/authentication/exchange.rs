@@ -73,7 +73,7 @@ impl Exchange {
     }
 
     /// Returns the exchange shifted back to `at`, if a fast clock dated it in the future.
-    pub(crate) fn brought_back_to(&self, at: Timestamp) -> Option<Self> {
+    pub(crate) fn clamped_to(&self, at: Timestamp) -> Option<Self> {
         let until = self.until.minus(self.begun.since(at));
         (self.begun > at).then(|| Self { begun: at, until, ..self.clone() })
     }

@@ -152,7 +152,7 @@ impl Counter {
     }
 
     /// Returns the counter shifted back to `at`, if a fast clock dated its last attempt in the future.
-    pub(crate) fn brought_back_to(&self, at: Timestamp) -> Option<Self> {
+    pub(crate) fn clamped_to(&self, at: Timestamp) -> Option<Self> {
         let ahead = self.last_attempt.since(at);
         (self.last_attempt > at).then(|| Self {
             last_attempt: at,

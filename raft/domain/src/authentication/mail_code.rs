@@ -54,7 +54,7 @@ impl MailCode {
     /// The maximum lifetime of a code.
     pub const MOST_LIFE: Span = Span::minutes(30);
     /// How many codes a user may be sent within [`MailCode::WITHIN`].
-    pub const MOST: u32 = 5;
+    pub const MAX_SENT: u32 = 5;
     /// The length of the rate-limit window.
     pub const WITHIN: Span = Span::hours(1);
     /// How many wrong tries one code allows. The user's own counter limits guesses too.
@@ -75,7 +75,7 @@ impl MailCode {
         let Some(before) = before.filter(|before| at.since(before.first_at) < Self::WITHIN) else {
             return Ok(fresh);
         };
-        if before.count >= Self::MOST {
+        if before.count >= Self::MAX_SENT {
             return Err(before.first_at.plus(Self::WITHIN));
         }
         if at.since(before.made_at) < Self::PAUSE {
@@ -102,7 +102,7 @@ impl MailCode {
     }
 
     /// Returns the record shifted back to `at`, if a fast clock dated it in the future.
-    pub(crate) fn brought_back_to(&self, at: Timestamp) -> Option<Self> {
+    pub(crate) fn clamped_to(&self, at: Timestamp) -> Option<Self> {
         let ahead = self.made_at.since(at);
         (self.made_at > at).then(|| Self {
             until: self.until.minus(ahead),

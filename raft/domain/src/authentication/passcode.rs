@@ -46,7 +46,7 @@ pub struct PasscodeText(SecretString);
 
 /// The typed text does not have the form of a passcode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("a passcode has {} to {} letters and digits", PasscodeText::LEAST, PasscodeText::MOST)]
+#[error("a passcode has {} to {} letters and digits", PasscodeText::LEAST, PasscodeText::MAX_LENGTH)]
 pub struct NotAPasscode;
 
 const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -55,14 +55,14 @@ impl PasscodeText {
     /// The minimum length. It gives 40 bits, too many to guess at five attempts per 15 minutes.
     pub const LEAST: usize = 8;
     /// The maximum length.
-    pub const MOST: usize = 32;
+    pub const MAX_LENGTH: usize = 32;
     /// The default length.
     pub const USUAL: usize = 10;
 
     /// A passcode from random bytes, one character for each. The length is brought within the bounds.
     #[must_use]
-    pub fn made_of(random: &[u8; Self::MOST], length: usize) -> Self {
-        let length = length.clamp(Self::LEAST, Self::MOST);
+    pub fn made_of(random: &[u8; Self::MAX_LENGTH], length: usize) -> Self {
+        let length = length.clamp(Self::LEAST, Self::MAX_LENGTH);
         let draw = |byte: &u8| ALPHABET.get(usize::from(byte % 32)).copied().map(char::from);
         let text: Zeroizing<String> = Zeroizing::new(random.iter().take(length).filter_map(draw).collect());
         Self(SecretString::from(text.as_str()))
@@ -70,7 +70,7 @@ impl PasscodeText {
 
     /// Parses a typed passcode, ignoring case, spaces and hyphens. `O` is read as 0, `I` and `L` as 1.
     pub fn parse(typed: &str) -> Result<Self, NotAPasscode> {
-        let mut text = Zeroizing::new(String::with_capacity(Self::MOST.saturating_add(1)));
+        let mut text = Zeroizing::new(String::with_capacity(Self::MAX_LENGTH.saturating_add(1)));
         let typed = Zeroizing::new(passquorum_text::folded(typed));
         for letter in typed.chars().filter(|letter| !letter.is_whitespace() && *letter != '-') {
             let letter = match letter.to_ascii_uppercase() {
@@ -79,7 +79,7 @@ impl PasscodeText {
                 other => other,
             };
             let known = u8::try_from(letter).is_ok_and(|byte| ALPHABET.contains(&byte));
-            if !known || text.len() >= Self::MOST {
+            if !known || text.len() >= Self::MAX_LENGTH {
                 return Err(NotAPasscode);
             }
             text.push(letter);
@@ -96,7 +96,7 @@ impl PasscodeText {
     /// In groups of five, to be read aloud.
     #[must_use]
     pub fn grouped(&self) -> Zeroizing<String> {
-        let mut out = Zeroizing::new(String::with_capacity(Self::MOST.saturating_mul(2)));
+        let mut out = Zeroizing::new(String::with_capacity(Self::MAX_LENGTH.saturating_mul(2)));
         for (place, letter) in self.expose().chars().enumerate() {
             if place > 0 && place % 5 == 0 {
                 out.push('-');
@@ -156,7 +156,7 @@ mod tests {
             let made = PasscodeText::made_of(&random, length);
             let read = PasscodeText::parse(&made.grouped()).unwrap();
             prop_assert_eq!(read.expose(), made.expose());
-            prop_assert!((PasscodeText::LEAST..=PasscodeText::MOST).contains(&read.expose().len()));
+            prop_assert!((PasscodeText::LEAST..=PasscodeText::MAX_LENGTH).contains(&read.expose().len()));
         }
     }
 }

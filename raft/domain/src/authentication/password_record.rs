@@ -26,7 +26,7 @@ pub struct LongPassword {
 
 impl PasswordRecord {
     /// The most passwords of one user.
-    pub const MOST: u32 = 50;
+    pub const MAX_PASSWORDS: u32 = 50;
 
     /// How many passwords ago the user had this one: 1 is the latest.
     #[must_use]

@@ -1,14 +1,13 @@
 //! Validates each part of a configuration. Each problem names its field. The messages are a replicated format.
 
 use super::{
-    BY_DNS, DirectoryEndpoint, DomainConnection, Fault, InvalidField, LdapsSettings, MirrorSettings, Named,
-    Things, between, is_of_own_domain,
+    BY_DNS, Checker, DirectoryEndpoint, DomainConnection, Fault, InvalidField, LdapsSettings, Named, Unit,
+    between, is_of_own_domain,
 };
 use crate::authentication::lockout::LockoutSettings;
-use crate::config::factors::FactorSettings;
 use crate::directory::{CLIENT_CONTROLLER, DistinguishedName};
 use crate::policy::ManagementPolicy;
-use crate::policy::helpdesk::{CallerCheck, HelpdeskPolicy, HelpdeskWorkflow, Verification};
+use crate::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy, HelpdeskWorkflow};
 use crate::policy::password_rules::{DictionaryRule, PasswordRule};
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::policy::scope::UserScope;
@@ -21,14 +20,6 @@ use std::collections::BTreeSet;
 
 /// Every change is pushed to up to a dozen controllers per site.
 const MOST_PUSH_SITES: usize = 16;
-
-pub(super) struct Checker {
-    pub(super) known: BTreeSet<ConnectionId>,
-    /// Whether the realm has mail servers.
-    pub(super) sends_mail: bool,
-    pub(super) factors: Box<FactorSettings>,
-    pub(super) problems: Vec<InvalidField>,
-}
 
 impl Checker {
     pub(super) fn add(&mut self, field: String, fault: Fault) {
@@ -43,8 +34,8 @@ impl Checker {
     }
 
     pub(super) fn languages<T>(&mut self, field: &str, texts: &Translations<T>) {
-        if texts.0.len() > Translations::MOST {
-            self.add(field.to_owned(), Fault::AtMost { most: 50, of: Things::Languages });
+        if texts.0.len() > Translations::MAX_LANGUAGES {
+            self.add(field.to_owned(), Fault::AtMost { most: 50, of: Unit::Languages });
         }
     }
 
@@ -63,19 +54,19 @@ impl Checker {
 
     pub(super) fn span(&mut self, field: &str, span: Span, min: Span, max: Span) {
         if !(min..=max).contains(&span) {
-            self.add(field.to_owned(), between(min.0 / 1000, max.0 / 1000, Things::Seconds));
+            self.add(field.to_owned(), between(min.0 / 1000, max.0 / 1000, Unit::Seconds));
         }
     }
 
     pub(super) fn at_most_100(&mut self, field: &str, count: usize) {
         if count > 100 {
-            self.add(field.to_owned(), Fault::AtMost { most: 100, of: Things::Entries });
+            self.add(field.to_owned(), Fault::AtMost { most: 100, of: Unit::Entries });
         }
     }
 
     pub(super) fn lockout(&mut self, field: &str, settings: &LockoutSettings) {
         if !(1..=1000).contains(&settings.threshold) {
-            self.add(format!("{field}.threshold"), between(1, 1000, Things::Attempts));
+            self.add(format!("{field}.threshold"), between(1, 1000, Unit::Attempts));
         }
         self.span(&format!("{field}.duration"), settings.duration, Span::seconds(1), Span::hours(24 * 30));
         self.span(
@@ -89,13 +80,6 @@ impl Checker {
     pub(super) fn connection_id(&mut self, field: String, id: ConnectionId) {
         if !self.known.contains(&id) {
             self.add(field, Fault::UnknownConnection);
-        }
-    }
-
-    pub(super) fn mirror(&mut self, at: &str, mirror: &MirrorSettings) {
-        self.connection_id(format!("{at}.connection"), mirror.connection);
-        if !mirror.container.as_str().to_lowercase().starts_with("cn=") {
-            self.add(format!("{at}.container"), Fault::ContainerName);
         }
     }
 
@@ -204,7 +188,7 @@ impl Checker {
                 if workflow.enabled {
                     self.factors_of(&at, activity);
                 }
-                if workflow.enabled && activity.needs_mail() && !self.sends_mail {
+                if workflow.enabled && activity.traits().needs_mail && !self.sends_mail {
                     self.add(at, Fault::NoMailServer);
                 }
             }
@@ -243,7 +227,9 @@ impl Checker {
         }
         self.caller_factors(&format!("{at}.caller_factors"), &helpdesk.caller_factors);
         self.helpdesk_workflows(&format!("{at}.workflows"), &helpdesk.workflows);
-        let Some(Verification { questions, valid_for, from, how }) = helpdesk.verification else { return };
+        let Some(CallerVerification { questions, valid_for, from, how }) = helpdesk.verification else {
+            return;
+        };
         let there = qa.questions.iter().filter(|question| from.include(question.kind)).count();
         let has_other_way = helpdesk.another_way || !helpdesk.caller_factors.is_empty();
         if (questions == 0 && !has_other_way) || questions as usize > there {
@@ -256,15 +242,15 @@ impl Checker {
             && !(1..=CallerCheck::MOST_CHARACTERS).contains(&count)
         {
             let most = CallerCheck::MOST_CHARACTERS.into();
-            self.add(format!("{at}.verification.how"), between(1, most, Things::Characters));
+            self.add(format!("{at}.verification.how"), between(1, most, Unit::Characters));
         }
-        let (least, most) = (Verification::SHORTEST, Verification::LONGEST);
+        let (least, most) = (CallerVerification::SHORTEST, CallerVerification::LONGEST);
         self.span(&format!("{at}.verification.valid_for"), valid_for, least, most);
     }
 
     fn helpdesk_workflows(&mut self, at: &str, workflows: &[HelpdeskWorkflow]) {
-        if workflows.len() > HelpdeskWorkflow::MOST {
-            self.add(at.to_owned(), Fault::AtMost { most: 20, of: Things::Workflows });
+        if workflows.len() > HelpdeskWorkflow::MAX_PER_POLICY {
+            self.add(at.to_owned(), Fault::AtMost { most: 20, of: Unit::Workflows });
         }
         let mut ids = BTreeSet::new();
         for (index, workflow) in workflows.iter().enumerate() {
@@ -309,7 +295,7 @@ impl Checker {
 
     pub(super) fn qa(&mut self, at: &str, qa: &QaPolicy) {
         if qa.questions.len() > 500 {
-            self.add(format!("{at}.questions"), Fault::AtMost { most: 500, of: Things::Questions });
+            self.add(format!("{at}.questions"), Fault::AtMost { most: 500, of: Unit::Questions });
         }
         let mut ids = BTreeSet::new();
         for (index, question) in qa.questions.iter().enumerate() {
@@ -329,10 +315,10 @@ impl Checker {
             self.add(format!("{at}.questions"), Fault::NoQuestion);
         }
         if !(1..=100).contains(&qa.min_answer_length) {
-            self.add(format!("{at}.min_answer_length"), between(1, 100, Things::Characters));
+            self.add(format!("{at}.min_answer_length"), between(1, 100, Unit::Characters));
         }
         if !(1..=200).contains(&qa.min_question_length) {
-            self.add(format!("{at}.min_question_length"), between(1, 200, Things::Characters));
+            self.add(format!("{at}.min_question_length"), between(1, 200, Unit::Characters));
         }
     }
 
@@ -346,7 +332,7 @@ impl Checker {
                         self.add(format!("{at}.properties"), Fault::NoProperty);
                     }
                     if !(1..=50).contains(&rule.shortest) {
-                        self.add(format!("{at}.shortest"), between(1, 50, Things::Characters));
+                        self.add(format!("{at}.shortest"), between(1, 50, Unit::Characters));
                     }
                 }
                 rule => self.password_rule(&at, &rule.into(), &WordLists::new()),
@@ -355,7 +341,7 @@ impl Checker {
     }
 
     fn dictionary(&mut self, at: &str, rule: &DictionaryRule) {
-        if rule.words.is_empty() || rule.words.len() > DictionaryRule::MOST {
+        if rule.words.is_empty() || rule.words.len() > DictionaryRule::MAX_WORDS {
             self.add(at.to_owned(), Fault::Words);
         }
         for (index, word) in rule.words.iter().enumerate() {

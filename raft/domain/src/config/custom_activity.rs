@@ -1,7 +1,6 @@
 //! Checks the translated texts of a custom activity: the rules are those of the original texts.
 
-use super::checker::Checker;
-use super::{Fault, Things};
+use super::{Checker, Fault, Unit};
 use crate::policy::workflow::{ControlKind, CustomActivity, FormControl, can_be_told_apart};
 
 impl Checker {
@@ -13,7 +12,7 @@ impl Checker {
                 let most = CustomActivity::LONGEST_TEXT;
                 self.add(
                     format!("{at}.instructions.{language}"),
-                    Fault::AtMost { most, of: Things::Characters },
+                    Fault::AtMost { most, of: Unit::Characters },
                 );
             }
         }

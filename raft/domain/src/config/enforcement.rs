@@ -1,7 +1,6 @@
 //! Checks enforcement rules.
 
-use super::Fault;
-use super::checker::Checker;
+use super::{Checker, Fault};
 use crate::policy::enforcement::{EnforcementRules, ReminderRule};
 
 impl Checker {
@@ -19,7 +18,7 @@ impl Checker {
     }
 
     fn reminders(&mut self, at: &str, rule: &ReminderRule) {
-        let (most, longest) = (ReminderRule::MOST, ReminderRule::LONGEST);
+        let (most, longest) = (ReminderRule::MAX_REMINDERS, ReminderRule::LONGEST);
         if rule.days.len() > most || rule.days.iter().any(|days| !(1..=longest).contains(days)) {
             self.add(format!("{at}.days"), Fault::Days { most, longest });
         }

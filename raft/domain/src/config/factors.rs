@@ -9,7 +9,6 @@ mod provider;
 mod radius;
 mod staff;
 
-pub use check::FactorFault;
 pub use issuer::*;
 pub use provider::*;
 pub use radius::*;
@@ -21,6 +20,7 @@ use crate::policy::workflow::{Factor, Identifier};
 use crate::types::address::SiteUrl;
 use crate::types::sealed::Sealed;
 use serde::{Deserialize, Serialize};
+use std::net::IpAddr;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -64,7 +64,7 @@ pub struct ServiceSecret<'a> {
 
 impl FactorSettings {
     /// The most sites, RADIUS servers, providers and issuers each.
-    pub const MOST: usize = 8;
+    pub const MAX_ENTRIES: usize = 8;
 
     #[must_use]
     pub fn is_usual(&self) -> bool {
@@ -91,12 +91,56 @@ impl FactorSettings {
     pub fn available(&self) -> Vec<Factor> {
         let providers = self.providers.iter().map(|provider| Factor::Provider(provider.name.clone()));
         let issuers = self.issuers.iter().map(|issuer| Factor::Identity(issuer.name.clone()));
-        let all = [Factor::Passkey, Factor::App, Factor::RecoveryCode, Factor::Radius];
-        all.into_iter()
+        Factor::UNNAMED
+            .into_iter()
             .chain(providers)
             .chain(issuers)
             .filter(|factor| self.lacks(factor).is_none())
             .collect()
+    }
+
+    /// What administrators call a factor.
+    #[must_use]
+    pub fn label(&self, factor: &Factor) -> String {
+        let own = match factor {
+            Factor::App => return "Authenticator app".to_owned(),
+            Factor::Passkey => return "Passkey".to_owned(),
+            Factor::RecoveryCode => return "Recovery code".to_owned(),
+            Factor::Radius => self.radius.as_ref().map(|radius| &radius.label),
+            Factor::Provider(name) => self.provider(name).map(|provider| &provider.label),
+            Factor::Identity(name) => self.issuer(name).map(|issuer| &issuer.label),
+        };
+        own.map_or_else(|| factor.to_string(), |label| format!("{label} ({factor})"))
+    }
+
+    /// What these settings lack for a factor.
+    fn lacks(&self, factor: &Factor) -> Option<FactorFault> {
+        let is_set_up = match factor {
+            Factor::App | Factor::RecoveryCode | Factor::Passkey => true,
+            Factor::Radius => self.radius.is_some(),
+            Factor::Provider(name) => self.provider(name).is_some(),
+            Factor::Identity(name) => self.issuer(name).is_some(),
+        };
+        if !is_set_up {
+            return Some(FactorFault::NotSetUp(factor.clone()));
+        }
+        if factor.traits().needs_browser && self.sites.is_empty() {
+            return Some(FactorFault::NoSite(factor.clone()));
+        }
+        if let Factor::Identity(name) = factor
+            && self.issuer(name).is_some_and(|issuer| issuer.sign_in_only)
+        {
+            return Some(FactorFault::SignInOnly(factor.clone()));
+        }
+        let domain = self.relying_party().filter(|_| *factor == Factor::Passkey)?;
+        let is_inside = |host: String| host == domain || host.ends_with(&format!(".{domain}"));
+        if domain.parse::<IpAddr>().is_ok() {
+            Some(FactorFault::PasskeyAtAddress)
+        } else if !self.sites.iter().all(|site| is_inside(site.host())) {
+            Some(FactorFault::OutsidePasskeyDomain)
+        } else {
+            None
+        }
     }
 
     /// The relying party id of passkeys.
@@ -130,4 +174,38 @@ impl FactorSettings {
         let issuers = self.issuers.iter_mut().filter_map(|issuer| issuer.secret.as_mut());
         servers.map(|server| &mut server.secret).chain(providers).chain(issuers)
     }
+}
+
+/// Why a factor cannot be used as it is set up.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum FactorFault {
+    #[error("{0} is not set up; add it on the page Factors, or in factors.toml")]
+    NotSetUp(Factor),
+    #[error(
+        "{0} needs the address at which browsers reach the sites; enter it on the page Factors, or in factors.toml"
+    )]
+    NoSite(Factor),
+    #[error("browsers allow passkeys only for host names; give the sites a name instead of an IP address")]
+    PasskeyAtAddress,
+    #[error("every site must be in the domain of passkeys; name a domain that they have in common")]
+    OutsidePasskeyDomain,
+    #[error(
+        "no provider sends to registered telephone numbers; add one on the page Factors, or in factors.toml"
+    )]
+    NoPhoneProvider,
+    #[error("another one has this name")]
+    RepeatedName,
+    #[error("{0} cannot verify a caller, since it needs the caller's own browser")]
+    NotForCallers(Factor),
+    #[error("use the issuer's address without a query")]
+    IssuerAddress,
+    #[error(transparent)]
+    Provider(ProviderFault),
+    #[error(transparent)]
+    Staff(StaffFault),
+    #[error(
+        "{0} only signs staff in; to use it as a factor, require a strong sign-in there on the page Factors"
+    )]
+    SignInOnly(Factor),
 }

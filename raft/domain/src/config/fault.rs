@@ -30,7 +30,7 @@ impl From<InvalidField> for Problem {
 /// The unit of a limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Things {
+pub enum Unit {
     Attempts,
     Characters,
     Entries,
@@ -46,7 +46,7 @@ pub enum Things {
     Days,
 }
 
-impl fmt::Display for Things {
+impl fmt::Display for Unit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Attempts => "attempts",
@@ -87,7 +87,7 @@ impl fmt::Display for Named {
 }
 
 /// The fault for a number outside `least..=most`.
-pub(super) fn between(least: u64, most: u64, of: Things) -> Fault {
+pub(super) fn between(least: u64, most: u64, of: Unit) -> Fault {
     Fault::Between { least, most, of }
 }
 
@@ -111,10 +111,10 @@ pub enum Fault {
     OptionalLine { most: usize },
     /// A number out of its bounds.
     #[error("use {least} to {most} {of}")]
-    Between { least: u64, most: u64, of: Things },
+    Between { least: u64, most: u64, of: Unit },
     /// Too many of something.
     #[error("use at most {most} {of}")]
-    AtMost { most: usize, of: Things },
+    AtMost { most: usize, of: Unit },
     /// Too large a number.
     #[error("use at most {0}")]
     TooHigh(u32),

@@ -1,7 +1,8 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
-use super::{HistorySettings, OfflineSettings, ReportSettings};
-use super::{LogonSettings, Looks, PersonalData};
+use super::{
+    Checker, Fault, HistorySettings, LogonSettings, Looks, OfflineSettings, PersonalData, ReportSettings,
+};
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::FactorSettings;
@@ -58,7 +59,7 @@ pub struct GeneralSettings {
     /// The organisation's branding.
     #[serde(default, with = "document::only", skip_serializing_if = "Looks::is_usual")]
     pub looks: Looks,
-    /// The systems that receive audit records by HTTP; at most [`Webhook::MOST`].
+    /// The systems that receive audit records by HTTP; at most [`Webhook::MAX_PER_REALM`].
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub webhooks: Vec<Webhook>,
     /// The users who have left, whose profiles are removed once a day. At most one entry for each domain.
@@ -148,5 +149,32 @@ impl GeneralSettings {
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         let later = self.factors.issuers.iter().map(|issuer| issuer.needs()).fold(later, Ord::max);
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)
+    }
+}
+
+impl Checker {
+    pub(super) fn mirror(&mut self, at: &str, mirror: &MirrorSettings) {
+        self.connection_id(format!("{at}.connection"), mirror.connection);
+        if !mirror.container.as_str().to_lowercase().starts_with("cn=") {
+            self.add(format!("{at}.container"), Fault::ContainerName);
+        }
+    }
+}
+
+impl GeneralSettings {
+    /// The domain whose computers may reset offline. `None` while offline reset is off.
+    #[must_use]
+    pub fn offline_domain(&self) -> Option<ConnectionId> {
+        self.mirror.as_ref().filter(|_| !self.offline.computers.is_empty()).map(|mirror| mirror.connection)
+    }
+}
+
+impl Checker {
+    pub(super) fn offline(&mut self, general: &GeneralSettings) {
+        const AT: &str = "general.offline.computers";
+        self.at_most_100(AT, general.offline.computers.len());
+        if !general.offline.computers.is_empty() && general.mirror.is_none() {
+            self.add(AT.to_owned(), Fault::OfflineWithoutMirror);
+        }
     }
 }

@@ -1,7 +1,6 @@
 //! The realm's settings for its history: how long entries stay, and the company's own database.
 
-use super::Fault;
-use super::checker::Checker;
+use super::{Checker, Fault};
 use crate::types::address::HostPort;
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;

@@ -1,8 +1,7 @@
 //! Checks the scopes whose users have left, and whose profiles are removed once a day. Whether a policy still
 //! serves one of them is checked for each user when that runs.
 
-use super::Fault;
-use super::checker::Checker;
+use super::{Checker, Fault};
 use crate::policy::scope::UserScope;
 use std::collections::BTreeSet;
 

@@ -23,7 +23,7 @@ pub struct LogonSettings {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PersonSearch {
-    /// The most users that one search shows; at most [`PersonSearch::MOST`].
+    /// The most users that one search shows; at most [`PersonSearch::MAX_USERS`].
     pub most: u32,
     /// What is shown of each besides the display name.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
@@ -44,7 +44,7 @@ pub enum ShownAttribute {
 
 impl PersonSearch {
     /// The most users that one search may show.
-    pub const MOST: u32 = 20;
+    pub const MAX_USERS: u32 = 20;
 }
 
 impl ShownAttribute {

@@ -3,7 +3,7 @@
 mod colour;
 mod logo;
 
-pub use colour::{Accent, Colour, LowContrast, Mode, NotAColour};
+pub use colour::{Accent, Colour, ColourScheme, LowContrast, NotAColour};
 pub use logo::{Logo, LogoFault, Picture};
 
 use super::{Fault, InvalidField};

@@ -1,7 +1,6 @@
 //! Checks the settings for mail.
 
-use super::checker::Checker;
-use super::{Fault, Things};
+use super::{Checker, Fault, Unit};
 use crate::mail::{MailSecurity, MailServer, MailSettings, MailText, check};
 use std::collections::BTreeSet;
 
@@ -19,7 +18,7 @@ impl Checker {
         self.text(&format!("{at}.sender_name"), &mail.sender_name, 1..=100);
         self.at_most_100(&format!("{at}.administrators"), mail.administrators.len());
         if mail.texts.len() > 500 {
-            self.add(format!("{at}.texts"), Fault::AtMost { most: 500, of: Things::Texts });
+            self.add(format!("{at}.texts"), Fault::AtMost { most: 500, of: Unit::Texts });
         }
         let mut seen = BTreeSet::new();
         for (index, text) in mail.texts.iter().enumerate() {

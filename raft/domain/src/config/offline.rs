@@ -1,10 +1,7 @@
 //! The realm's settings for offline reset. Each policy decides whether its users and its helpdesk may use it.
 
-use super::checker::Checker;
-use super::{Fault, GeneralSettings};
 use crate::directory::DistinguishedName;
 use crate::types::address::SiteUrl;
-use crate::types::ids::ConnectionId;
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,23 +19,5 @@ impl OfflineSettings {
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
-    }
-}
-
-impl GeneralSettings {
-    /// The domain whose computers may reset offline. `None` while offline reset is off.
-    #[must_use]
-    pub fn offline_domain(&self) -> Option<ConnectionId> {
-        self.mirror.as_ref().filter(|_| !self.offline.computers.is_empty()).map(|mirror| mirror.connection)
-    }
-}
-
-impl Checker {
-    pub(super) fn offline(&mut self, general: &GeneralSettings) {
-        const AT: &str = "general.offline.computers";
-        self.at_most_100(AT, general.offline.computers.len());
-        if !general.offline.computers.is_empty() && general.mirror.is_none() {
-            self.add(AT.to_owned(), Fault::OfflineWithoutMirror);
-        }
     }
 }

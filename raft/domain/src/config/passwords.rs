@@ -6,7 +6,7 @@ pub use check::PasswordFault;
 
 use super::RealmConfig;
 use crate::directory::DistinguishedName;
-use crate::policy::password_policy::{Mode, PasswordPolicy, PasswordScope};
+use crate::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use crate::policy::scope::UserScope;
 use crate::types::ids::{ConnectionId, RealmId};
 use passquorum_rules::controller::published::{self, OnFailure, RuleSet};
@@ -52,7 +52,7 @@ impl PasswordSettings {
 
     /// The policies that are not off.
     pub fn active(&self) -> impl Iterator<Item = &PasswordPolicy> {
-        self.policies.iter().filter(|policy| policy.mode != Mode::Off)
+        self.policies.iter().filter(|policy| policy.mode != PolicyMode::Off)
     }
 
     /// Whether any policy, even one that is off, needs to know about earlier passwords.
@@ -91,7 +91,7 @@ impl RealmConfig {
     ) -> Choice<&PasswordPolicy> {
         let scopes = self.password_scopes(connection);
         let including = scopes.filter(|(_, scope)| scope.names().includes(|name| belongs_to.contains(name)));
-        Choice::among(including.map(|(policy, _)| policy), |policy| policy.mode == Mode::Shadow)
+        Choice::among(including.map(|(policy, _)| policy), |policy| policy.mode == PolicyMode::Shadow)
     }
 
     /// What the controllers of a domain get. The caller adds the list of breached passwords.
@@ -139,7 +139,7 @@ pub fn no_rules(realm: RealmId, container: &DistinguishedName) -> RuleSet {
 fn for_controllers(policy: &PasswordPolicy, scope: Scope) -> published::Policy {
     let everywhere = policy.rules.iter().filter(|rule| rule.holds_everywhere());
     let rules = everywhere.map(|rule| rule.rule.clone()).collect();
-    published::Policy { name: policy.name.clone(), shadow: policy.mode == Mode::Shadow, scope, rules }
+    published::Policy { name: policy.name.clone(), shadow: policy.mode == PolicyMode::Shadow, scope, rules }
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! The realm's settings for reports: which ones it mails, and how many users it expects to serve.
 
-use super::checker::Checker;
-use super::{Fault, GeneralSettings, Things};
+use super::{Checker, Fault, Unit};
 use crate::mail::MailAddress;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -19,6 +18,13 @@ pub enum ReportKind {
     MostLocked,
     MostHelped,
     ExpiringPasswords,
+}
+
+/// Where a report's period lies.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PeriodDirection {
+    Past,
+    Future,
 }
 
 impl ReportKind {
@@ -49,6 +55,42 @@ impl ReportKind {
             Self::MostLocked => "most-locked",
             Self::MostHelped => "most-helped",
             Self::ExpiringPasswords => "expiring-passwords",
+        }
+    }
+
+    /// What it answers.
+    #[must_use]
+    pub const fn about(self) -> &'static str {
+        match self {
+            Self::Policies => "How many users each policy serves, and how many of them have registered.",
+            Self::ServedUsers => "Each user by name, with the policy that serves them.",
+            Self::MustRegister => {
+                "The users who cannot reset their own password yet, or must choose new questions."
+            }
+            Self::Registrations => "Who saved security questions, and who added or removed a method.",
+            Self::UserActions => {
+                "Everything that happened to users or to one user: attempts, resets, mails, help."
+            }
+            Self::HelpdeskActions => "What operators did, and for whom.",
+            Self::Operators => "How many resets, unlocks and passcodes each operator made.",
+            Self::MostLocked => "The users with the most locks and wrong attempts. Many can mean an attack.",
+            Self::MostHelped => "The users who needed the helpdesk most.",
+            Self::ExpiringPasswords => "Whose password the domain will soon refuse, earliest first.",
+        }
+    }
+
+    /// None for a report of the present, which ignores the period.
+    #[must_use]
+    pub const fn direction(self) -> Option<PeriodDirection> {
+        match self {
+            Self::Policies | Self::ServedUsers | Self::MustRegister => None,
+            Self::ExpiringPasswords => Some(PeriodDirection::Future),
+            Self::Registrations
+            | Self::UserActions
+            | Self::HelpdeskActions
+            | Self::Operators
+            | Self::MostLocked
+            | Self::MostHelped => Some(PeriodDirection::Past),
         }
     }
 
@@ -101,19 +143,19 @@ impl ReportSettings {
 }
 
 impl Checker {
-    pub(super) fn reports(&mut self, general: &GeneralSettings) {
-        let (reports, at) = (&general.reports, |field| format!("general.reports.{field}"));
+    pub(super) fn reports(&mut self, reports: &ReportSettings) {
+        let at = |field| format!("general.reports.{field}");
         if reports.recipients.len() > ReportSettings::MOST_RECIPIENTS {
             self.add(
                 at("recipients"),
-                Fault::AtMost { most: ReportSettings::MOST_RECIPIENTS, of: Things::Entries },
+                Fault::AtMost { most: ReportSettings::MOST_RECIPIENTS, of: Unit::Entries },
             );
         }
         if reports.recipients.is_empty() && !reports.mailed.is_empty() {
             self.add(at("recipients"), Fault::ReportsWithoutRecipient);
         }
         if !(1..=366).contains(&reports.days) {
-            self.add(at("days"), Fault::Between { least: 1, most: 366, of: Things::Days });
+            self.add(at("days"), Fault::Between { least: 1, most: 366, of: Unit::Days });
         }
     }
 }

@@ -5,12 +5,11 @@
 //! that asks for less. So they may not add users to the policy, hide what is done, or make anybody an operator.
 //! docs/roles.md has the reasons.
 
-use super::checker::Checker;
-use super::{Fault, ObjectDifference, RealmConfig, differences};
+use super::{Checker, Fault, ObjectDifference, RealmConfig, differences};
 use crate::config::admin_role::AdminRole;
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::{HelpdeskPolicy, HelpdeskWorkflow};
-use crate::policy::workflow::{Activity, Around, CustomActivity, Workflow};
+use crate::policy::workflow::{Activity, CustomActivity, Hooks, Workflow};
 use crate::types::ids::PolicyId;
 use std::collections::BTreeSet;
 
@@ -127,7 +126,7 @@ impl ManagementPolicy {
     /// Whether an activity runs no command of the nodes, or is in this policy unchanged.
     fn has_command_of(&self, activity: &Activity) -> bool {
         /// A custom activity, or the additions around a built-in one.
-        fn own(activity: &Activity) -> (Option<&CustomActivity>, Option<&Around>) {
+        fn own(activity: &Activity) -> (Option<&CustomActivity>, Option<&Hooks>) {
             match activity {
                 Activity::Custom(custom) => (Some(&**custom), None),
                 built_in => (None, built_in.around()),
@@ -288,7 +287,7 @@ mod tests {
         );
         let steps = |command: Option<&str>| {
             let command = command.map(|name| name.parse().unwrap());
-            let around = Around { script: "fn pre_load(run) {}".to_owned(), command, ..Around::default() };
+            let around = Hooks { script: "fn pre_load(run) {}".to_owned(), command, ..Hooks::default() };
             let custom = CustomActivity {
                 name: "Badge".to_owned(),
                 command: around.command.clone(),

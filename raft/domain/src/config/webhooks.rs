@@ -3,8 +3,7 @@
 //! Path and query of an address may hold a token. For readers who may not see it, [`KEPT`] stands in their place.
 //! When such an address is saved again, [`KEPT`] stands for what the realm has stored.
 
-use super::checker::Checker;
-use super::{ConfigChange, Fault, Named, Problem, RealmConfig, Things};
+use super::{Checker, ConfigChange, Fault, Named, Problem, RealmConfig, Unit};
 use crate::types::ids::WebhookId;
 use crate::webhook::{ReceiverUrl, Webhook};
 use std::collections::BTreeSet;
@@ -78,8 +77,8 @@ impl RealmConfig {
 
 impl Checker {
     pub(super) fn webhooks(&mut self, at: &str, webhooks: &[Webhook]) {
-        if webhooks.len() > Webhook::MOST {
-            self.add(at.to_owned(), Fault::AtMost { most: Webhook::MOST, of: Things::Webhooks });
+        if webhooks.len() > Webhook::MAX_PER_REALM {
+            self.add(at.to_owned(), Fault::AtMost { most: Webhook::MAX_PER_REALM, of: Unit::Webhooks });
         }
         let (mut names, mut ids) = (BTreeSet::new(), BTreeSet::new());
         for (index, webhook) in webhooks.iter().enumerate() {

@@ -31,7 +31,7 @@ pub struct ReminderRule {
 
 impl ReminderRule {
     /// The most reminders of one rule.
-    pub const MOST: usize = 10;
+    pub const MAX_REMINDERS: usize = 10;
     /// The largest value allowed in `days`.
     pub const LONGEST: u16 = 365;
 

@@ -31,7 +31,7 @@ pub struct HelpdeskPolicy {
     pub must_change: MustChange,
     /// How a caller is verified before anything is done; without it operators judge for themselves.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub verification: Option<Verification>,
+    pub verification: Option<CallerVerification>,
     /// The factors that verify a caller too, where `verification` is set.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub caller_factors: Vec<Factor>,
@@ -112,7 +112,7 @@ pub enum MustChange {
 /// the profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Verification {
+pub struct CallerVerification {
     /// The number of questions; 0 if questions verify no caller.
     pub questions: u32,
     /// How long the operator may help the caller after that.
@@ -183,7 +183,7 @@ impl CallerCheck {
     }
 }
 
-impl Verification {
+impl CallerVerification {
     /// The minimum of `valid_for`.
     pub const SHORTEST: Span = Span::minutes(1);
     /// The maximum of `valid_for`: the length of an operator's session.

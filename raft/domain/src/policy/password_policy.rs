@@ -15,7 +15,7 @@ use std::fmt;
 pub struct PasswordPolicy {
     pub id: PolicyId,
     pub name: String,
-    pub mode: Mode,
+    pub mode: PolicyMode,
     /// At most one entry for each connection.
     pub scope: Vec<PasswordScope>,
     pub rules: Vec<PolicyRule>,
@@ -25,14 +25,14 @@ pub struct PasswordPolicy {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Mode {
+pub enum PolicyMode {
     Off,
     /// It refuses nothing, and records what it would refuse.
     Shadow,
     On,
 }
 
-impl fmt::Display for Mode {
+impl fmt::Display for PolicyMode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Off => "off",
@@ -104,7 +104,7 @@ impl PasswordPolicy {
     /// A policy that is on and has these rules. The caller knows whom it is for.
     pub fn of_rules(id: PolicyId, name: &str, rules: impl IntoIterator<Item = Rule>) -> Self {
         let rules = rules.into_iter().map(PolicyRule::from).collect();
-        Self { id, name: name.to_owned(), mode: Mode::On, scope: Vec::new(), rules, message: None }
+        Self { id, name: name.to_owned(), mode: PolicyMode::On, scope: Vec::new(), rules, message: None }
     }
 
     /// What holds for a user whom no policy is for: no rule beyond the domain's.

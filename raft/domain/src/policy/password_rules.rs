@@ -36,7 +36,7 @@ pub struct DictionaryRule {
 
 impl DictionaryRule {
     /// The most words in one rule. Longer lists are word lists.
-    pub const MOST: usize = 5000;
+    pub const MAX_WORDS: usize = 5000;
 }
 
 /// Account details that the user's password must not contain.

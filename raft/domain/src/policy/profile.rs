@@ -5,6 +5,7 @@
 //! two where a replacement counts as two changes. Restoring an earlier value takes at least one more write, so the
 //! version is then beyond what the seal allows. This module must not know how a value is sealed or encoded.
 
+use super::qa::QaProfile;
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::types::blob::Blob;
 use serde::{Deserialize, Serialize};
@@ -113,7 +114,7 @@ impl From<Blob> for ProfileValue {
 
 /// An attribute of one user, and how many times it was written.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Place {
+pub struct AttributeVersion {
     pub attribute: String,
     /// Its version; `None` if the directory does not report it.
     pub version: Option<u32>,
@@ -125,15 +126,15 @@ pub struct HeldProfile {
     /// The value, if there is one.
     pub value: Option<ProfileValue>,
     /// The attribute that the value was read from.
-    pub at: Place,
+    pub at: AttributeVersion,
     /// The attribute that the next value is written to.
-    pub next: Place,
+    pub next: AttributeVersion,
 }
 
 impl HeldProfile {
     /// A profile that is read from and written to the same attribute.
     #[must_use]
-    pub fn in_one(value: Option<ProfileValue>, place: Place) -> Self {
+    pub fn in_one(value: Option<ProfileValue>, place: AttributeVersion) -> Self {
         Self { value, at: place.clone(), next: place }
     }
 
@@ -164,7 +165,7 @@ impl Stamp {
     /// Whether the attribute still has the value that was written under this stamp, as far as that can be
     /// known.
     #[must_use]
-    pub fn fits(&self, at: &Place) -> bool {
+    pub fn fits(&self, at: &AttributeVersion) -> bool {
         let (Some(before), Some(version)) = (self.before, at.version) else { return true };
         let raised = version.checked_sub(before).is_some_and(|by| (1..=self.steps).contains(&by));
         raised && self.attribute == at.attribute.to_lowercase()
@@ -173,6 +174,15 @@ impl Stamp {
     #[must_use]
     pub fn has_version(&self) -> bool {
         self.before.is_some()
+    }
+}
+
+impl QaPolicy {
+    /// Whether a registered profile still satisfies this policy: its questions, and the requirements that it
+    /// was made under.
+    #[must_use]
+    pub fn is_satisfied_by(&self, profile: &QaProfile, made_under: RequirementsDigest) -> bool {
+        made_under == RequirementsDigest::of(self) && self.is_met_by(profile)
     }
 }
 
@@ -241,11 +251,11 @@ mod tests {
 
     #[test]
     fn where_no_version_is_told_nothing_is_refused() {
-        let place = |version| Place { attribute: "comment".to_owned(), version };
+        let place = |version| AttributeVersion { attribute: "comment".to_owned(), version };
         let stamp = |version| HeldProfile::in_one(None, place(version)).stamp();
         assert!(stamp(None).fits(&place(Some(7))) && stamp(Some(1)).fits(&place(None)));
         assert!(!stamp(None).has_version());
-        assert!(!stamp(Some(1)).fits(&Place { attribute: "info".to_owned(), version: Some(2) }));
+        assert!(!stamp(Some(1)).fits(&AttributeVersion { attribute: "info".to_owned(), version: Some(2) }));
     }
 
     proptest! {
@@ -257,12 +267,12 @@ mod tests {
             writes in proptest::collection::vec(any::<bool>(), 2..8),
             back in any::<prop::sample::Index>(),
         ) {
-            let mut held = HeldProfile::in_one(None, Place { attribute: "Comment".to_owned(), version: Some(0) });
+            let mut held = HeldProfile::in_one(None, AttributeVersion { attribute: "Comment".to_owned(), version: Some(0) });
             let mut stamps = Vec::new();
             let write = |held: &mut HeldProfile, value: Option<ProfileValue>| {
                 let by = if held.value.is_some() && value.is_some() { replacing } else { 1 };
                 let version = held.at.version.map(|version| version + by);
-                *held = HeldProfile::in_one(value, Place { attribute: "comment".to_owned(), version });
+                *held = HeldProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version });
             };
             for clears in writes {
                 let stamp = held.stamp();

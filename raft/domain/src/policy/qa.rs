@@ -12,7 +12,6 @@ pub use hash::{AnswerHash, HashCost, HashError};
 
 use crate::authentication::secret::Answer;
 use crate::mail::MailAddress;
-use crate::policy::profile::RequirementsDigest;
 use crate::policy::workflow::QuestionSort;
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
@@ -313,13 +312,6 @@ impl QaPolicy {
             problems.push(ProfileProblem::AnswerInQuestion { index });
         }
         problems
-    }
-
-    /// Whether a registered profile still satisfies this policy: its questions, and the requirements that it
-    /// was made under.
-    #[must_use]
-    pub fn is_satisfied_by(&self, profile: &QaProfile, made_under: RequirementsDigest) -> bool {
-        made_under == RequirementsDigest::of(self) && self.is_met_by(profile)
     }
 
     /// Whether a profile's questions satisfy this policy. This is all that can be checked without its

@@ -1,20 +1,22 @@
 //! A workflow is data: an ordered list of typed activities with their settings, valid by construction.
 
 mod activity;
-mod around;
+mod agreement;
 mod authentication;
 mod captcha;
 mod custom;
 mod defaults;
 mod factor;
+mod hooks;
 mod notification;
 
 pub use activity::*;
-pub use around::*;
+pub use agreement::*;
 pub use authentication::*;
 pub use captcha::*;
 pub use custom::*;
 pub use factor::*;
+pub use hooks::*;
 pub use notification::*;
 
 use crate::mail::Notices;

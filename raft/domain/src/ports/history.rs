@@ -29,7 +29,7 @@ pub struct Entry {
 
 /// The place of an entry in one store. Later entries have higher places.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Place(pub u64);
+pub struct Offset(pub u64);
 
 /// Which entries are read: those that meet all of these conditions.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,9 +83,9 @@ pub trait History: Send + Sync {
     async fn read(
         &self,
         selection: &Selection,
-        before: Option<Place>,
+        before: Option<Offset>,
         most: usize,
-    ) -> Result<Vec<(Place, Entry)>, HistoryError>;
+    ) -> Result<Vec<(Offset, Entry)>, HistoryError>;
 
     /// Stores the users of a census. Users of earlier ones stay until their entries have expired.
     async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError>;
@@ -113,9 +113,9 @@ impl History for NoHistory {
     async fn read(
         &self,
         _: &Selection,
-        _: Option<Place>,
+        _: Option<Offset>,
         _: usize,
-    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
         Self::refusal()
     }
 

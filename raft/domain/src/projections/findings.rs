@@ -221,6 +221,7 @@ mod tests {
             applied: Some(9),
             lag: Some(0),
             answers: Some(true),
+            engine: None,
         }
     }
 

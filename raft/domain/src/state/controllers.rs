@@ -83,7 +83,7 @@ impl fmt::Display for Enforcement {
 
 /// What the leader has learned about a writable controller.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sighting {
+pub struct ControllerObservation {
     pub name: String,
     pub report: Option<AgentReport>,
     /// Its answers to the probe, or why there are none. `None` if the leader is not to ask.
@@ -103,7 +103,7 @@ pub struct Answers {
 const MOST_PROBLEMS: usize = 5;
 const LONGEST_PROBLEM: usize = 400;
 
-impl Sighting {
+impl ControllerObservation {
     /// The controller's own answers count first. The report counts only where they prove nothing.
     #[must_use]
     pub fn judged(self, present: &Version, now: Timestamp) -> ControllerStatus {
@@ -172,7 +172,7 @@ mod tests {
         });
         let answers = Some(answers.ok_or_else(|| "no answer".to_owned()));
         let report = report.map(|report| AgentReport { is_samba, ..report });
-        let sighting = Sighting { name: "dc".into(), report, answers };
+        let sighting = ControllerObservation { name: "dc".into(), report, answers };
         let status = sighting.judged(&version("new"), Timestamp(hours * 3_600_000));
         (status.enforcement, status.agent_runs)
     }

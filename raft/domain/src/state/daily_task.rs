@@ -348,13 +348,13 @@ pub struct TaskAdvance {
     pub to: KeyedHash,
     /// The results for the users in between.
     pub counted: TaskCount,
-    /// The mails to them, [`TaskAdvance::MOST`] at most.
+    /// The mails to them, [`TaskAdvance::MAX_MAILS`] at most.
     pub mails: Vec<TaskMail>,
 }
 
 impl TaskAdvance {
     /// The maximum number of mails in one step.
-    pub const MOST: usize = 16;
+    pub const MAX_MAILS: usize = 16;
     /// A task may fill the outbox up to this many waiting mails. The rest is reserved for interactive use.
     pub const ROOM: usize = 400;
 }

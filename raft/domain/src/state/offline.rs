@@ -6,13 +6,13 @@ use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use imbl::OrdMap;
-use passquorum_offline::keeper;
+use passquorum_offline::challenge_state;
 use passquorum_offline::keys::PublicKey;
 use passquorum_offline::record::Offer;
 use serde::{Deserialize, Serialize};
 
 /// No computer accepts a response for longer than this after it made the challenge, with room for the nodes' clocks.
-pub const CHALLENGE_LIFE: Span = Span::minutes(keeper::LIFE / 60 + 5);
+pub const CHALLENGE_LIFE: Span = Span::minutes(challenge_state::LIFE / 60 + 5);
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OfflineKey {
@@ -23,7 +23,7 @@ pub struct OfflineKey {
 
 impl OfflineKey {
     /// The most keys of a realm, except for those that a restore adds.
-    pub const MOST: usize = 8;
+    pub const MAX_KEYS: usize = 8;
 
     /// What the sealed secret of this key is bound to.
     #[must_use]
@@ -127,7 +127,7 @@ impl Offline {
 
     #[must_use]
     pub fn has_room(&self) -> bool {
-        self.needs_key() || self.keys().len() < OfflineKey::MOST
+        self.needs_key() || self.keys().len() < OfflineKey::MAX_KEYS
     }
 
     #[must_use]

@@ -64,7 +64,7 @@ pub struct Uses {
 impl RealmKeys {
     /// How long the rotation waits for a holder that has not confirmed the next key. After that the holder is
     /// behind the log, and not ready to serve.
-    pub const PATIENCE: Span = Span::minutes(2);
+    pub const CONFIRM_TIMEOUT: Span = Span::minutes(2);
     /// A key stays at least this long after it sealed last, since sessions and requests under way may still need it.
     pub const KEEP: Span = Span::hours(24);
     /// The maximum number of older keys. At this limit, rotation is refused until one is retired.
@@ -99,7 +99,7 @@ impl RealmKeys {
     /// Whether the next key is to be used though not every holder has confirmed it.
     #[must_use]
     pub fn is_overdue(&self, at: Timestamp) -> bool {
-        self.next.as_ref().is_some_and(|next| at >= next.since.plus(Self::PATIENCE))
+        self.next.as_ref().is_some_and(|next| at >= next.since.plus(Self::CONFIRM_TIMEOUT))
     }
 }
 

@@ -154,7 +154,7 @@ pub struct WebhookBatch<'s> {
 
 impl WebhookBatch<'_> {
     /// The maximum number of records in a batch.
-    pub const MOST: usize = 100;
+    pub const MAX_RECORDS: usize = 100;
 
     /// Whether there is nothing to send.
     #[must_use]
@@ -207,9 +207,9 @@ impl State {
         let gone = self.audit.keys().next().map_or(last, |first| first.saturating_sub(1));
         let wanted = self.audit_after(after).take_while(|record| record.seq <= last);
         let records: Vec<_> =
-            wanted.filter(|record| wants(webhook, record)).take(WebhookBatch::MOST).collect();
+            wanted.filter(|record| wants(webhook, record)).take(WebhookBatch::MAX_RECORDS).collect();
         let to = match records.last() {
-            Some(record) if records.len() == WebhookBatch::MOST => record.seq,
+            Some(record) if records.len() == WebhookBatch::MAX_RECORDS => record.seq,
             _ => last,
         };
         Some(WebhookBatch { after, to, missed: gone.min(last).saturating_sub(after), records })

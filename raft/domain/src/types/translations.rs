@@ -26,7 +26,7 @@ impl<T> Translations<T> {
 
 impl Translations {
     /// The maximum number of translations of one text.
-    pub const MOST: usize = 50;
+    pub const MAX_LANGUAGES: usize = 50;
 
     /// Like [`Self::find`], falling back to the original text.
     #[must_use]

@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 const MINUTE: u64 = 60_000;
 /// The longest time for which a node retries a request.
-const PATIENCE: u64 = 10_000;
+const RETRY_TIMEOUT: u64 = 10_000;
 
 fn realm() -> State {
     let mut state = State::default();
@@ -179,7 +179,7 @@ proptest! {
                 continue;
             }
             let clock = now + offset;
-            made.retain(|(at, _)| now - at <= PATIENCE);
+            made.retain(|(at, _)| now - at <= RETRY_TIMEOUT);
             let is_taken = |command: &&Command| command.at.0.abs_diff(clock) <= MINUTE;
             let repeated: Vec<&Command> = made.iter().map(|(_, command)| command).filter(is_taken).collect();
             let is_new = what > 3 || repeated.is_empty();

@@ -7,8 +7,8 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{
-    CallerCheck, CallerQuestions, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow, OrderProblem, TaskOrder,
-    Verification,
+    CallerCheck, CallerQuestions, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow,
+    OrderProblem, TaskOrder,
 };
 use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
 use passquorum_domain::policy::scope::RoleScope;
@@ -60,7 +60,7 @@ fn what_a_policy_says_of_its_helpdesk_has_no_place_in_the_compact_form() {
     let others = [
         helpers(),
         HelpdeskPolicy { tasks: HelpdeskTask::ALL.into(), ..HelpdeskPolicy::default() },
-        HelpdeskPolicy { verification: Some(Verification::PROPOSED), ..HelpdeskPolicy::default() },
+        HelpdeskPolicy { verification: Some(CallerVerification::PROPOSED), ..HelpdeskPolicy::default() },
     ];
     let compact = |policy: &ManagementPolicy| {
         bincode::serde::encode_to_vec(policy, bincode::config::standard()).unwrap()
@@ -88,7 +88,7 @@ fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
     assert_eq!(wrong(denied), ["policies[0].helpdesk.denied[0].connection"]);
     let verified = |questions, valid_for| {
         wrong(HelpdeskPolicy {
-            verification: Some(Verification::typing(questions, valid_for)),
+            verification: Some(CallerVerification::typing(questions, valid_for)),
             ..HelpdeskPolicy::default()
         })
     };
@@ -110,7 +110,7 @@ fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
 fn answers_that_operators_see_have_to_be_kept_and_prove_nothing_to_visitors() {
     let question = |number, kind| Question::new(QuestionId(Uuid::from_u128(number)), kind, "Where?");
     let verifies = |from, how| {
-        let verification = Some(Verification { from, how, ..Verification::PROPOSED });
+        let verification = Some(CallerVerification { from, how, ..CallerVerification::PROPOSED });
         let mut policy = policy(HelpdeskPolicy { verification, ..HelpdeskPolicy::default() });
         policy.qa.questions.push(question(77, QuestionKind::Helpdesk));
         policy

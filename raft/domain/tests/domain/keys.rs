@@ -193,7 +193,7 @@ fn a_holder_that_stays_silent_is_not_waited_for_forever() {
     assert!(!world.state.sweep_is_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     assert_eq!(world.keys().sealing, 1);
-    world.at += RealmKeys::PATIENCE.0;
+    world.at += RealmKeys::CONFIRM_TIMEOUT.0;
     assert!(world.state.sweep_is_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     assert_eq!(world.keys().sealing, 2);

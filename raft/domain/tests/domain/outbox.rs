@@ -173,7 +173,7 @@ fn a_mail_over_which_two_leaders_ended_is_left_to_a_person() {
 }
 
 #[test]
-fn who_is_at_a_mail_may_get_more_time_but_no_second_attempt() {
+fn a_mail_claim_can_be_extended_but_not_taken_twice() {
     let mut world = World::new().upgraded();
     world.queue(1, 1).unwrap();
     world.claim(1, 60).unwrap();

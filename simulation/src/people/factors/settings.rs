@@ -1,6 +1,6 @@
 //! The settings of a realm with factors: the services, a task to register, and a task for each factor.
 
-use crate::people::keys::RealmKeys;
+use crate::keys::RealmKeys;
 use crate::people::{realm, services};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::{

@@ -25,7 +25,7 @@ const LATE: Duration = Duration::from_secs(14);
 
 /// The input that a page needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Asked {
+pub(super) enum PageInput {
     /// The request to send a code.
     ToSend,
     Code,
@@ -33,23 +33,23 @@ pub(super) enum Asked {
 }
 
 /// The input that a page needs, if it is one of these pages.
-pub(super) fn asked(page: &Page) -> Option<Asked> {
+pub(super) fn asked(page: &Page) -> Option<PageInput> {
     match page.heading() {
-        SEND => Some(Asked::ToSend),
-        CODE => Some(Asked::Code),
-        PASSCODE => Some(Asked::Passcode),
+        SEND => Some(PageInput::ToSend),
+        CODE => Some(PageInput::Code),
+        PASSCODE => Some(PageInput::Passcode),
         _ => None,
     }
 }
 
 impl Walk {
     /// Fills in such a page. Returns the next one.
-    pub(super) async fn prove(&mut self, asked: Asked, mut form: Form) -> Option<Page> {
-        if asked == Asked::ToSend || self.manner == Manner::Flooding {
-            self.old_codes = self.own(Asked::Code).len();
+    pub(super) async fn prove(&mut self, asked: PageInput, mut form: Form) -> Option<Page> {
+        if asked == PageInput::ToSend || self.manner == Manner::Flooding {
+            self.old_codes = self.own(PageInput::Code).len();
             form.press("send");
             let page = self.browser.post(&form).await?.page;
-            self.tell(|_| format!("asks for a code and is at {:?} {}", page.heading(), page.status));
+            self.log(|_| format!("asks for a code and is at {:?} {}", page.heading(), page.status));
             // If the site sends no code now, the user gives up, but an attacker goes on.
             return Some(page).filter(|page| page.status == 200 || self.manner == Manner::Flooding);
         }
@@ -58,8 +58,8 @@ impl Walk {
             self.note(Fact::Proved(self.run, owner));
         }
         let (field, proof) = match asked {
-            Asked::ToSend | Asked::Code => ("code", Proof::Code(typed.clone())),
-            Asked::Passcode => ("passcode", Proof::Passcode(typed.clone())),
+            PageInput::ToSend | PageInput::Code => ("code", Proof::Code(typed.clone())),
+            PageInput::Passcode => ("passcode", Proof::Passcode(typed.clone())),
         };
         form.fill(field, &typed);
         self.send_proof(&form, proof).await
@@ -77,7 +77,7 @@ impl Walk {
         let (first, second) = join(self.browser.post(form), again).await;
         for reply in [&first, &second].into_iter().flatten() {
             let is_in = [NEW_PASSWORD, PROFILE].contains(&reply.page.heading());
-            self.tell(|_| format!("types {proof:?} and is {}", if is_in { "let in" } else { "not let in" }));
+            self.log(|_| format!("types {proof:?} and is {}", if is_in { "let in" } else { "not let in" }));
             if is_in {
                 self.note(Fact::LetIn(self.run, proof.clone()));
             }
@@ -86,14 +86,14 @@ impl Walk {
     }
 
     /// Chooses the code or passcode to type, and returns it with the user to whom it belongs.
-    async fn choose(&mut self, asked: Asked) -> Option<(Option<ObjectGuid>, String)> {
+    async fn choose(&mut self, asked: PageInput) -> Option<(Option<ObjectGuid>, String)> {
         let guid = self.person.guid;
         if self.manner == Manner::Late {
             sleep(LATE).await;
             return self.own(asked).pop().map(|newest| (Some(guid), newest));
         }
         if self.knows() {
-            if asked == Asked::Passcode {
+            if asked == PageInput::Passcode {
                 return self.own(asked).pop().map(|newest| (Some(guid), newest));
             }
             // The mail may still be on its way.
@@ -115,17 +115,17 @@ impl Walk {
     }
 
     /// All codes or passcodes that users got, with the users.
-    fn given(&self, asked: Asked) -> Vec<(ObjectGuid, String)> {
+    fn given(&self, asked: PageInput) -> Vec<(ObjectGuid, String)> {
         match asked {
-            Asked::Passcode => self.people.persons.passcodes(),
-            Asked::ToSend | Asked::Code => {
+            PageInput::Passcode => self.people.persons.passcodes(),
+            PageInput::ToSend | PageInput::Code => {
                 self.people.sites.post.as_ref().map(|post| post.codes()).unwrap_or_default()
             }
         }
     }
 
     /// The codes or passcodes of this user, the oldest first.
-    fn own(&self, asked: Asked) -> Vec<String> {
+    fn own(&self, asked: PageInput) -> Vec<String> {
         let own = self.given(asked).into_iter().filter(|(owner, _)| *owner == self.person.guid);
         own.map(|(_, text)| text).collect()
     }

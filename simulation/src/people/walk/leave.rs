@@ -33,6 +33,6 @@ impl Walk {
         let wish = self.type_password(&mut form, None);
         self.note(Fact::AskedAfterEnd(self.run, wish));
         let told = attacker.post(&form).await.map(|reply| reply.page);
-        self.tell(|_| format!("left the task; an attacker is told {:?}", told.as_ref().map(Page::heading)));
+        self.log(|_| format!("left the task; an attacker is told {:?}", told.as_ref().map(Page::heading)));
     }
 }

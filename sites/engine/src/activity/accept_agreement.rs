@@ -1,14 +1,14 @@
 //! *Display user agreement*: a text that the user must accept to continue. Until they have proved who they are, the
 //! text varies only by the typed name, so it does not reveal whether the user exists.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::run::{Context, StepView, Verdict};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Field, Paragraph, StepForm, Takes};
+use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{AcceptAgreement, AgreementParameter};
 
@@ -43,7 +43,7 @@ impl ActivityHandler for AcceptAgreement {
         })))
     }
 
-    async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         if form.text("accept").is_some() {
             return Ok(Verdict::Passed.into());
         }
@@ -60,7 +60,7 @@ fn view(text: &str) -> StepView {
 }
 
 pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
-    let accept = Field::new("accept", texts.text("accept"), Takes::Checkbox);
+    let accept = Field::new("accept", texts.text("accept"), InputKind::Checkbox);
     let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).asking([accept]);
     StepForm { text: paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }

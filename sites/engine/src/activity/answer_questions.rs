@@ -2,15 +2,15 @@
 //! is checked, even after a wrong one. Users without a profile and unknown names get decoy questions that fit the
 //! policy. Their answers cost the same hashing and always fail.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
+use crate::attempt::limits;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::people::decoy;
-use crate::ports::limits;
 use crate::profiles::profile_store::{self, Stored};
 use crate::run::{Context, StepView, Verdict, count_typed, task_changed};
+use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -26,7 +26,7 @@ use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
 
 /// The most answers that are read from a form. No page asks for more.
-const MOST: usize = 100;
+const MAX_ANSWERS: usize = 100;
 
 #[async_trait]
 impl ActivityHandler for QuestionAuthentication {
@@ -55,7 +55,7 @@ impl ActivityHandler for QuestionAuthentication {
         Some(StepView::Questions { texts: example(self, &sample.policy.qa, sample.language) })
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let mut problems = Problems::default();
         let answers = answers_of(form, &mut problems);
         if !problems.is_empty() {
@@ -199,7 +199,7 @@ fn may_prove(qa: &QaPolicy, profile: &QaProfile, place: usize) -> bool {
 }
 
 fn answers_of(form: &Form, problems: &mut Problems) -> Vec<Answer> {
-    let fields = (0..MOST).map(|index| format!("answer-{index}"));
+    let fields = (0..MAX_ANSWERS).map(|index| format!("answer-{index}"));
     let given = fields.take_while(|field| field == "answer-0" || form.text(field).is_some());
     given.filter_map(|field| problems.take(&field, form.answer(&field))).collect()
 }

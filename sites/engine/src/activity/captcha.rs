@@ -5,17 +5,18 @@
 //! nodes store nothing, and any node can verify it. It is valid only in its scope, where passing a second time gains
 //! nothing.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
+use crate::attempt::limits;
+use crate::attempt::limits::Origin;
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::ports::Ports;
-use crate::ports::limits::{self, Origin};
 use crate::run::{Context, StepView, Verdict};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Field, Paragraph, StepForm, Takes, Typing};
+use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::Captcha;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -70,7 +71,7 @@ impl ActivityHandler for Captcha {
         Some(view(*self, "example".to_owned(), (3, 4)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let problems = Check::of_step(context, *self).judge(form).await?;
         Ok(if problems.is_empty() { Verdict::Passed.into() } else { Verdict::Again(problems).into() })
     }
@@ -196,11 +197,11 @@ pub(super) fn form(
     let question = texts.say(&Key("captcha-sum").with("one", one).with("other", other));
     let wait = (pause > 0).then(|| texts.say(&Key("captcha-pause").with("count", pause)));
     let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
-    let work = Takes::Work { challenge: challenge.clone(), bits, instead: SUM.to_owned() };
+    let work = InputKind::Work { challenge: challenge.clone(), bits, instead: SUM.to_owned() };
     StepForm::new("Captcha", texts.text("captcha-title"), texts)
         .saying(Paragraph::soft([texts.text("captcha-lead")]))
         .asking([
-            Field { value: challenge, ..Field::new(CHALLENGE, String::new(), Takes::Fixed) },
+            Field { value: challenge, ..Field::new(CHALLENGE, String::new(), InputKind::Fixed) },
             Field { is_required: false, ..Field::new("work", String::new(), work) },
             Field { is_required: false, hints, ..Field::typed(SUM, question, Typing::Number).long(None, 9) },
         ])

@@ -3,14 +3,13 @@
 //!
 //! Until the user has proved who they are, the page shows only rules that are the same for every name.
 
-use super::around::Taken;
 use super::check_password::{self, Checked};
-use super::new_password;
-use super::{ActivityHandler, Sample};
+use super::hooks::SubmitOutcome;
+use super::{ActivityHandler, Sample, new_password};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
-use crate::people::passwords::UserRules;
+use crate::passwords::UserRules;
 use crate::run::{Context, StepView, under_ticket};
 use crate::visitor::Form;
 use async_trait::async_trait;
@@ -56,11 +55,11 @@ impl ActivityHandler for ChangePassword {
         Some(new_password::example(true, sample))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let mut problems = Problems::default();
         let current = problems.take("current", form.password("current"));
         let new = new_password::chosen(form, &mut problems);
-        let (Some(current), Some(new)) = (current, new) else { return Ok(Taken::Wrong(problems)) };
+        let (Some(current), Some(new)) = (current, new) else { return Ok(SubmitOutcome::Wrong(problems)) };
         if current.expose() == new.expose() {
             problems.add("new", text::SAME_AS_CURRENT);
         }
@@ -70,14 +69,14 @@ impl ActivityHandler for ChangePassword {
             rules.judge(context.app, (&new, None), context.language(), &mut problems).await?;
         }
         if !problems.is_empty() {
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         }
         if let Checked::Wrong(counted) = check_password::check(context, &current).await? {
             problems.add(
                 "current",
                 counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
             );
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         }
         let user = context.known_user()?.clone();
         new_password::may_choose(context, &user).await?;
@@ -85,14 +84,14 @@ impl ActivityHandler for ChangePassword {
         let Some(accepted) =
             rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
         else {
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let reuse = accepted.reuse();
         let work = async move {
             accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
-        Ok(Taken::right(under_ticket(context, TicketKind::Change, work)?, |end| {
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Change, work)?, |end| {
             new_password::verdict(end, reuse)
         }))
     }

@@ -1,11 +1,12 @@
-//! *Authenticate with a factor*: one of the methods of [`crate::people::methods`] as a step of a run.
+//! *Authenticate with a factor*: one of the methods of [`crate::methods`] as a step of a run.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::locale::Key;
-use crate::people::methods::{self, Turn, method};
+use crate::methods;
+use crate::methods::{MethodOutcome, method};
 use crate::run::{Context, StepView, Verdict, Within};
 use crate::visitor::Form;
 use async_trait::async_trait;
@@ -49,7 +50,7 @@ impl ActivityHandler for FactorAuthentication {
         Some(StepView::Drawn(method(&self.factor, sample.factors).ok()?.preview(sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let method = method(&self.factor, &context.config().general.factors)?;
         let turn = methods::submit(&*method, &context.claim(&self.factor), form).await?;
         Ok(verdict(context, turn, Strength::of(&self.factor), Verdict::Passed).into())
@@ -65,10 +66,17 @@ impl ActivityHandler for FactorAuthentication {
 }
 
 /// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `done` applies.
-pub(super) fn verdict(context: &Context<'_>, turn: Turn, strength: Strength, done: Verdict) -> Verdict {
+pub(super) fn verdict(
+    context: &Context<'_>,
+    turn: MethodOutcome,
+    strength: Strength,
+    done: Verdict,
+) -> Verdict {
     match turn {
-        Turn::Done => Verdict::WithFactor(strength, Box::new(done)),
-        Turn::Wrong(problems) => Verdict::Again(problems),
-        Turn::Next(pending) => Verdict::Stays(Within { pending, ..context.progress.clone().tried().within }),
+        MethodOutcome::Done => Verdict::WithFactor(strength, Box::new(done)),
+        MethodOutcome::Wrong(problems) => Verdict::Again(problems),
+        MethodOutcome::Next(pending) => {
+            Verdict::Stays(Within { pending, ..context.progress.clone().tried().within })
+        }
     }
 }

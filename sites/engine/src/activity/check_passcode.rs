@@ -2,15 +2,16 @@
 //!
 //! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::spend::spend;
 use super::{ActivityHandler, Sample, private_address};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::people::passcodes::{self, PasscodeSource};
-use crate::people::sign_in;
+use crate::methods::passcodes;
+use crate::methods::passcodes::PasscodeSource;
 use crate::run::{Context, StepView, Subject, Verdict, basis};
+use crate::users::roles;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -51,10 +52,10 @@ impl ActivityHandler for PasscodeAuthentication {
         Some(StepView::Passcode)
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let mut problems = Problems::default();
         let Ok(typed) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-            let (least, most) = (PasscodeText::LEAST, PasscodeText::MOST);
+            let (least, most) = (PasscodeText::LEAST, PasscodeText::MAX_LENGTH);
             problems.add("passcode", Key("not-a-passcode").with("least", least).with("most", most));
             return Ok(Verdict::Again(problems).into());
         };
@@ -64,7 +65,7 @@ impl ActivityHandler for PasscodeAuthentication {
         if matches!(verdict, Verdict::Passed) {
             // The user may have got their role after the assignment.
             if source == PasscodeSource::Helpdesk
-                && sign_in::has_role(&context.app.ports, context.config(), context.known_user()?).await?
+                && roles::has_role(&context.app.ports, context.config(), context.known_user()?).await?
             {
                 return Err(Failure::new(ErrorCode::Forbidden).saying(Key("passcode-not-for-staff")));
             }

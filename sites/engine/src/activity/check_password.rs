@@ -1,12 +1,11 @@
 //! *Authenticate with password*: a bind as the user. The attempt is counted first, also for an unknown name.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
+use crate::attempt::{Counted, limits};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::ports::attempt::Counted;
-use crate::ports::limits;
 use crate::run::{Context, StepView, Verdict, count_typed};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
@@ -41,7 +40,7 @@ impl ActivityHandler for PasswordAuthentication {
         Some(StepView::Password)
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let mut problems = Problems::default();
         let Some(password) = problems.take("password", form.password("password")) else {
             return Ok(Verdict::Again(problems).into());

@@ -5,21 +5,21 @@
 
 mod remaining;
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, handler};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::people::methods;
+use crate::methods;
 use crate::run::{Context, StepView, Verdict, Within};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Choice, Field, Paragraph, StepForm, Takes};
+use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use remaining::{Offer, Remaining};
+use remaining::{OfferedMethod, Remaining};
 
 /// The field of the button that leads back to the choice.
 const OTHER: &str = "other";
@@ -65,9 +65,9 @@ impl ActivityHandler for AuthenticationMethods {
         Some(StepView::Drawn(choice(&remaining::all(&self.offered), sample.factors, sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let Some((place, method)) = chosen(context, self) else {
-            return choose(context, self, form).await.map(Taken::from);
+            return choose(context, self, form).await.map(SubmitOutcome::from);
         };
         if form.text(OTHER).is_some() {
             // The run still remembers that a code was sent by mail.
@@ -75,7 +75,7 @@ impl ActivityHandler for AuthenticationMethods {
             return Ok(Verdict::Stays(within).into());
         }
         let (verdict, strength) = match handler(&method.activity()).submit(context, form).await? {
-            Taken::Aside(verdict) => verdict.without_factor(),
+            SubmitOutcome::Aside(verdict) => verdict.without_factor(),
             other => return Ok(other),
         };
         let verdict = match verdict {
@@ -99,7 +99,7 @@ fn is_first_release(context: &Context<'_>) -> bool {
     context.app.ports.consensus.local().level() < FeatureLevel::SEVENTH
 }
 
-fn chosen<'m>(context: &Context<'_>, methods: &'m AuthenticationMethods) -> Option<Offer<'m>> {
+fn chosen<'m>(context: &Context<'_>, methods: &'m AuthenticationMethods) -> Option<OfferedMethod<'m>> {
     let place = context.progress.within.method?;
     Some((place, methods.offered.get(usize::from(place))?))
 }
@@ -108,7 +108,7 @@ fn chosen<'m>(context: &Context<'_>, methods: &'m AuthenticationMethods) -> Opti
 async fn offers<'m>(
     context: &Context<'_>,
     methods: &'m AuthenticationMethods,
-) -> Result<Vec<Offer<'m>>, Failure> {
+) -> Result<Vec<OfferedMethod<'m>>, Failure> {
     if context.is_stranger() || is_first_release(context) {
         return Ok(remaining::all(&methods.offered));
     }
@@ -160,8 +160,8 @@ pub(super) fn form(offered: &[AuthenticationMethod], texts: &Texts) -> StepForm 
     choice(&remaining::all(offered), &FactorSettings::default(), texts)
 }
 
-fn choice(offers: &[Offer<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
-    let option = |(place, method): &Offer<'_>| {
+fn choice(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts) -> StepForm {
+    let option = |(place, method): &OfferedMethod<'_>| {
         let label = match method {
             AuthenticationMethod::Questions(_) => texts.text("method-questions"),
             AuthenticationMethod::Password(_) => texts.text("method-password"),
@@ -172,7 +172,7 @@ fn choice(offers: &[Offer<'_>], factors: &FactorSettings, texts: &Texts) -> Step
     };
     let options: Vec<_> = offers.iter().filter_map(option).collect();
     let value = options.first().map(|first| first.value.clone()).unwrap_or_default();
-    let method = Field::new("method", texts.text("methods"), Takes::Choice { options, is_open: true });
+    let method = Field::new("method", texts.text("methods"), InputKind::Choice { options, is_open: true });
     StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
         .saying(Paragraph::soft([texts.text("methods-lead")]))
         .asking([Field { value, ..method }])

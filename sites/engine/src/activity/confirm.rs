@@ -1,15 +1,15 @@
 //! The pages on which a user shows a factor before an activity changes their methods. [`guard`] decides whether they must.
 //!
-//! [`guard`]: crate::people::guard
+//! [`guard`]: crate::methods::guard
 
 use super::check_factor;
 use crate::failure::Failure;
 use crate::locale::Texts;
-use crate::people::guard::{ChangePermit, Clearance};
-use crate::people::methods;
+use crate::methods;
+use crate::methods::guard::{ChangePermit, Clearance};
 use crate::run::{Context, Detour, Verdict, Within};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Group, Legend, StepForm, Takes};
+use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, StepForm};
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{Factor, Strength};
 
@@ -52,7 +52,7 @@ pub(super) fn choice(ways: &[Factor], settings: &FactorSettings, texts: &Texts) 
     let mut fields: Vec<_> = ways.iter().filter_map(way).collect();
     let advice =
         if fields.is_empty() { texts.text("confirm-no-way") } else { texts.text("methods-confirm-other") };
-    fields.push(Field::new("", advice, Takes::Note));
+    fields.push(Field::new("", advice, InputKind::Note));
     Group { legend: Some(Legend::Heading(texts.text("methods-confirm"))), fields }
 }
 

@@ -1,15 +1,15 @@
 //! *Custom activity*: a form, a script that runs in phases, and a command under a ticket. Users reach it only after
 //! they have proved who they are. A helpdesk workflow may begin with one, and uses the same form.
 
-use super::around::Taken;
-use super::script::{Entered, Script, refused};
+use super::hooks::SubmitOutcome;
+use super::script::{FormInput, Script, refused};
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts};
 use crate::run::{Context, CustomField, Ending, StepView, TicketEnd, Verdict, under_ticket};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Choice, Field, Paragraph, StepForm, Takes, Typing};
+use crate::visitor::step_form::{Choice, Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
@@ -50,7 +50,7 @@ impl ActivityHandler for CustomActivity {
         Some(view(self, sample.language, Vec::new(), None))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let mut problems = Problems::default();
         let entered = entered(self, context.language(), form, &mut problems);
         if !problems.is_empty() {
@@ -140,15 +140,15 @@ fn own_field(CustomField { name, control, entered }: CustomField, called: &[Stri
         Field::typed(name.clone(), String::new(), typing).long(u32::from(bounds.least), bounds.most.into())
     };
     let field = match control.kind {
-        ControlKind::Label => Field::new(name, String::new(), Takes::Note),
-        ControlKind::Checkbox => Field::new(name, String::new(), Takes::Checkbox),
+        ControlKind::Label => Field::new(name, String::new(), InputKind::Note),
+        ControlKind::Checkbox => Field::new(name, String::new(), InputKind::Checkbox),
         ControlKind::Choice(options) => {
             let option = |(place, value): (usize, String)| Choice {
                 label: called.get(place).unwrap_or(&value).clone(),
                 value,
             };
             let options = options.into_iter().enumerate().map(option).collect();
-            Field::new(name, String::new(), Takes::Choice { options, is_open: false })
+            Field::new(name, String::new(), InputKind::Choice { options, is_open: false })
         }
         ControlKind::Text(bounds) => typed(Typing::Words, bounds),
         ControlKind::Secret(bounds) => typed(Typing::Secret, bounds),
@@ -162,8 +162,8 @@ pub fn entered(
     language: Option<&Language>,
     form: &Form,
     problems: &mut Problems,
-) -> Entered {
-    let mut entered = Entered::new();
+) -> FormInput {
+    let mut entered = FormInput::new();
     for control in &settings.controls {
         let name = field(&control.id);
         match control.take(form.text(&name).unwrap_or("")) {
@@ -175,7 +175,7 @@ pub fn entered(
 }
 
 /// The part of the input that a script receives.
-pub fn without_secrets(settings: &CustomActivity, entered: &Entered) -> Entered {
+pub fn without_secrets(settings: &CustomActivity, entered: &FormInput) -> FormInput {
     let is_secret = |id: &Identifier| settings.controls.iter().any(|one| one.id == *id && one.is_secret());
     let open = entered.iter().filter(|(id, _)| !is_secret(id));
     open.map(|(id, value)| (id.clone(), value.clone())).collect()

@@ -1,7 +1,7 @@
 //! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
 //! shows all errors at once, field by field, and never shows answers again. A private mail address stays.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, confirm};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
@@ -11,7 +11,9 @@ use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered};
 use crate::run::{Context, ProfileSlot, SlotKind, StepView, TicketEnd, Verdict, under_ticket};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Choice, Field, Group, Legend, Paragraph, StepForm, Takes, Typing};
+use crate::visitor::step_form::{
+    Button, Choice, Field, Group, InputKind, Legend, Paragraph, StepForm, Typing,
+};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::profile::RequirementsDigest;
@@ -95,7 +97,7 @@ impl ActivityHandler for EditProfile {
         })
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let permit = match confirm::permit(context, form).await? {
             Ok(permit) => permit,
             Err(verdict) => return Ok(verdict.into()),
@@ -104,7 +106,7 @@ impl ActivityHandler for EditProfile {
         let mut problems = Problems::default();
         let answers = answers_of(qa, context.language(), form, &mut problems);
         if !problems.is_empty() {
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         }
         let app = context.app;
         let user = context.known_user()?.clone();
@@ -129,7 +131,7 @@ impl ActivityHandler for EditProfile {
         let sealed = profile_store::seal(&*app.ports.vault, user.guid, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
-        Ok(Taken::right(under_ticket(context, TicketKind::WriteProfile, work)?, verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::WriteProfile, work)?, verdict))
     }
 
     fn shows_again(&self, field: &str) -> bool {
@@ -177,7 +179,7 @@ fn fields(index: usize, slot: ProfileSlot, min_answer: u32, min_question: u32, t
                 value: listed.id.to_string(),
                 label: texts.written(&listed.text),
             };
-            let takes = Takes::Choice { options: list.iter().map(option).collect(), is_open: false };
+            let takes = InputKind::Choice { options: list.iter().map(option).collect(), is_open: false };
             (Some(Field::new(name, texts.text("choose-a-question"), takes)), texts.text("your-answer"))
         }
         SlotKind::Own => {

@@ -1,6 +1,6 @@
 //! *Enable account*: clears the account's disabled flag. The password stays.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
@@ -43,11 +43,11 @@ impl ActivityHandler for EnableAccount {
         Some(StepView::Enable)
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let work = async move { directory.enable(&user).await };
-        Ok(Taken::right(under_ticket(context, TicketKind::Enable, work)?, TicketEnd::verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Enable, work)?, TicketEnd::verdict))
     }
 }
 

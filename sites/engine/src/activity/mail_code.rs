@@ -7,19 +7,18 @@
 //! addresses.
 
 use super::answer_questions::{stored, tell_rewritten};
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::spend::spend;
 use super::{ActivityHandler, Sample};
+use crate::attempt::limits;
 use crate::configuration::settings::{Entry, Named, Setting, named, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::text;
-use crate::locale::{Key, Message, Texts};
-use crate::people::decoy;
-use crate::people::notify;
-use crate::ports::limits;
+use crate::locale::{Key, Message, Texts, text};
+use crate::notify;
 use crate::profiles::profile_store::Stored;
 use crate::run::{Context, StepView, Verdict, Within, task_changed};
+use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -106,7 +105,7 @@ impl ActivityHandler for MailCodeAuthentication {
         Some(view(*self, in_words(self.to).unwrap_or_else(|| "j***@example.com".into()), false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let within = &context.progress.within;
         let sends = form.text(SEND).is_some();
         if !sends && !within.code_sent {
@@ -119,7 +118,7 @@ impl ActivityHandler for MailCodeAuthentication {
         let private = held.private_address();
         let proof = Proof::Person(self.to, private.as_ref());
         if !sends {
-            return take(context, *self, proof, form).await.map(Taken::from);
+            return take(context, *self, proof, form).await.map(SubmitOutcome::from);
         }
         let recipient = recipient(context, self.to, private.clone()).await?;
         let to = recipient.as_ref().map(|(record, address)| (record, address));

@@ -6,16 +6,15 @@
 //! other address. The code is spent before a command around the activity runs, so a user whom the command refuses needs
 //! a new code.
 
-use super::around::{self, Taken};
+use super::hooks::SubmitOutcome;
 use super::mail_code::{self, Proof};
-use super::{ActivityHandler, Sample};
-use super::{confirm, edit_profile};
+use super::{ActivityHandler, Sample, confirm, edit_profile, hooks};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::people::guard::{ChangePermit, Clearance};
-use crate::people::notify;
+use crate::methods::guard::{ChangePermit, Clearance};
+use crate::notify;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered, Stored};
 use crate::run::{Context, StepView, Verdict, Within, aside, taking_away};
@@ -92,11 +91,11 @@ impl ActivityHandler for RegisterPrivateAddress {
         Some(view(self, None, "", false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
         // before the script's other phases and the command run.
         if let Some(around) = &self.around {
-            around::before_page(context, around).await?;
+            hooks::before_page(context, around).await?;
         }
         if form.text(KEEP).is_some() && may_keep(context, self).await? {
             return Ok(nothing());
@@ -107,7 +106,9 @@ impl ActivityHandler for RegisterPrivateAddress {
         };
         match &context.progress.within.address {
             None => choose(context, self, permit, form).await,
-            Some(_) if form.text(OTHER).is_some() => Ok(Taken::Aside(Verdict::Stays(Within::default()))),
+            Some(_) if form.text(OTHER).is_some() => {
+                Ok(SubmitOutcome::Aside(Verdict::Stays(Within::default())))
+            }
             Some(address) => take_code(context, permit, address, form).await,
         }
     }
@@ -160,7 +161,7 @@ async fn choose(
     settings: &RegisterPrivateAddress,
     permit: ChangePermit,
     form: &Form,
-) -> Result<Taken, Failure> {
+) -> Result<SubmitOutcome, Failure> {
     let profile = Present::read(context).await?;
     let has_one = profile.registered.profile.private_address.is_some();
     if form.text(REMOVE).is_some() && has_one && !settings.required {
@@ -171,7 +172,7 @@ async fn choose(
     let typed = form.text(ADDRESS).unwrap_or("");
     match problems.take(ADDRESS, private(context, &record, typed)) {
         Some(address) => send(context, &record, address).await,
-        None => Ok(Taken::Wrong(problems)),
+        None => Ok(SubmitOutcome::Wrong(problems)),
     }
 }
 
@@ -200,8 +201,8 @@ pub(super) async fn drop_after_passcode(context: &Context<'_>) -> Result<(), Fai
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
-fn nothing() -> Taken {
-    Taken::Right(Box::pin(async { Ok(Verdict::Acted) }))
+fn nothing() -> SubmitOutcome {
+    SubmitOutcome::Right(Box::pin(async { Ok(Verdict::Acted) }))
 }
 
 /// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
@@ -219,15 +220,19 @@ fn private(context: &Context<'_>, record: &UserRecord, typed: &str) -> Result<Ma
     Ok(address)
 }
 
-async fn send(context: &Context<'_>, record: &UserRecord, address: MailAddress) -> Result<Taken, Failure> {
+async fn send(
+    context: &Context<'_>,
+    record: &UserRecord,
+    address: MailAddress,
+) -> Result<SubmitOutcome, Failure> {
     let (code, proof) = (MailCodeAuthentication::default(), Proof::Address(&address));
     let sent = mail_code::send(context, code, proof, Some((record, &address))).await?;
     Ok(match sent {
         Ok(()) => {
             let within = Within { code_sent: true, address: Some(address), ..Within::default() };
-            Taken::Aside(Verdict::Stays(within))
+            SubmitOutcome::Aside(Verdict::Stays(within))
         }
-        Err(problems) => Taken::Wrong(problems),
+        Err(problems) => SubmitOutcome::Wrong(problems),
     })
 }
 
@@ -237,7 +242,7 @@ async fn take_code(
     permit: ChangePermit,
     address: &MailAddress,
     form: &Form,
-) -> Result<Taken, Failure> {
+) -> Result<SubmitOutcome, Failure> {
     // Read the profile first, so that a failure does not cost the user a code.
     let profile = Present::read(context).await?;
     if form.text(mail_code::SEND).is_some() {
@@ -251,7 +256,7 @@ async fn take_code(
             Ok(nothing())
         }
         Verdict::Passed => profile.written_with(context, permit, Some(address.clone())),
-        other => Ok(Taken::Aside(other)),
+        other => Ok(SubmitOutcome::Aside(other)),
     }
 }
 
@@ -291,11 +296,11 @@ impl Present {
         context: &Context<'_>,
         permit: ChangePermit,
         address: Option<MailAddress>,
-    ) -> Result<Taken, Failure> {
+    ) -> Result<SubmitOutcome, Failure> {
         let former =
             self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
         let work = self.write(context, permit, address)?;
-        Ok(Taken::right(
+        Ok(SubmitOutcome::right(
             taking_away(context, former, TicketKind::WritePrivateAddress, work)?,
             edit_profile::verdict,
         ))

@@ -3,23 +3,24 @@
 
 mod overview;
 
-use super::around::Taken;
 use super::check_factor::verdict;
 use super::confirm::{self, BACK};
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, handler};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
-use crate::people::guard::{ChangePermit, Clearance};
-use crate::people::methods::credentials::{self, Listed};
-use crate::people::methods::{self, Turn};
-use crate::people::notify::method_mails::{self, Owner};
+use crate::methods;
+use crate::methods::credentials::CredentialSummary;
+use crate::methods::guard::{ChangePermit, Clearance};
+use crate::methods::method_mails::Owner;
+use crate::methods::{MethodOutcome, credential_changes, credentials};
 use crate::run::{Context, Detour, StepView, Verdict, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
-use overview::{Overview, Pressed};
+use overview::{MethodOverview, Pressed};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
@@ -85,7 +86,7 @@ impl ActivityHandler for RegisterMethods {
             }
         };
         let Some(mut page) = detour else {
-            let overview = Overview::read(context, self).await?;
+            let overview = MethodOverview::read(context, self).await?;
             return Ok(StepView::Drawn(overview.form(ways.as_deref(), factors, &texts)));
         };
         page.buttons.push(Button::new(BACK, texts.text("methods-back")));
@@ -93,10 +94,10 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Drawn(Overview::empty(self).form(None, sample.factors, sample.texts)))
+        Some(StepView::Drawn(MethodOverview::empty(self).form(None, sample.factors, sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let overview = context.progress.within.afresh();
         if form.text(BACK).is_some() {
             // The next dialogue gets other keys and codes.
@@ -105,11 +106,11 @@ impl ActivityHandler for RegisterMethods {
         let permit = match context.clearance().await? {
             Clearance::Granted(permit) => permit,
             Clearance::Confirm(ways) => {
-                return unconfirmed(context, self, &ways, form).await.map(Taken::from);
+                return unconfirmed(context, self, &ways, form).await.map(SubmitOutcome::from);
             }
         };
         match registering(context) {
-            None => press(context, self, permit, form).await.map(Taken::from),
+            None => press(context, self, permit, form).await.map(SubmitOutcome::from),
             Some(Registration::Credential(kind)) => {
                 let turn = enrol(context, kind, permit, form).await?;
                 Ok(verdict(context, turn, Strength::of_kind(kind), Verdict::ActedWithin(overview)).into())
@@ -122,9 +123,11 @@ impl ActivityHandler for RegisterMethods {
                     other => other,
                 };
                 Ok(match handler(&activity).submit(context, form).await? {
-                    Taken::Aside(verdict) => Taken::Aside(back(verdict)),
-                    Taken::Right(work) => Taken::Right(Box::pin(async move { work.await.map(back) })),
-                    wrong @ Taken::Wrong(_) => wrong,
+                    SubmitOutcome::Aside(verdict) => SubmitOutcome::Aside(back(verdict)),
+                    SubmitOutcome::Right(work) => {
+                        SubmitOutcome::Right(Box::pin(async move { work.await.map(back) }))
+                    }
+                    wrong @ SubmitOutcome::Wrong(_) => wrong,
                 })
             }
         }
@@ -158,7 +161,7 @@ async fn enrol(
     kind: CredentialKind,
     permit: ChangePermit,
     form: &Form,
-) -> Result<Turn, Failure> {
+) -> Result<MethodOutcome, Failure> {
     let dialogue = methods::enrolment(kind, &context.config().general.factors, permit)?;
     methods::submit(&*dialogue, &context.claim(&kind), form).await
 }
@@ -173,7 +176,7 @@ async fn unconfirmed(
     if context.progress.within.detour.is_some() || overview::has_button(form) {
         return confirm::submit(context, ways, form).await;
     }
-    Ok(finish(&Overview::read(context, settings).await?, settings))
+    Ok(finish(&MethodOverview::read(context, settings).await?, settings))
 }
 
 /// Handles a button of the overview.
@@ -183,7 +186,7 @@ async fn press(
     permit: ChangePermit,
     form: &Form,
 ) -> Result<Verdict, Failure> {
-    let overview = Overview::read(context, settings).await?;
+    let overview = MethodOverview::read(context, settings).await?;
     let go = |detour| Verdict::Stays(Within { detour, ..context.progress.within.afresh() });
     Ok(match overview.pressed(form) {
         // The codes count before they are shown: a user may print them and leave the page in any way.
@@ -201,7 +204,7 @@ async fn press(
     })
 }
 
-fn finish(overview: &Overview<'_>, settings: &RegisterMethods) -> Verdict {
+fn finish(overview: &MethodOverview<'_>, settings: &RegisterMethods) -> Verdict {
     if overview.is_enough() {
         Verdict::Acted
     } else {
@@ -209,10 +212,16 @@ fn finish(overview: &Overview<'_>, settings: &RegisterMethods) -> Verdict {
     }
 }
 
-async fn remove(context: &Context<'_>, permit: &ChangePermit, listed: &Listed) -> Result<(), Failure> {
+async fn remove(
+    context: &Context<'_>,
+    permit: &ChangePermit,
+    listed: &CredentialSummary,
+) -> Result<(), Failure> {
     let (policy, language) = (context.policy().ok(), context.progress.language.as_ref());
     let owner = Owner { user: context.known_user()?, subject: context.subject(), policy, language };
-    method_mails::remove_and_tell(&context.app.ports, permit, &owner, listed, &context.note()).await.map(drop)
+    credential_changes::remove_and_notify(&context.app.ports, permit, &owner, listed, &context.note())
+        .await
+        .map(drop)
 }
 
 fn wrong(message: impl Into<crate::locale::Message>) -> Verdict {

@@ -4,16 +4,16 @@
 //! its own never resets the password of a user with a role on the Admin or Helpdesk site. This keeps its administrators
 //! from gaining that role.
 
-use super::around::Taken;
-use super::new_password;
-use super::{ActivityHandler, Sample};
+use super::hooks::SubmitOutcome;
+use super::{ActivityHandler, Sample, new_password};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
-use crate::people::offline::{self, Asked, Asker, CHALLENGE, COMPUTER, Prepared};
-use crate::people::sign_in;
+use crate::offline;
+use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, Prepared};
 use crate::run::{Context, StepView, Verdict, under_ticket};
+use crate::users::roles;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Group, Legend, StepForm, Typing};
 use async_trait::async_trait;
@@ -88,13 +88,13 @@ impl ActivityHandler for ResetPassword {
         Some(new_password::example(false, sample))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let user = context.known_user()?.clone();
         permit(context, &user).await?;
         let mut problems = Problems::default();
         let asked = asked(self, context, form, &mut problems).await?;
         let Some(new) = new_password::chosen(form, &mut problems).filter(|_| problems.is_empty()) else {
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
@@ -106,7 +106,7 @@ impl ActivityHandler for ResetPassword {
                 match offline::prepare(context.app, asker, &asked, &new, &mut problems).await? {
                     Some(Prepared::New(pending)) => Some(pending),
                     Some(Prepared::Repeated(_)) => return Ok(Verdict::Acted.into()),
-                    None => return Ok(Taken::Wrong(problems)),
+                    None => return Ok(SubmitOutcome::Wrong(problems)),
                 }
             }
             None => None,
@@ -115,7 +115,7 @@ impl ActivityHandler for ResetPassword {
         let Some(accepted) =
             rules.judge(context.app, (&new, None), context.language(), &mut problems).await?
         else {
-            return Ok(Taken::Wrong(problems));
+            return Ok(SubmitOutcome::Wrong(problems));
         };
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let reuse = accepted.reuse();
@@ -124,7 +124,7 @@ impl ActivityHandler for ResetPassword {
             Ok(offline::commit(pending, &ports).await)
         };
         let ticketed = under_ticket(context, TicketKind::Reset, work)?;
-        Ok(Taken::Right(Box::pin(async move {
+        Ok(SubmitOutcome::Right(Box::pin(async move {
             Ok(match ticketed.await?.apart() {
                 (_, Some(Err(failure))) => Verdict::Failed(failure),
                 (end, _) => new_password::verdict(end, reuse),
@@ -149,12 +149,12 @@ async fn asked(
     context: &Context<'_>,
     form: &Form,
     problems: &mut Problems,
-) -> Result<Option<Asked>, Failure> {
+) -> Result<Option<OfflineChallenge>, Failure> {
     if !is_offline(settings, context) {
         return Ok(None);
     }
     let asked = if form.text(CHALLENGE).is_some() {
-        Asked::read(form, problems)
+        OfflineChallenge::read(form, problems)
     } else {
         context.progress.offline.clone()
     };
@@ -170,7 +170,12 @@ async fn asked(
 }
 
 /// Adds what the user's computer shows, so that the user can correct it or go on without it.
-fn for_computer(settings: &ResetPassword, context: &Context<'_>, page: StepView, asked: &Asked) -> StepForm {
+fn for_computer(
+    settings: &ResetPassword,
+    context: &Context<'_>,
+    page: StepView,
+    asked: &OfflineChallenge,
+) -> StepForm {
     let texts = context.texts();
     let mut form = super::form(page, &texts);
     if !is_offline(settings, context) {
@@ -192,9 +197,7 @@ fn for_computer(settings: &ResetPassword, context: &Context<'_>, page: StepView,
 
 async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     let config = context.config();
-    if config.is_delegated(context.policy()?.id)
-        && sign_in::has_role(&context.app.ports, config, user).await?
-    {
+    if config.is_delegated(context.policy()?.id) && roles::has_role(&context.app.ports, config, user).await? {
         return Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF));
     }
     new_password::may_choose(context, user).await

@@ -1,6 +1,6 @@
 //! *Restart workflow if an error occurs*: a mark in the list of activities. No run stops at it, so it has no page.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::run::{Context, StepView};
@@ -35,7 +35,7 @@ impl ActivityHandler for RestartOnError {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
         Err(no_page())
     }
 }

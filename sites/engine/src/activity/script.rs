@@ -6,10 +6,10 @@
 //! helpdesk workflow. Its printed output goes to administrators, never to a user's page.
 
 use super::label;
+use crate::app::App;
+use crate::app::script_runs::{ScriptLocation, ScriptOutcome, ScriptRun};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::ports::app::App;
-use crate::ports::script_runs::{Outcome, Place, Run};
 use crate::run::{Context, Values};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::{Activity, Identifier, UserAttribute};
@@ -18,26 +18,26 @@ use passquorum_domain::types::error_code::ErrorCode;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The input of a form that an administrator defined.
-pub type Entered = BTreeMap<Identifier, String>;
+pub type FormInput = BTreeMap<Identifier, String>;
 
 /// The user for whom a script or command runs, and the place where it runs.
-pub struct Scene<'a> {
+pub struct ScriptContext<'a> {
     pub app: &'a App,
     pub user: &'a UserRef,
     /// The values stored so far.
     pub values: Values,
-    pub place: Place,
+    pub place: ScriptLocation,
 }
 
 /// The place of the run's present activity, before its script has received any input.
-fn place(context: &Context<'_>) -> Place {
+fn place(context: &Context<'_>) -> ScriptLocation {
     let progress = context.progress;
     let activity = match context.activity() {
         Some(Activity::Custom(own)) => own.name.clone(),
         Some(built_in) => label(built_in).to_owned(),
         None => String::new(),
     };
-    Place {
+    ScriptLocation {
         request: context.request,
         policy: progress.policy,
         workflow: progress.plan.map(|plan| plan.workflow),
@@ -49,7 +49,7 @@ fn place(context: &Context<'_>) -> Place {
 
 /// A script with the input that it receives in every phase.
 pub struct Script<'a> {
-    scene: Scene<'a>,
+    scene: ScriptContext<'a>,
     text: &'a str,
     user: BTreeMap<String, String>,
 }
@@ -62,16 +62,16 @@ impl<'a> Script<'a> {
         reads: &BTreeSet<UserAttribute>,
     ) -> Result<Self, Failure> {
         let (app, user, values) = (context.app, context.known_user()?, context.progress.values.clone());
-        Self::at(Scene { app, user, values, place: place(context) }, text, reads).await
+        Self::at(ScriptContext { app, user, values, place: place(context) }, text, reads).await
     }
 
     /// Prepares the script for a scene, and reads the attributes that it declares.
     pub async fn at(
-        scene: Scene<'a>,
+        scene: ScriptContext<'a>,
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
     ) -> Result<Self, Failure> {
-        let Scene { app, user, .. } = scene;
+        let ScriptContext { app, user, .. } = scene;
         let mut found = if reads.is_empty() {
             BTreeMap::new()
         } else {
@@ -82,7 +82,7 @@ impl<'a> Script<'a> {
         Ok(Self { scene, text, user })
     }
 
-    fn told(&self, phase: Phase, form: Entered, values: &Values) -> ScriptInput {
+    fn told(&self, phase: Phase, form: FormInput, values: &Values) -> ScriptInput {
         let ports = &self.scene.app.ports;
         ScriptInput {
             phase,
@@ -98,7 +98,7 @@ impl<'a> Script<'a> {
     async fn answer(
         &self,
         phase: Phase,
-        form: &Entered,
+        form: &FormInput,
         values: &Values,
     ) -> Result<(Answered, Values), Failure> {
         if self.text.trim().is_empty() {
@@ -111,7 +111,7 @@ impl<'a> Script<'a> {
 
     /// The texts that the script adds to the page. Fails if the script refuses the user.
     pub async fn before_page(&self) -> Result<Vec<String>, Failure> {
-        let (answered, _) = self.answer(Phase::PreLoad, &Entered::new(), &self.scene.values).await?;
+        let (answered, _) = self.answer(Phase::PreLoad, &FormInput::new(), &self.scene.values).await?;
         match answered.refuse {
             Some(why) => Err(refusal(why)),
             None => Ok(answered.show),
@@ -119,7 +119,7 @@ impl<'a> Script<'a> {
     }
 
     /// Runs the script for a valid form. Returns the run's new values, or the reason why the script refuses.
-    pub async fn before_deed(&self, form: &Entered) -> Result<Result<Values, String>, Failure> {
+    pub async fn before_deed(&self, form: &FormInput) -> Result<Result<Values, String>, Failure> {
         // The user may have been refused the page, or may have opened it long ago, and can still send its form.
         self.before_page().await?;
         let mut values = self.scene.values.clone();
@@ -137,7 +137,7 @@ impl<'a> Script<'a> {
     pub fn command(
         &self,
         command: &Identifier,
-        form: Entered,
+        form: FormInput,
         values: Values,
     ) -> impl Future<Output = Result<(Option<String>, Values), ExtensionError>> + Send + use<> {
         let mut told = self.told(Phase::Executing, form, &values);
@@ -156,7 +156,7 @@ impl<'a> Script<'a> {
 /// sets are added to the run's.
 async fn follow(
     app: &App,
-    place: Place,
+    place: ScriptLocation,
     values: &Values,
     asked: impl Future<Output = Ran>,
 ) -> Result<(Answered, Values), ExtensionError> {
@@ -168,11 +168,11 @@ async fn follow(
         kept.map(|kept| (answered, kept)).ok_or_else(|| too_much(place.phase))
     });
     let outcome = match &ended {
-        Ok((Answered { refuse: None, .. }, _)) => Outcome::WentOn,
-        Ok(_) => Outcome::Refused,
-        Err(error) => Outcome::Failed(error.to_string()),
+        Ok((Answered { refuse: None, .. }, _)) => ScriptOutcome::WentOn,
+        Ok(_) => ScriptOutcome::Refused,
+        Err(error) => ScriptOutcome::Failed(error.to_string()),
     };
-    app.script_runs.keep(Run { place, at, took: app.ports.now().since(at), outcome, printed });
+    app.script_runs.keep(ScriptRun { place, at, took: app.ports.now().since(at), outcome, printed });
     ended
 }
 

@@ -4,10 +4,10 @@
 //! A browser may send the form with the right code twice, after a reload or because the node died. Then the same run continues at the same
 //! step as it would have the first time. Any other run is told that the code was used.
 
+use crate::attempt::limits;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
-use crate::ports::limits;
 use crate::run::{Context, Verdict, count_typed};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;

@@ -1,14 +1,14 @@
 //! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by mail. The choice is a
 //! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
 use crate::run::{Context, StepView, Verdict};
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Group, Legend, Paragraph, StepForm, Takes};
+use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragraph, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{NotificationEvent, SubscribeToNotifications};
@@ -73,7 +73,7 @@ impl ActivityHandler for SubscribeToNotifications {
         Some(view(self, |_| false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         context.known_user()?;
         let subject = context.subject();
         let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
@@ -81,7 +81,7 @@ impl ActivityHandler for SubscribeToNotifications {
         let action = Action::TurnOffNotifications { subject, events };
         let ports = context.app.ports.clone();
         let detail = Some(ports.seal_detail(&context.note())?);
-        Ok(Taken::Right(Box::pin(async move {
+        Ok(SubmitOutcome::Right(Box::pin(async move {
             ports.commit_with(Actor::User(subject), action, detail).await?;
             Ok(Verdict::Acted)
         })))
@@ -105,7 +105,7 @@ pub(super) fn form(
     let field = |(event, is_on): &(NotificationEvent, bool)| Field {
         is_required: false,
         value: if *is_on { "on".to_owned() } else { String::new() },
-        ..Field::new(format!("tell-{}", event.name()), said(*event), Takes::Checkbox)
+        ..Field::new(format!("tell-{}", event.name()), said(*event), InputKind::Checkbox)
     };
     let legend = Some(Legend::Heading(texts.text("notifications-when")));
     let mut form = StepForm::new("SubscribeToNotifications", texts.text("notifications-title"), texts)

@@ -1,7 +1,7 @@
 //! *Unlock account*: clears the domain's lock. The password stays. If the account was not locked, the page says so,
 //! since something else keeps the user out.
 
-use super::around::Taken;
+use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
@@ -45,7 +45,7 @@ impl ActivityHandler for UnlockAccount {
         Some(StepView::Unlock)
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<Taken, Failure> {
+    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
@@ -53,7 +53,7 @@ impl ActivityHandler for UnlockAccount {
         let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
         let verdict = if was_locked || !tells { TicketEnd::verdict } else { needless };
-        Ok(Taken::right(under_ticket(context, TicketKind::Unlock, work)?, verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Unlock, work)?, verdict))
     }
 }
 

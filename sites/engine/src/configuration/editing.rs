@@ -3,7 +3,8 @@
 
 use super::{history, saving, scripts, sealed_passwords};
 use crate::failure::Failure;
-use crate::ports::{Ports, breaches};
+use crate::passwords::breaches;
+use crate::ports::Ports;
 use crate::profiles::former_profiles;
 use passquorum_domain::config::{ConfigChange, DomainConnection, Problem, RealmConfig, undone};
 use passquorum_domain::state::State;
@@ -29,12 +30,12 @@ pub struct Edit {
     pub passwords: Passwords,
     /// Whether profiles that are still in a former attribute are given up.
     pub abandon: bool,
-    pub source: Source,
+    pub source: EditSource,
 }
 
 /// Where the contents of a change come from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Source {
+pub enum EditSource {
     /// The author wrote them.
     New,
     /// An earlier configuration. Parts that were already unusable then are not refused now.
@@ -54,22 +55,22 @@ pub enum Passwords {
 
 impl Edit {
     pub fn new(base: Revision, change: ConfigChange, passwords: Passwords) -> Self {
-        Self { base, change, problems: Vec::new(), passwords, abandon: false, source: Source::New }
+        Self { base, change, problems: Vec::new(), passwords, abandon: false, source: EditSource::New }
     }
 }
 
 /// Moves an edit of an older revision onto the present one. Returns it unchanged if a later revision changed the same
 /// field, or if its revision is no longer kept. [`Draft::of`] then refuses it as stale.
-pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, Refusal> {
+pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, EditRefusal> {
     let state = ports.current().await?;
-    let present = state.config().ok_or(Refusal::NoRealm)?;
+    let present = state.config().ok_or(EditRefusal::NoRealm)?;
     let Some(seen) = state.revision(edit.base).filter(|_| edit.base != present.revision) else {
         return Ok(edit);
     };
     let wanted = match seen.config.with(edit.change.clone()) {
         Ok(wanted) => wanted,
         Err(_) if present.with(edit.change.clone()).is_ok() => return Ok(edit),
-        Err(problems) => return Err(Refusal::Invalid([edit.problems, problems].concat())),
+        Err(problems) => return Err(EditRefusal::Invalid([edit.problems, problems].concat())),
     };
     // A mix of two versions could send the password of one to the servers of the other.
     let is_changed_by_both = |connection: &DomainConnection| {
@@ -104,7 +105,7 @@ pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, Refusal> {
 }
 
 /// Why nothing was changed.
-pub enum Refusal {
+pub enum EditRefusal {
     /// The edit is based on an outdated revision. This is the present configuration.
     Stale(Arc<RealmConfig>),
     /// The change has these problems.
@@ -118,7 +119,7 @@ pub enum Refusal {
     Failed(Failure),
 }
 
-impl From<Failure> for Refusal {
+impl From<Failure> for EditRefusal {
     fn from(failure: Failure) -> Self {
         Self::Failed(failure)
     }
@@ -136,17 +137,17 @@ pub struct Draft {
 
 impl Draft {
     /// Reads the configuration, linearizable.
-    pub async fn of(ports: &Ports, mut edit: Edit) -> Result<Self, Refusal> {
+    pub async fn of(ports: &Ports, mut edit: Edit) -> Result<Self, EditRefusal> {
         let state = ports.current().await?;
-        let present = Arc::clone(state.config().ok_or(Refusal::NoRealm)?);
+        let present = Arc::clone(state.config().ok_or(EditRefusal::NoRealm)?);
         if present.revision != edit.base {
-            return Err(Refusal::Stale(present));
+            return Err(EditRefusal::Stale(present));
         }
         if let Passwords::Sent(_) = edit.passwords {
             edit.problems.extend(sealed_passwords::foreign(ports, &edit.change));
         }
         let mut has_key = false;
-        if edit.source != Source::Revision {
+        if edit.source != EditSource::Revision {
             let change = present.with_kept_addresses(edit.change.clone());
             match change.and_then(|change| present.with_plain_authorities(change)) {
                 Ok((change, had_key)) => (edit.change, has_key) = (change, had_key),
@@ -159,13 +160,13 @@ impl Draft {
     }
 
     /// Finds all problems of the change. Checks that need an outside lookup run only if the others pass.
-    pub async fn judge(self, ports: &Ports) -> Result<Judged, Refusal> {
+    pub async fn judge(self, ports: &Ports) -> Result<ValidatedEdit, EditRefusal> {
         let Self { present, next, state, edit, has_key } = self;
         let Edit { base, change, mut problems, passwords, abandon, source } = edit;
-        if source != Source::Revision {
+        if source != EditSource::Revision {
             problems.extend(present.doubled_by(&change));
         }
-        if source == Source::New {
+        if source == EditSource::New {
             problems.extend(present.unusable_by(&change));
         }
         if let Passwords::Sent(entered) = passwords {
@@ -173,7 +174,7 @@ impl Draft {
         }
         let needs = Action::change_config(base, change.clone()).needs();
         if problems.is_empty() && needs > state.level() {
-            return Err(Refusal::Level { needs, level: state.level() });
+            return Err(EditRefusal::Level { needs, level: state.level() });
         }
         if problems.is_empty() {
             problems = breaches::unchecked(ports, &present, &change);
@@ -183,21 +184,21 @@ impl Draft {
             problems.extend(scripts::unreadable(ports, &present, &change).await);
         }
         match next.filter(|_| problems.is_empty()) {
-            Some(next) => Ok(Judged { present, next, change, has_key }),
-            None => Err(Refusal::Invalid(problems)),
+            Some(next) => Ok(ValidatedEdit { present, next, change, has_key }),
+            None => Err(EditRefusal::Invalid(problems)),
         }
     }
 }
 
 /// A change that has passed all checks.
-pub struct Judged {
+pub struct ValidatedEdit {
     pub present: Arc<RealmConfig>,
     pub next: RealmConfig,
     pub change: ConfigChange,
     has_key: bool,
 }
 
-impl Judged {
+impl ValidatedEdit {
     /// Warnings about effects that the author may not intend, in whole sentences.
     pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
         let mut told = saving::warnings(ports, &self.present, &self.next).await;
@@ -211,7 +212,7 @@ impl Judged {
     }
 
     /// Commits the change. The audit records the note and a summary of the change.
-    pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, Refusal> {
+    pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, EditRefusal> {
         let effect = history::effect(&self.present, &self.change);
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
         let detail = Some(ports.seal_detail(&note).map_err(Failure::from)?);
@@ -220,7 +221,7 @@ impl Judged {
             Ok(Effect::Config(revision)) => Ok(revision),
             Ok(effect) => Err(Failure::internal(format!("an edit was answered with {effect:?}")).into()),
             Err(failure) if failure.code == ErrorCode::StaleRevision => {
-                Err(Refusal::Stale(ports.current_config().await?))
+                Err(EditRefusal::Stale(ports.current_config().await?))
             }
             Err(failure) => Err(failure.into()),
         }

@@ -3,9 +3,9 @@
 //! Notes are decrypted if this node holds the realm key. Differences are not stored: they are computed by comparing
 //! each revision with the one before.
 
+use crate::audit::audit_text;
 use crate::configuration::sealed_passwords;
 use crate::failure::Failure;
-use crate::locale::audit_text;
 use crate::ports::Ports;
 use passquorum_domain::config::{
     CannotUndo, ConfigChange, ObjectDifference, Problem, RealmConfig, differences, summary, undone,
@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 
 /// One revision in words.
 #[derive(Serialize)]
-pub struct Entry {
+pub struct RevisionSummary {
     pub revision: Revision,
     /// When it was made, where that is known.
     pub at: Option<Timestamp>,
@@ -34,7 +34,7 @@ pub struct Entry {
 }
 
 /// Up to `most` revisions that are newer than `after`, the latest first.
-pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usize) -> Vec<Entry> {
+pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usize) -> Vec<RevisionSummary> {
     state
         .revisions()
         .rev()
@@ -44,7 +44,7 @@ pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usiz
         .collect()
 }
 
-fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> Entry {
+fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> RevisionSummary {
     let revision = kept.config.revision;
     let before = state.revision_before(revision);
     let origin = kept.origin.as_ref();
@@ -54,7 +54,7 @@ fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> Entry {
             Err(_) => "(sealed)".to_owned(),
         }
     });
-    Entry {
+    RevisionSummary {
         revision,
         at: origin.map(|origin| origin.at),
         who: origin.map(|origin| audit_text::actor(&origin.actor)),

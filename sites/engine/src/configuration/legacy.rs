@@ -79,7 +79,7 @@ struct Domain {
     found: Vec<FoundPoint>,
 }
 
-async fn look(
+async fn inspect(
     ports: &Ports,
     state: &State,
     connection: &DomainConnection,
@@ -100,7 +100,7 @@ fn connections(state: &State) -> &[DomainConnection] {
 pub async fn points(ports: &Ports, state: &State) -> Listing {
     let mut listing = Listing { points: Vec::new(), unread: Vec::new() };
     for connection in connections(state) {
-        match look(ports, state, connection).await {
+        match inspect(ports, state, connection).await {
             Ok(Some(domain)) => listing.points.extend(
                 domain
                     .found
@@ -132,7 +132,7 @@ impl Removal {
     pub async fn find(ports: &Ports, state: &State, dn: &DistinguishedName) -> Result<Self, LegacyError> {
         let mut unread = None;
         for connection in connections(state) {
-            let domain = match look(ports, state, connection).await {
+            let domain = match inspect(ports, state, connection).await {
                 Ok(domain) => domain,
                 Err(error) => {
                     unread = Some(error);
@@ -230,7 +230,7 @@ impl Rebuild {
         let term = ports.consensus.status().term;
         let mut removals = Vec::new();
         for connection in connections(state).iter().filter(|one| is_mirrored_in(state, one.id)) {
-            let Some(Domain { points, found }) = look(ports, state, connection).await? else { continue };
+            let Some(Domain { points, found }) = inspect(ports, state, connection).await? else { continue };
             let is_own =
                 |found: &FoundPoint| state.realm().is_some_and(|realm| found.is_of_a_node_of(realm.id));
             let is_ahead = |found: &FoundPoint| found.fence.is_some_and(|fence| fence.term > term);

@@ -37,7 +37,7 @@ impl ClearSecret {
 }
 
 /// What an author says about a secret. If they say nothing, the stored one stays.
-pub enum Entered {
+pub enum SecretEdit {
     Clear(ClearSecret),
     Removed,
 }
@@ -137,13 +137,13 @@ pub fn fill(
     ports: &Ports,
     settings: &mut FactorSettings,
     stored: &FactorSettings,
-    entered: &BTreeMap<String, Entered>,
+    entered: &BTreeMap<String, SecretEdit>,
 ) -> Result<Vec<Problem>, VaultError> {
     let mut problems = Vec::new();
     for (field, mut holder) in holders(settings) {
         let secret = match entered.get(&field) {
-            Some(Entered::Clear(ClearSecret(clear))) => Some(holder.seal(ports, clear)?),
-            Some(Entered::Removed) => None,
+            Some(SecretEdit::Clear(ClearSecret(clear))) => Some(holder.seal(ports, clear)?),
+            Some(SecretEdit::Removed) => None,
             None => holder.kept(stored),
         };
         if secret.is_none() && matches!(holder, Holder::Server(_)) {
@@ -204,14 +204,14 @@ pub fn with_one_secret(settings: &FactorSettings, path: &str, clear: &str) -> Va
 
 /// Takes the clear secrets out of settings that were sent as JSON, and leaves [`pending`] in their places. `null`
 /// removes a secret.
-pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, Entered>, Vec<Problem>> {
+pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<Problem>> {
     let (mut entered, mut problems) = (BTreeMap::new(), Vec::new());
     each_written(written, |field, name, holder| {
         let said = match holder.insert(name.to_owned(), "".into()) {
             None => return,
-            Some(Value::Null) => Ok(Entered::Removed),
+            Some(Value::Null) => Ok(SecretEdit::Removed),
             Some(Value::String(text)) => {
-                ClearSecret::parse(text).map(Entered::Clear).map_err(|error| error.to_string())
+                ClearSecret::parse(text).map(SecretEdit::Clear).map_err(|error| error.to_string())
             }
             Some(_) => Err("send it as a string, unencrypted".to_owned()),
         };

@@ -350,6 +350,36 @@ pub const ALL: &[Described] = &[
     ),
 ];
 
+impl Described {
+    /// The paths of the tables that hold this type in one file of a tree, from `place`: `FILE`, `FILE, [TABLE]` or
+    /// `FILE, FIELD of [TABLE]`. A path that is not empty ends with a dot.
+    fn tables_in(&self, file: &str) -> impl Iterator<Item = String> {
+        self.place.split("; ").filter_map(move |place| {
+            let rest = place.strip_prefix(file)?;
+            let Some(table) = rest.strip_prefix(", ") else { return Some(String::new()) };
+            let (field, table) =
+                table.split_once(" of ").map_or((None, table), |(field, of)| (Some(field), of));
+            let table = table.strip_prefix('[')?.trim_matches(['[', ']']);
+            Some(field.map_or_else(|| format!("{table}."), |field| format!("{table}.{field}.")))
+        })
+    }
+}
+
+/// The paths of the lengths of time in one file of a tree, such as `lockout.duration`.
+pub fn times_in(file: &str) -> Vec<String> {
+    let mut paths = Vec::new();
+    for described in ALL {
+        let times = described
+            .settings
+            .iter()
+            .copied()
+            .flatten()
+            .filter(|setting| matches!(setting.entry, Entry::Seconds));
+        paths.extend(times.flat_map(|time| described.tables_in(file).map(|table| table + time.field)));
+    }
+    paths
+}
+
 /// The fields of a configuration object by name. Empty if the value is not a JSON object.
 pub fn fields_of(object: &impl Serialize) -> Map<String, Value> {
     match serde_json::to_value(object) {

@@ -3,7 +3,7 @@
 
 use crate::failure::Failure;
 use crate::ports::Ports;
-use crate::profiles::profile_tasks::{self, Desk, Listener, Progress, Selection, Stopped};
+use crate::profiles::profile_tasks::{self, Listener, RemovalSelection, Stopped, TaskContext, TaskProgress};
 use futures::future::join;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::daily_task::TaskCount;
@@ -23,14 +23,14 @@ pub(super) async fn unregister(
     let Some((scope, connection)) = scope.zip(config.connection(connection)) else {
         return Ok(TaskCount::default());
     };
-    let desk = Desk { ports: Arc::new(ports.clone()), actor: Actor::Realm, dry_run: false };
-    let who = Selection::Leavers { scope: scope.clone(), config: Arc::clone(&config) };
-    let (lines, mut received) = mpsc::channel::<Progress>(1);
+    let desk = TaskContext { ports: Arc::new(ports.clone()), actor: Actor::Realm, dry_run: false };
+    let who = RemovalSelection::Leavers { scope: scope.clone(), config: Arc::clone(&config) };
+    let (lines, mut received) = mpsc::channel::<TaskProgress>(1);
     let work = profile_tasks::unregister(&desk, connection, &who, false, Listener::new(lines));
     let is_as_read = || ports.local_config().is_some_and(|now| now.revision == config.revision);
     // Closing the channel ends the work.
     let listen = async {
-        let mut last = Progress::default();
+        let mut last = TaskProgress::default();
         while let Some(progress) = received.recv().await.filter(|_| leads() && is_as_read()) {
             last = progress;
         }
@@ -40,7 +40,7 @@ pub(super) async fn unregister(
     let (done, progress) = join(work, listen).await;
     match done {
         Ok(()) => {
-            let Progress { changed, failed, .. } = progress;
+            let TaskProgress { changed, failed, .. } = progress;
             Ok(TaskCount { people: changed, failed, ..TaskCount::default() })
         }
         Err(Stopped::Deserted) => Err(Failure::new(ErrorCode::ConditionFailed)),

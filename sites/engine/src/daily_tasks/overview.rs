@@ -16,7 +16,7 @@ use serde::Serialize;
 use std::collections::BTreeSet;
 
 #[derive(Serialize)]
-pub struct Overview {
+pub struct TaskOverview {
     /// The start time of tasks that have none of their own.
     pub daily_at: DailyTime,
     pub tasks: Vec<TaskView>,
@@ -74,7 +74,7 @@ pub struct PolicyView {
     pub locked: u64,
 }
 
-impl Overview {
+impl TaskOverview {
     pub fn of(state: &State, config: &RealmConfig, now: Timestamp) -> Self {
         let alias = |id: ConnectionId| config.connection(id).map(|connection| connection.alias.clone());
         let kept = state

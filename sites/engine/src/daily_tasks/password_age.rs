@@ -3,9 +3,10 @@
 //! realm's access accounts, are left alone.
 
 use crate::failure::Failure;
-use crate::people::{self, passwords::age};
+use crate::passwords::age;
 use crate::ports::Ports;
 use crate::run::{TicketedChange, carry_out};
+use crate::users;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ListedUser, UserRef};
 use passquorum_domain::ports::{Listing, fresh_uuid};
@@ -76,7 +77,7 @@ enum Age {
 }
 
 async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<Age, Failure> {
-    let Some(matches) = people::matches_of(ports, config, user).await? else { return Ok(Age::Allowed) };
+    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(Age::Allowed) };
     let (matched, status) = (&matches.first, matches.first.record.status);
     if status.disabled || status.must_change_password || matches.is_access_account(config) {
         return Ok(Age::Allowed);
@@ -91,7 +92,7 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
     }
     let change = TicketedChange {
         actor: Actor::Realm,
-        subject: people::subject(ports, user.guid)?,
+        subject: users::subject(ports, user.guid)?,
         ticket: TicketId(fresh_uuid(&*ports.entropy)),
         kind: TicketKind::MustChange,
         note: format!("{}: the password is older than its password policy allows", matched.record.account),

@@ -4,12 +4,12 @@
 //! policy serves them, whether a group excludes them, and what their profile lacks.
 
 use crate::failure::Failure;
-use crate::people::notify;
-use crate::people::passwords::age;
-use crate::people::{self, DirectoryMatch};
+use crate::passwords::age;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
 use crate::profiles::user_methods;
+use crate::users::DirectoryMatch;
+use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid, UserRef};
 use passquorum_domain::mail::{MailTemplate, QueuedMail};
@@ -23,7 +23,7 @@ use passquorum_domain::types::time::Timestamp;
 const NEVER: Timestamp = Timestamp(u64::MAX);
 
 /// A user who may be due for a mail.
-pub(super) struct Person {
+pub(super) struct ReminderCandidate {
     pub(super) subject: KeyedHash,
     guid: ObjectGuid,
     /// When the account was created, or when the domain lets the password expire.
@@ -59,7 +59,7 @@ pub(super) async fn due(
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
-) -> Result<Vec<Person>, Failure> {
+) -> Result<Vec<ReminderCandidate>, Failure> {
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection).await?;
     let expiry = matches!(task, DailyTask::PasswordExpiry(_));
@@ -73,9 +73,9 @@ pub(super) async fn due(
             if !at.into_iter().chain(by_policies).any(|at| may_be_due(&config, task, &run.plan, at)) {
                 continue;
             }
-            let subject = people::subject(ports, user.guid)?;
+            let subject = users::subject(ports, user.guid)?;
             if Some(subject) > run.place {
-                people.push(Person {
+                people.push(ReminderCandidate {
                     subject,
                     guid: user.guid,
                     at: at.unwrap_or(NEVER),
@@ -110,7 +110,7 @@ pub(super) async fn look_at(
     task: DailyTask,
     connection: ConnectionId,
     plan: &TaskPlan,
-    person: &Person,
+    person: &ReminderCandidate,
 ) -> Result<Seen, Failure> {
     match judged(ports, task, connection, plan, person).await {
         Ok(seen) => Ok(seen),
@@ -155,13 +155,13 @@ async fn judged(
     task: DailyTask,
     connection: ConnectionId,
     plan: &TaskPlan,
-    person: &Person,
+    person: &ReminderCandidate,
 ) -> Result<Seen, Stopped> {
     let Some(config) = ports.local_config() else { return Ok(Seen::Nothing) };
     let Some(settings) = &config.general.mail else { return Ok(Seen::Nothing) };
     let user = UserRef { connection, guid: person.guid, dc: String::new() };
-    let Some(matches) = people::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
-    let Some((policy, matched)) = people::serving(&config, &matches).await? else { return Ok(Seen::Nothing) };
+    let Some(matches) = users::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
+    let Some((policy, matched)) = users::serving(&config, &matches).await? else { return Ok(Seen::Nothing) };
     let (record, status) = (&matched.record, matched.record.status);
     // A user whom the policy serves through another connection is handled in that connection's run.
     if record.user.connection != connection || status.disabled || status.expired {
@@ -220,7 +220,7 @@ async fn called(
     plan: &TaskPlan,
     (policy, rule): (&ManagementPolicy, &ReminderRule),
     matched: &DirectoryMatch,
-    person: &Person,
+    person: &ReminderCandidate,
 ) -> Result<Option<MailTemplate>, DirectoryError> {
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;

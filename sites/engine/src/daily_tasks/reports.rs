@@ -1,10 +1,10 @@
 //! Mails the chosen reports. A mail has the first rows of its report, and a link to the rest.
 
 use crate::failure::Failure;
-use crate::people::sign_in;
 use crate::ports::Ports;
 use crate::profiles::census;
-use passquorum_domain::config::RealmConfig;
+use crate::staff::sign_in;
+use passquorum_domain::config::{PeriodDirection, RealmConfig};
 use passquorum_domain::mail::{Mail, MailAddress, MailSettings, escaped};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
@@ -13,7 +13,7 @@ use passquorum_domain::types::ids::MailId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
-use passquorum_reports::{Calendar, Direction, Query, Rows, Table, direction};
+use passquorum_reports::{Calendar, Query, Rows, Table};
 use zeroize::Zeroizing;
 
 const ROWS: Rows = Rows { skip: 0, most: 50 };
@@ -30,7 +30,7 @@ pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Fail
     census::refresh(ports, census::FRESH).await?;
     let today = Calendar::of(&config).day(run.begun_at);
     for kind in &wanted.mailed {
-        let day = if direction(*kind) == Some(Direction::Past) { today.plus(-1) } else { today };
+        let day = if kind.direction() == Some(PeriodDirection::Past) { today.plus(-1) } else { today };
         let query = Query::around(*kind, day, wanted.days);
         let keys = |user| sign_in::counters(ports, user);
         let table = passquorum_reports::report((&*ports.history, &keys), &config, &query, ROWS).await?;

@@ -1,8 +1,9 @@
 //! The part of an address that identifies a user's page: the connection and the `objectGUID`. It holds no name, because browsers and
 //! proxies keep addresses. It gives no rights: each use is judged like a search.
 
-use super::desk::Desk;
-use super::person_status::{PersonStatus, Search, Wanted, look_up};
+use super::lookup::{UserQuery, UserSearch, look_up};
+use super::operator::OperatorContext;
+use super::person_status::PersonStatus;
 use crate::failure::Failure;
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::types::ids::ConnectionId;
@@ -23,10 +24,10 @@ fn parse(text: &str) -> Option<UserRef> {
 }
 
 /// Finds the user again. Returns none if there is no such user, or if the operator may not help the user now.
-pub async fn open(desk: &Desk, text: &str) -> Result<Option<PersonStatus>, Failure> {
+pub async fn open(context: &OperatorContext, text: &str) -> Result<Option<PersonStatus>, Failure> {
     let Some(user) = parse(text) else { return Ok(None) };
-    Ok(match look_up(desk, Wanted::Known(&user)).await? {
-        Search::Served(user) => Some(*user),
-        Search::NotServed | Search::Several => None,
+    Ok(match look_up(context, UserQuery::Known(&user)).await? {
+        UserSearch::Served(user) => Some(*user),
+        UserSearch::NotServed | UserSearch::Several => None,
     })
 }

@@ -3,10 +3,11 @@
 //!
 //! Invariants: only where the policy allows it, and never for staff; the audit has the operator's reason before any task is done.
 
-use super::caller::Way;
-use super::desk::{Desk, Outcome, Said};
+use super::caller::VerificationMethod;
+use super::operator::OperatorContext;
+use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::PersonStatus;
-use super::verify::{nothing_to_verify, verified};
+use super::verification::{nothing_to_verify, verified};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
@@ -19,7 +20,12 @@ pub(super) const REASON: &str = "reason";
 pub const SHORTEST: usize = 5;
 pub const LONGEST: usize = 300;
 
-pub(super) async fn verify(desk: &Desk, form: &Form, user: PersonStatus, typed: &str) -> Outcome {
+pub(super) async fn verify(
+    context: &OperatorContext,
+    form: &Form,
+    user: PersonStatus,
+    typed: &str,
+) -> HelpdeskOutcome {
     if user.caller.may_be_helped() {
         return Err(nothing_to_verify());
     }
@@ -30,9 +36,9 @@ pub(super) async fn verify(desk: &Desk, form: &Form, user: PersonStatus, typed: 
     let Some(reason) = reason(typed) else {
         let mut problems = Problems::default();
         problems.add(REASON, Key("reason-length").with("least", SHORTEST).with("most", LONGEST));
-        return Ok((user, Said::wrong(ErrorCode::BadInput, problems)));
+        return Ok((user, TaskReport::wrong(ErrorCode::BadInput, problems)));
     };
-    verified(desk, form, user, Way::Another, Some(&reason)).await
+    verified(context, form, user, VerificationMethod::Another, Some(&reason)).await
 }
 
 /// The reason on one line, if its length is within the bounds.

@@ -3,7 +3,7 @@
 //! Invariants: the choice of questions and characters changes once a day and is the same for all operators, so asking again gives no
 //! others; no operator sees the answers of users who may use the Admin or the Helpdesk site.
 
-use super::desk::Desk;
+use super::operator::OperatorContext;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::profiles::kept_answers;
@@ -11,7 +11,7 @@ use crate::visitor::session::SealedCookie;
 use passquorum_domain::authentication::secret::Answer;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::helpdesk::{CallerCheck, HelpdeskPolicy, Verification};
+use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy};
 use passquorum_domain::policy::qa::{QaProfile, QuestionOrigin};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
@@ -50,7 +50,7 @@ impl Caller {
 /// How an operator has verified a caller.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Way {
+pub enum VerificationMethod {
     #[default]
     Questions,
     Method(Factor),
@@ -69,10 +69,10 @@ pub struct Pair {
 #[derive(Serialize, Deserialize)]
 pub struct Verified {
     pub pair: Pair,
-    pub by: Verification,
+    pub by: CallerVerification,
     pub at: Timestamp,
     #[serde(default)]
-    pub way: Way,
+    pub way: VerificationMethod,
 }
 
 impl Verified {
@@ -80,18 +80,21 @@ impl Verified {
     fn suffices(
         &self,
         helpdesk: &HelpdeskPolicy,
-        settings: Verification,
+        settings: CallerVerification,
         is_staff: bool,
         now: Timestamp,
     ) -> bool {
         let is_allowed = match &self.way {
-            Way::Questions => {
-                let by =
-                    Verification { questions: settings.questions, valid_for: settings.valid_for, ..self.by };
+            VerificationMethod::Questions => {
+                let by = CallerVerification {
+                    questions: settings.questions,
+                    valid_for: settings.valid_for,
+                    ..self.by
+                };
                 by == settings && (1..=self.by.questions).contains(&settings.questions)
             }
-            Way::Method(factor) => helpdesk.caller_factors.contains(factor),
-            Way::Another => allows_another_way(helpdesk, is_staff),
+            VerificationMethod::Method(factor) => helpdesk.caller_factors.contains(factor),
+            VerificationMethod::Another => allows_another_way(helpdesk, is_staff),
         };
         is_allowed && now < self.at.plus(settings.valid_for)
     }
@@ -106,12 +109,12 @@ pub fn allows_another_way(helpdesk: &HelpdeskPolicy, is_staff: bool) -> bool {
 pub struct Sheet {
     /// The day on which these questions were chosen. The form sends it back.
     pub day: u64,
-    pub settings: Verification,
-    pub asked: Vec<Asked>,
-    pub person: Person,
+    pub settings: CallerVerification,
+    pub asked: Vec<CallerQuestion>,
+    pub person: CallerProfile,
 }
 
-pub struct Asked {
+pub struct CallerQuestion {
     pub text: String,
     /// Its position in the profile.
     pub place: usize,
@@ -122,7 +125,7 @@ pub struct Asked {
 }
 
 #[derive(Clone)]
-pub struct Person {
+pub struct CallerProfile {
     pub subject: KeyedHash,
     pub guid: ObjectGuid,
     pub profile: QaProfile,
@@ -139,7 +142,7 @@ impl Sheet {
     }
 }
 
-impl Asked {
+impl CallerQuestion {
     /// The label of the form field: the question, or the question and the requested characters.
     pub fn label(&self, texts: &Texts) -> String {
         let question = texts.written(&self.text);
@@ -171,24 +174,28 @@ pub fn letters(answer: &Answer) -> Zeroizing<String> {
 
 /// How a policy verifies a caller. For staff the caller always says whole answers and the operator never sees them: with these answers an
 /// operator could become an administrator.
-pub fn settings(policy: &ManagementPolicy, is_staff: bool) -> Option<Verification> {
+pub fn settings(policy: &ManagementPolicy, is_staff: bool) -> Option<CallerVerification> {
     let settings = policy.helpdesk.verification?;
     let is_hidden = is_staff && settings.how == CallerCheck::OperatorSees;
-    Some(if is_hidden { Verification { how: CallerCheck::OperatorTypes, ..settings } } else { settings })
+    Some(if is_hidden {
+        CallerVerification { how: CallerCheck::OperatorTypes, ..settings }
+    } else {
+        settings
+    })
 }
 
 /// Returns whether the caller is verified or how to do it. `person` is none if the user has no valid profile.
 pub fn caller(
-    desk: &Desk,
+    context: &OperatorContext,
     policy: &ManagementPolicy,
     subject: KeyedHash,
     is_staff: bool,
-    person: Option<Person>,
+    person: Option<CallerProfile>,
 ) -> Result<Caller, Failure> {
-    let ports = &desk.app.ports;
+    let ports = &context.app.ports;
     let Some(settings) = settings(policy, is_staff) else { return Ok(Caller::AsTheOperatorJudges) };
-    let held: Option<(Timestamp, Verified)> = desk.brought(SealedCookie::Verified);
-    let pair = Pair { operator: desk.staff.subject, person: subject, policy: policy.id };
+    let held: Option<(Timestamp, Verified)> = context.brought(SealedCookie::Verified);
+    let pair = Pair { operator: context.staff.subject, person: subject, policy: policy.id };
     let same = |(_, held): &(Timestamp, Verified)| {
         held.pair == pair && held.suffices(&policy.helpdesk, settings, is_staff, ports.now())
     };
@@ -197,7 +204,7 @@ pub fn caller(
     }
     let day = ports.now().0 / DRAW.0;
     let sheet = match person {
-        Some(person) => sheet(desk, policy, settings, day, person)?,
+        Some(person) => sheet(context, policy, settings, day, person)?,
         None => None,
     };
     Ok(sheet.map_or(Caller::NoQuestions, Caller::ToVerify))
@@ -205,13 +212,13 @@ pub fn caller(
 
 /// Chooses the questions of one day. Returns none if the profile has too few.
 pub fn sheet(
-    desk: &Desk,
+    context: &OperatorContext,
     policy: &ManagementPolicy,
-    settings: Verification,
+    settings: CallerVerification,
     day: u64,
-    person: Person,
+    person: CallerProfile,
 ) -> Result<Option<Sheet>, Failure> {
-    let (ports, language) = (&desk.app.ports, desk.texts.language());
+    let (ports, language) = (&context.app.ports, context.texts.language());
     let draw = |what: String| {
         let data = format!("passquorum verification {} {day} {what}", person.subject);
         ports.vault.keyed_hash(Purpose::Session, data.as_bytes())
@@ -239,14 +246,14 @@ pub fn sheet(
             characters.sort_unstable();
         }
         let text = policy.qa.text_of(&entry.question, Some(language)).to_owned();
-        ranked.push((draw(id.to_string())?, Asked { text, place, characters, kept }));
+        ranked.push((draw(id.to_string())?, CallerQuestion { text, place, characters, kept }));
     }
     let wanted = settings.questions as usize;
     if wanted == 0 || ranked.len() < wanted {
         return Ok(None);
     }
     ranked.sort_unstable_by_key(|(rank, _)| *rank);
-    let mut asked: Vec<Asked> = ranked.into_iter().map(|(_, asked)| asked).take(wanted).collect();
+    let mut asked: Vec<CallerQuestion> = ranked.into_iter().map(|(_, asked)| asked).take(wanted).collect();
     asked.sort_unstable_by_key(|asked| asked.place);
     Ok(Some(Sheet { day, settings, asked, person }))
 }

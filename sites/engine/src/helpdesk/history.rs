@@ -5,12 +5,12 @@
 mod names;
 mod sentence;
 
-pub use names::Names;
+pub use names::OperatorNames;
 pub use sentence::{Sentence, sentence};
 
-use super::desk::Desk;
+use super::operator::OperatorContext;
 use super::person_status::PersonStatus;
-use crate::locale::audit_text;
+use crate::audit::audit_text;
 use passquorum_domain::ports::history::{Entry, Selection};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{AuditEvent, EventOutcome, FlatRecord};
@@ -19,12 +19,10 @@ use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-/// The rows that a user's page shows at first.
-pub const LATEST: usize = 15;
 /// The rows that it shows on request.
 pub const ALL: usize = 1000;
 /// How long a page waits for the history store.
-const PATIENCE: Duration = Duration::from_secs(2);
+const HISTORY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The events whose result is a record of its own, besides attempts.
 const IN_TWO_RECORDS: [&str; 11] = [
     "password.reset",
@@ -70,8 +68,8 @@ pub struct UserHistory {
 }
 
 /// Up to `most` things that happened to a user: from the audit window, then from the history store.
-pub async fn of_user(desk: &Desk, user: &PersonStatus, most: usize) -> UserHistory {
-    let ports = &desk.app.ports;
+pub async fn of_user(context: &OperatorContext, user: &PersonStatus, most: usize) -> UserHistory {
+    let ports = &context.app.ports;
     let state = ports.consensus.local();
     let mut joiner = Joiner::default();
     let mut events: Vec<(Entry, Option<FlatRecord<'_>>)> = state
@@ -83,7 +81,7 @@ pub async fn of_user(desk: &Desk, user: &PersonStatus, most: usize) -> UserHisto
         .collect();
     let mut is_cut = false;
     if events.len() <= most {
-        let stored = before_the_window(desk, &state, user.subject, most).await;
+        let stored = before_the_window(context, &state, user.subject, most).await;
         is_cut = stored.is_none() && state.audit().next().is_some_and(|first| first.seq > 1);
         let stored = stored.into_iter().flatten();
         let kept = stored.filter(|entry| joiner.keeps(&entry.event, entry.outcome, entry.subject));
@@ -92,7 +90,7 @@ pub async fn of_user(desk: &Desk, user: &PersonStatus, most: usize) -> UserHisto
     let has_earlier = events.len() > most && most < ALL;
     events.truncate(most);
     let entries: Vec<&Entry> = events.iter().map(|(entry, _)| entry).collect();
-    let mut names = Names::of(ports, &state, &entries, ports.personal_data()).await;
+    let mut names = OperatorNames::of(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
     names.set(user.subject, user.record.display_name.clone());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.
@@ -106,12 +104,17 @@ pub async fn of_user(desk: &Desk, user: &PersonStatus, most: usize) -> UserHisto
 }
 
 /// The stored entries about a user that the window no longer has; none if the store does not answer.
-async fn before_the_window(desk: &Desk, state: &State, user: KeyedHash, most: usize) -> Option<Vec<Entry>> {
+async fn before_the_window(
+    context: &OperatorContext,
+    state: &State,
+    user: KeyedHash,
+    most: usize,
+) -> Option<Vec<Entry>> {
     let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
     let selection = Selection { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
     // Most rows stand for two entries.
-    let read = desk.app.ports.history.read(&selection, None, 3 * (most + 1));
-    let stored = tokio::time::timeout(PATIENCE, read).await.ok()?.ok()?;
+    let read = context.app.ports.history.read(&selection, None, 3 * (most + 1));
+    let stored = tokio::time::timeout(HISTORY_TIMEOUT, read).await.ok()?.ok()?;
     let in_window: BTreeSet<_> = state.audit_of(user).map(|record| record.hash).collect();
     // The store also returns what the user did to others, which is not for this page.
     let is_meant = |entry: &Entry| entry.subject == Some(user) && !in_window.contains(&entry.hash);

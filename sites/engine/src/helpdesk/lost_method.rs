@@ -4,7 +4,8 @@ use super::person_status::PersonStatus;
 use super::tasks::Help;
 use crate::failure::Failure;
 use crate::locale::{Key, Message};
-use crate::people::notify::method_mails::{self, Owner};
+use crate::methods::credential_changes;
+use crate::methods::method_mails::Owner;
 use crate::visitor::Form;
 use passquorum_domain::types::ids::CredentialId;
 
@@ -17,14 +18,15 @@ pub(super) fn chosen(form: &Form, user: &PersonStatus) -> Result<Option<Credenti
 }
 
 pub(super) async fn remove(help: &Help<'_>, id: Option<CredentialId>) -> Result<Message, Failure> {
-    let Help { desk, user, .. } = help;
+    let Help { context, user, .. } = help;
     let gone = Key("lost-method-gone");
     let Some(listed) = user.credentials.iter().find(|listed| Some(listed.id) == id) else {
         return Ok(gone.into());
     };
     let owner =
         Owner { user: &user.record.user, subject: user.subject, policy: Some(&user.policy), language: None };
-    let (ports, note) = (&desk.app.ports, desk.note(user));
-    let is_removed = method_mails::remove_and_tell(ports, &desk.permit()?, &owner, listed, &note).await?;
+    let (ports, note) = (&context.app.ports, context.note(user));
+    let is_removed =
+        credential_changes::remove_and_notify(ports, &context.permit()?, &owner, listed, &note).await?;
     Ok(if is_removed { Key("lost-method-removed") } else { gone }.into())
 }

@@ -1,40 +1,34 @@
 //! Assigns a passcode to a user. The operator sees it once, and it is stored nowhere in clear. A new passcode replaces the one before. A
 //! repeated form creates none. An operator can withdraw one that went to the wrong caller.
 
-use super::desk::{Desk, Outcome, Said, Shown};
+use super::operator::OperatorContext;
+use super::outcome::{Given, HelpdeskOutcome, OneTimeSecrets, TaskReport};
 use super::person_status::PersonStatus;
 use super::tasks::Help;
 use crate::failure::Failure;
-use crate::locale::text;
-use crate::locale::{Key, Message};
-use crate::people::notify;
-use crate::people::passcodes::{self, NewPasscode, PasscodeSource};
+use crate::locale::{Key, Message, text};
+use crate::methods::passcodes;
+use crate::methods::passcodes::{NewPasscode, PasscodeSource};
+use crate::notify;
 use crate::visitor::Form;
 use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::time::{Span, Timestamp};
-use zeroize::Zeroizing;
+use passquorum_domain::types::time::Span;
 
 /// How long a passcode is valid, unless the operator chooses another time.
 pub const USUAL_HOURS: u64 = 24;
 
-/// A passcode that was just assigned.
-pub struct Given {
-    pub text: Zeroizing<String>,
-    pub until: Timestamp,
-}
-
 /// The length and validity that the operator chose.
-pub struct Wanted {
+pub struct PasscodeOptions {
     length: usize,
     life: Span,
 }
 
-impl Wanted {
+impl PasscodeOptions {
     /// Reads the form. Fails if the user's policy has no task that takes a passcode.
     pub fn read(form: &Form, user: &PersonStatus) -> Result<Self, Failure> {
-        let lengths = PasscodeText::LEAST as u64..=PasscodeText::MOST as u64;
+        let lengths = PasscodeText::LEAST as u64..=PasscodeText::MAX_LENGTH as u64;
         let length = number(form, ("length", Key("passcode-characters")), lengths)?;
         let most_hours = Passcode::MOST_LIFE.0 / Span::hours(1).0;
         let life = Span::hours(number(form, ("hours", Key("passcode-hours")), 1..=most_hours)?);
@@ -60,11 +54,11 @@ fn number(
 
 pub(crate) async fn assign(
     help: &Help<'_>,
-    Wanted { length, life }: Wanted,
-    shown: &mut Shown,
+    PasscodeOptions { length, life }: PasscodeOptions,
+    shown: &mut OneTimeSecrets,
 ) -> Result<Message, Failure> {
-    let Help { desk, user, .. } = help;
-    let (ports, actor, subject) = (&desk.app.ports, desk.staff.actor(), user.subject);
+    let Help { context, user, .. } = help;
+    let (ports, actor, subject) = (&context.app.ports, context.staff.actor(), user.subject);
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
     let until = ports.now().plus(life);
     help.commit_once(passcode.assignment(ports, &user.record, life)).await?;
@@ -82,11 +76,12 @@ pub(crate) async fn assign(
 }
 
 /// Needs no verified caller: the operator may have just found out that the caller was not the user.
-pub async fn withdraw(desk: &Desk, form: &Form) -> Outcome {
-    let user = desk.seen(form).await?;
+pub async fn withdraw(context: &OperatorContext, form: &Form) -> HelpdeskOutcome {
+    let user = context.seen(form).await?;
     user.refuse_own_account()?;
     let had_one =
-        passcodes::withdraw(&desk.app.ports, &desk.staff.actor(), user.subject, &desk.note(&user)).await?;
+        passcodes::withdraw(&context.app.ports, &context.staff.actor(), user.subject, &context.note(&user))
+            .await?;
     let notice = if had_one { Key("passcode-withdrawn") } else { Key("passcode-none") };
-    Ok((desk.seen_again(form, user).await, Said::good(notice)))
+    Ok((context.seen_again(form, user).await, TaskReport::good(notice)))
 }

@@ -1,12 +1,13 @@
 //! The status of a user as JSON for an operator's program. It holds what the Helpdesk page shows and no more, with texts in the operator's
 //! language.
 
-use super::by_method::{Asking, Offered};
 use super::caller::{self, Caller};
-use super::desk::{Desk, Said, Shown};
-use super::passcode::Given;
-use super::person_status::{PersonStatus, Registration};
-use super::workflow::{self, Offer, StepEnd};
+use super::caller_dialogue::Asking;
+use super::operator::OperatorContext;
+use super::outcome;
+use super::outcome::{Given, OneTimeSecrets, StepEnd, TaskReport};
+use super::person_status::{Offered, PersonStatus, Registration};
+use super::workflow::WorkflowOffer;
 use crate::activity::custom;
 use crate::profiles::user_methods::CredentialJson;
 use crate::self_service::step_json::StepJson;
@@ -19,7 +20,7 @@ use serde::Serialize;
 
 /// The status of a user, and what the operator may do for them now.
 #[derive(Serialize)]
-pub struct Person {
+pub struct PersonJson {
     name: String,
     guid: String,
     display_name: String,
@@ -155,7 +156,7 @@ pub struct OutcomeJson {
     /// What the program sends back with the fields of that page.
     #[serde(skip_serializing_if = "Option::is_none")]
     run: Option<String>,
-    person: Person,
+    person: PersonJson,
 }
 
 #[derive(Serialize)]
@@ -183,11 +184,12 @@ struct Passcode {
     until: Timestamp,
 }
 
-impl Person {
-    pub fn of(desk: &Desk, user: &PersonStatus) -> Self {
-        let texts = &desk.texts;
+impl PersonJson {
+    pub fn of(context: &OperatorContext, user: &PersonStatus) -> Self {
+        let texts = &context.texts;
         let workflow = |workflow: &HelpdeskWorkflow| {
-            let Offer { id, name, description, tasks: _ } = Offer::new(workflow, &desk.texts);
+            let WorkflowOffer { id, name, description, tasks: _ } =
+                WorkflowOffer::new(workflow, &context.texts);
             let first = workflow.first.as_ref().map(|first| {
                 let own = custom::own_form(first, Some(texts.language()), Vec::new(), None);
                 custom::form(own, texts).into()
@@ -220,7 +222,7 @@ impl Person {
             account: user.record.status,
             is_staff: user.is_staff,
             caller: CallerJson {
-                check: Check::of(desk, user),
+                check: Check::of(context, user),
                 methods: user.caller_methods.clone(),
                 another_way: user.offers_another_way(),
             },
@@ -233,9 +235,9 @@ impl Person {
 }
 
 impl Check {
-    fn of(desk: &Desk, user: &PersonStatus) -> Self {
-        let texts = &desk.texts;
-        let question = |(place, asked): (usize, &caller::Asked)| Question {
+    fn of(context: &OperatorContext, user: &PersonStatus) -> Self {
+        let texts = &context.texts;
+        let question = |(place, asked): (usize, &caller::CallerQuestion)| Question {
             name: format!("answer-{place}"),
             label: asked.label(texts),
             characters: asked.characters.clone(),
@@ -267,18 +269,18 @@ impl Check {
 }
 
 impl OutcomeJson {
-    pub fn of(desk: &Desk, user: &PersonStatus, said: Said) -> Self {
-        let texts = &desk.texts;
-        let Said {
+    pub fn of(context: &OperatorContext, user: &PersonStatus, said: TaskReport) -> Self {
+        let texts = &context.texts;
+        let TaskReport {
             notice,
             run,
             asking,
-            shown: Shown { passcode, password, response },
+            shown: OneTimeSecrets { passcode, password, response },
             code,
             proof,
             problems: _,
         } = said;
-        let step = |workflow::Step { task, end, told }| Step { task, end, text: texts.say(&told) };
+        let step = |outcome::StepReport { task, end, told }| Step { task, end, text: texts.say(&told) };
         let (page, sealed) = asking.map(|Asking { form, run }| (form.into(), run)).unzip();
         Self {
             outcome: match code {
@@ -296,7 +298,7 @@ impl OutcomeJson {
             proof: proof.map(|(_, sealed)| sealed),
             step: page,
             run: sealed,
-            person: Person::of(desk, user),
+            person: PersonJson::of(context, user),
         }
     }
 }

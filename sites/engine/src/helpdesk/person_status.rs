@@ -1,51 +1,26 @@
 //! The status of a user for the helpdesk: their account, their security questions, their lock, and what the operator may do for them.
 
-use super::by_method::{self, Offered};
-use super::caller::{self, Caller, Person as Asked};
-use super::desk::Desk;
-use super::history::LATEST;
+use super::caller;
+use super::caller::{Caller, Pair};
+use super::operator::OperatorContext;
+use passquorum_domain::policy::workflow::Factor;
+
 use crate::failure::Failure;
-use crate::locale::audit_text;
-use crate::locale::text;
 use crate::locale::{Key, Message, Texts};
-use crate::people::methods::credentials::{self, Listed};
-use crate::people::passcodes;
-use crate::people::passwords::UserRules;
-use crate::people::passwords::wording::Reader;
-use crate::people::sign_in::{self, Member};
-use crate::people::{self, DirectoryMatch, DirectoryMatches, Person};
-use crate::profiles::profile_store::{self, Stored};
-use crate::profiles::user_methods;
+use crate::methods::credentials::CredentialSummary;
+use crate::passwords::UserRules;
+use crate::passwords::wording::Reader;
+use crate::profiles::profile_store::Stored;
 use crate::visitor::step_form::RuleText;
-use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::directory::{AccountStatus, LoginName, UserRecord, UserRef};
+use passquorum_domain::directory::{AccountStatus, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
-use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::state::State;
-use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::sync::Arc;
-
-/// The user that an operator asks for.
-pub enum Wanted<'a> {
-    Named(&'a LoginName),
-    /// A user that the operator found before.
-    Known(&'a UserRef),
-}
-
-pub enum Search {
-    /// One user whom this operator may help.
-    Served(Box<PersonStatus>),
-    /// No user with this name whom this operator may help.
-    NotServed,
-    Several,
-}
 
 pub struct PersonStatus {
     pub config: Arc<RealmConfig>,
@@ -74,11 +49,11 @@ pub struct PersonStatus {
     /// The logon name of the operator, in the form of `name`.
     pub operator: String,
     /// Whether the operator may help the users of all policies.
-    helps_all: bool,
+    pub(super) helps_all: bool,
     pub caller: Caller,
     /// The methods that can verify the caller now.
     pub caller_methods: Vec<Offered>,
-    pub credentials: Vec<Listed>,
+    pub credentials: Vec<CredentialSummary>,
     /// The rules for a new password. None if the operator may not set one.
     pub rules: Option<UserRules>,
     /// The latest audit records about the user, for programs: time, actor, event.
@@ -106,7 +81,7 @@ pub enum Registration {
 }
 
 impl Registration {
-    fn of(policy: &ManagementPolicy, stored: &Stored, has_other_methods: bool) -> Self {
+    pub(super) fn of(policy: &ManagementPolicy, stored: &Stored, has_other_methods: bool) -> Self {
         match stored {
             Stored::Foreign => Self::Foreign,
             Stored::Rewritten(_) => Self::Rewritten,
@@ -135,117 +110,11 @@ impl Registration {
     }
 }
 
-/// Looks a user up for an operator in the linearizable state. A user whom the operator may not help looks like an unknown name.
-pub async fn look_up(desk: &Desk, wanted: Wanted<'_>) -> Result<Search, Failure> {
-    let ports = &desk.app.ports;
-    let state = ports.current().await?;
-    let config = state.config().ok_or(Rejection::NoRealm)?;
-    // The operator is looked up each time: one who is disabled or leaves the group loses access at once.
-    let Some(operator) = sign_in::in_use(ports, config, &desk.staff).await? else {
-        return Ok(Search::NotServed);
-    };
-    let helps_all = operator.is_in(&config.helpdesk).await?;
-    let person = match wanted {
-        Wanted::Named(name) => people::find(ports, config, name).await?,
-        Wanted::Known(user) => {
-            people::matches_of(ports, config, user).await?.map_or(Person::Nobody, Person::One)
-        }
-    };
-    let matches = match person {
-        Person::One(matches) => matches,
-        // An operator of some policies must not learn about other users.
-        Person::Several if helps_all => return Ok(Search::Several),
-        Person::Several | Person::Nobody => return Ok(Search::NotServed),
-    };
-    let Some((policy, matched)) = people::serving(config, &matches).await? else {
-        return Ok(Search::NotServed);
-    };
-    if !may_help(&operator, helps_all, policy).await? {
-        return Ok(Search::NotServed);
-    }
-    let status = status_of(desk, &state, policy, (matched, &matches), (&operator.matches, helps_all)).await?;
-    Ok(Search::Served(Box::new(status)))
-}
-
-/// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
-pub(super) async fn may_help(
-    operator: &Member,
-    helps_all: bool,
-    policy: &ManagementPolicy,
-) -> Result<bool, DirectoryError> {
-    let is_named = helps_all || operator.is_in(&policy.helpdesk.groups).await?;
-    Ok(is_named && !operator.is_kept_out(&policy.helpdesk.denied).await?)
-}
-
 /// `ALIAS\account`.
 pub(super) fn logon_name(config: &RealmConfig, record: &UserRecord) -> String {
     let connection = config.connection(record.user.connection);
     let alias = connection.map_or("", |connection| connection.alias.as_str());
     format!("{alias}\\{}", record.account)
-}
-
-async fn status_of(
-    desk: &Desk,
-    state: &State,
-    policy: &ManagementPolicy,
-    (matched, matches): (&DirectoryMatch, &DirectoryMatches),
-    (operator, helps_all): (&DirectoryMatches, bool),
-) -> Result<PersonStatus, Failure> {
-    let (ports, now) = (&desk.app.ports, desk.app.ports.now());
-    let config = state.config().ok_or(Rejection::NoRealm)?;
-    let DirectoryMatch { record, directory } = matched;
-    let subject = people::subject(ports, record.user.guid)?;
-    let guid = record.user.guid;
-    let held = directory.read_profile(&record.user).await?;
-    let stored = profile_store::open(ports, guid, &held);
-    // An issuer's claim may make an operator of a user whom the directory does not show as staff.
-    let is_own = subject == desk.staff.subject;
-    let is_staff = is_own || sign_in::is_staff(config, matches).await?;
-    let target = AttemptTarget::User(subject);
-    let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
-    let history = state
-        .audit_of(subject)
-        .take(LATEST)
-        .map(|record| (record.at, audit_text::actor(&record.actor), audit_text::event(&record.event)))
-        .collect();
-    let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
-    let asked = |stored: Stored| stored.profile().map(|profile| Asked { subject, guid, profile });
-    let mut status = PersonStatus {
-        config: Arc::clone(config),
-        policy: policy.clone(),
-        subject,
-        name: logon_name(config, record),
-        guid: record.user.guid.to_string(),
-        registration: Registration::of(policy, &stored, has_other_methods),
-        may_be_outdated: matches!(
-            &stored,
-            Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
-        ),
-        locked,
-        is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
-        failures: state.counter(target).map_or(0, |counter| counter.failures),
-        passcode: passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now)
-            .map(|passcode| passcode.until),
-        is_staff,
-        is_own,
-        operator: logon_name(config, &operator.first.record),
-        helps_all,
-        caller: caller::caller(desk, policy, subject, is_staff, asked(stored))?,
-        caller_methods: Vec::new(),
-        credentials: credentials::list(ports, state, subject),
-        rules: None,
-        history,
-        record: (**record).clone(),
-    };
-    status.caller_methods = by_method::offered(desk, &status).await?;
-    let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
-    let mut places = std::iter::once(None).chain(workflows);
-    if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
-        let domain = directory.password_rules(&status.record.user).await?;
-        let known = (status.record.clone(), domain);
-        status.rules = Some(UserRules::of(config, Some(policy), &**directory, known).await?);
-    }
-    Ok(status)
 }
 
 impl PersonStatus {
@@ -276,7 +145,7 @@ impl PersonStatus {
     }
 
     /// Whether the task may be done for this user at all, once the caller is verified.
-    fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
+    pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
         if !self.policy.helpdesk.permits(task, within) {
             return forbidden(Key("policy-forbids"));
         }
@@ -342,4 +211,29 @@ impl PersonStatus {
 
 fn forbidden(why: Key) -> Result<(), Failure> {
     Err(Failure::new(ErrorCode::Forbidden).saying(why))
+}
+
+impl OperatorContext {
+    /// The note for the audit: the user, the operator and, if there was one, the program. The history reads the operator's name from it.
+    pub fn note(&self, user: &PersonStatus) -> String {
+        let note = format!("{}, by {}", user.name, self.staff.display_name);
+        match self.visitor.origin().by_way_of {
+            Some(way) => format!("{note} by way of {way}"),
+            None => note,
+        }
+    }
+}
+
+/// A method that can verify this caller.
+#[derive(Clone, Serialize)]
+pub struct Offered {
+    pub method: Factor,
+    pub label: String,
+}
+
+/// The rows that a user's page shows at first.
+pub const LATEST: usize = 15;
+
+pub(super) fn pair(context: &OperatorContext, user: &PersonStatus) -> Pair {
+    Pair { operator: context.staff.subject, person: user.subject, policy: user.policy.id }
 }

@@ -3,17 +3,18 @@
 //!
 //! A refusal for the history tells an operator that they have guessed a password of the user. So it is audited, and limited.
 
-use super::desk::{Desk, Shown};
+use super::operator::OperatorContext;
+use super::outcome::OneTimeSecrets;
 use super::person_status::PersonStatus;
 use super::tasks::{Help, Known};
 use crate::activity::new_password;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::text;
-use crate::locale::{Key, Message};
-use crate::people::offline::spelling::Spelled;
-use crate::people::offline::{self, Asked, Asker, Prepared};
-use crate::people::passwords::Accepted;
+use crate::locale::{Key, Message, text};
+use crate::offline;
+use crate::offline::spelling::Spelled;
+use crate::offline::{Asker, OfflineChallenge, Prepared};
+use crate::passwords::Accepted;
 use crate::run::TicketEnd;
 use crate::visitor::Form;
 use passquorum_domain::authentication::secret::Password;
@@ -50,7 +51,7 @@ pub fn is_made(form: &Form) -> bool {
 impl NewPassword {
     /// Takes the typed password from the form, or generates one.
     pub async fn read(
-        desk: &Desk,
+        context: &OperatorContext,
         form: &Form,
         user: &PersonStatus,
         problems: &mut Problems,
@@ -58,12 +59,12 @@ impl NewPassword {
         let rules = user.rules.as_ref().ok_or_else(|| Failure::new(ErrorCode::Forbidden))?;
         let is_made = is_made(form);
         let mut wrong = Problems::default();
-        let asked = Asked::read(form, &mut wrong);
+        let asked = OfflineChallenge::read(form, &mut wrong);
         if asked.is_some() && !user.resets_offline() {
             return Err(Failure::new(ErrorCode::Forbidden).saying(Key("policy-forbids")));
         }
         let new = if is_made {
-            rules.generated(&desk.app.ports).or_else(|| {
+            rules.generated(&context.app.ports).or_else(|| {
                 problems.add("", text::NO_PASSWORD_CAN_BE_MADE);
                 None
             })
@@ -72,7 +73,7 @@ impl NewPassword {
         };
         let offline = match asked.zip(new.as_ref()) {
             Some((asked, new)) => {
-                offline::prepare(&desk.app, asker(desk, form, user)?, &asked, new, &mut wrong).await?
+                offline::prepare(&context.app, asker(context, form, user)?, &asked, new, &mut wrong).await?
             }
             None => None,
         };
@@ -82,7 +83,7 @@ impl NewPassword {
         let accepted = if is_made || matches!(offline, Some(Prepared::Repeated(_))) {
             Some(Accepted::default())
         } else {
-            rules.judge(&desk.app, (&new, None), Some(desk.texts.language()), problems).await?
+            rules.judge(&context.app, (&new, None), Some(context.texts.language()), problems).await?
         };
         let must_change = match user.policy.helpdesk.must_change {
             MustChange::Always => true,
@@ -92,24 +93,24 @@ impl NewPassword {
     }
 }
 
-fn asker<'u>(desk: &Desk, form: &Form, user: &'u PersonStatus) -> Result<Asker<'u>, Failure> {
+fn asker<'u>(context: &OperatorContext, form: &Form, user: &'u PersonStatus) -> Result<Asker<'u>, Failure> {
     let once = form.text("once").unwrap_or("").as_bytes();
-    let named =
-        [b"passquorum helpdesk response".as_slice(), &desk.staff.subject.0, &user.subject.0, once].concat();
-    let run = desk.app.ports.vault.keyed_hash(Purpose::Session, &named)?;
+    let named = [b"passquorum helpdesk response".as_slice(), &context.staff.subject.0, &user.subject.0, once]
+        .concat();
+    let run = context.app.ports.vault.keyed_hash(Purpose::Session, &named)?;
     Ok(Asker {
-        actor: desk.staff.actor(),
+        actor: context.staff.actor(),
         user: &user.record,
         subject: user.subject,
         run,
-        note: desk.note(user),
+        note: context.note(user),
     })
 }
 
 pub(crate) async fn reset(
     help: &Help<'_>,
     NewPassword { new, accepted, is_made, must_change, offline }: NewPassword,
-    shown: &mut Shown,
+    shown: &mut OneTimeSecrets,
 ) -> Result<Message, Failure> {
     let (directory, who) = help.directory().await?;
     let (must_change, notice) = match must_change {
@@ -119,7 +120,7 @@ pub(crate) async fn reset(
         true => (false, Key("reset-done-cannot-change")),
     };
     let notice = notice.into();
-    let spelled = |response| Spelled::of(response, &help.desk.texts);
+    let spelled = |response| Spelled::of(response, &help.context.texts);
     let pending = match offline {
         Some(Prepared::Repeated(response)) => {
             shown.response = Some(spelled(response));
@@ -140,7 +141,7 @@ pub(crate) async fn reset(
         task: "Helpdesk: reset password",
         mail: MailTemplate::HelpdeskReset,
     };
-    let ports = help.desk.app.ports.clone();
+    let ports = help.context.app.ports.clone();
     let work = async move {
         accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await?;
         Ok(offline::commit(pending, &ports).await)
@@ -166,8 +167,8 @@ pub(crate) async fn reset(
 }
 
 /// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
-async fn limit_guesses(Help { desk, user, .. }: &Help<'_>) -> Result<(), Failure> {
-    let (state, now) = (desk.app.ports.current().await?, desk.app.ports.now());
+async fn limit_guesses(Help { context, user, .. }: &Help<'_>) -> Result<(), Failure> {
+    let (state, now) = (context.app.ports.current().await?, context.app.ports.now());
     let is_refused = |record: &&AuditRecord| {
         let AuditEvent::TicketClosed(id, TicketResult::Failed { code }) = &record.event else { return false };
         matches!(record.actor, Actor::Helpdesk(_))
@@ -182,12 +183,17 @@ async fn limit_guesses(Help { desk, user, .. }: &Help<'_>) -> Result<(), Failure
 }
 
 /// Below feature level 8 the audit has only the failed reset.
-async fn record_reuse(Help { desk, user, .. }: &Help<'_>) -> Result<(), Failure> {
-    let ports = &desk.app.ports;
+async fn record_reuse(Help { context, user, .. }: &Help<'_>) -> Result<(), Failure> {
+    let ports = &context.app.ports;
     if !ports.is_at(FeatureLevel::EIGHTH) {
         return Ok(());
     }
     ports
-        .record(desk.staff.actor(), AuditEvent::EarlierPasswordTyped, Some(user.subject), &desk.note(user))
+        .record(
+            context.staff.actor(),
+            AuditEvent::EarlierPasswordTyped,
+            Some(user.subject),
+            &context.note(user),
+        )
         .await
 }

@@ -4,14 +4,17 @@
 //! a domain with an address book is asked only on request;
 //! what an operator of single policies reads does not depend on other users, unless these crowd theirs out of the candidates.
 
-use super::desk::Desk;
-use super::person_status::{logon_name, may_help};
+use super::lookup::may_help;
+use super::operator::OperatorContext;
+use super::person_status::logon_name;
+use crate::app::address_book;
+use crate::app::address_book::{AddressBooks, Hit};
 use crate::failure::Failure;
 use crate::locale::Key;
-use crate::people::sign_in::Member;
-use crate::people::{self, sign_in};
 use crate::ports::Ports;
-use crate::ports::address_book::{self, AddressBooks, Hit};
+use crate::staff::sign_in;
+use crate::users;
+use crate::users::roles::Member;
 use futures::future::try_join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{PersonQuery, UserRecord};
@@ -22,13 +25,13 @@ use passquorum_text::unaccented;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most users in the list.
-const MOST: usize = 20;
+const MAX_USERS: usize = 20;
 /// The most accounts that one search reads from a connection. Each costs a few requests, to find its policy.
 const MOST_CANDIDATES: u32 = 100;
 /// How many accounts are checked at the same time. Other requests need connections to the controller too.
 const AT_ONCE: usize = 4;
 
-pub struct Listed {
+pub struct SearchResult {
     /// `ALIAS\account`.
     pub name: String,
     pub department: Option<String>,
@@ -37,7 +40,7 @@ pub struct Listed {
 
 #[derive(Default)]
 pub struct Results {
-    pub users: Vec<Listed>,
+    pub users: Vec<SearchResult>,
     /// Why a matching user may be missing.
     pub gap: Option<Gap>,
     /// The words that offer the full search, if it could find more.
@@ -72,21 +75,21 @@ pub enum Depth {
 }
 
 /// Lists the users who match what the operator typed. Returns none if the text is no search.
-pub async fn list(desk: &Desk, typed: &str, depth: Depth) -> Result<Option<Results>, Failure> {
-    let ports = &desk.app.ports;
+pub async fn list(context: &OperatorContext, typed: &str, depth: Depth) -> Result<Option<Results>, Failure> {
+    let ports = &context.app.ports;
     let config = ports.current_config().await?;
     let (connections, text) = match typed.trim().split_once('\\') {
         Some((domain, text)) => (config.connections_called(domain), text),
         None => (config.connections.iter().collect(), typed),
     };
     let Ok([quick, slow]) = PersonQuery::for_operator(text) else { return Ok(None) };
-    let Some(operator) = sign_in::in_use(ports, &config, &desk.staff).await? else {
+    let Some(operator) = sign_in::in_use(ports, &config, &context.staff).await? else {
         return Ok(Some(Results::default()));
     };
-    let note = format!("{:?}, by {}", text.trim(), desk.staff.display_name);
-    ports.record(desk.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
+    let note = format!("{:?}, by {}", text.trim(), context.staff.display_name);
+    ports.record(context.staff.actor(), AuditEvent::PeopleSearched, None, &note).await?;
     let helps_all = operator.is_in(&config.helpdesk).await?;
-    let books = &desk.app.address_books;
+    let books = &context.app.address_books;
     let search = Search { ports, books, config: &config, operator, helps_all };
     let (mut from_books, mut asked) = (Vec::new(), Vec::new());
     for connection in connections {
@@ -169,8 +172,8 @@ impl<'s> Search<'s> {
                 allowed.insert(policy.id, may);
                 users.extend(may.then_some(listed));
             }
-            if users.len() > MOST {
-                users.truncate(MOST);
+            if users.len() > MAX_USERS {
+                users.truncate(MAX_USERS);
                 return Ok(Results { users, gap: Some(Gap::More), further: None });
             }
         }
@@ -182,18 +185,18 @@ impl<'s> Search<'s> {
     async fn served(
         &self,
         candidate: &Hit,
-    ) -> Result<Option<(&'s ManagementPolicy, Listed)>, DirectoryError> {
-        let Some(matches) = people::matches_of(self.ports, self.config, &candidate.user).await? else {
+    ) -> Result<Option<(&'s ManagementPolicy, SearchResult)>, DirectoryError> {
+        let Some(matches) = users::matches_of(self.ports, self.config, &candidate.user).await? else {
             return Ok(None);
         };
-        let serving = match people::serving(self.config, &matches).await {
+        let serving = match users::serving(self.config, &matches).await {
             // One account that is gone, or whose scope cannot be decided, must not hide the others.
             Err(error) if error.reason == DirectoryReason::NotFound => None,
             serving => serving?,
         };
         Ok(serving.map(|(policy, matched)| {
             let (name, department) = (logon_name(self.config, &matched.record), candidate.department.clone());
-            (policy, Listed { name, department, record: (*matched.record).clone() })
+            (policy, SearchResult { name, department, record: (*matched.record).clone() })
         }))
     }
 }

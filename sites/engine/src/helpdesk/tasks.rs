@@ -1,12 +1,13 @@
 //! The tasks that need no input: unlock self-service, which only changes the log, and tasks that make one change in the directory. These
 //! run under a ticket, as users' own tasks do, so each form is carried out once and its outcome is known.
 
-use super::desk::Desk;
-use super::first;
+use super::intake_form;
+use super::operator::OperatorContext;
 use super::person_status::PersonStatus;
 use crate::failure::Failure;
 use crate::locale::{Key, Message};
-use crate::people::notify::{self, Notice};
+use crate::notify;
+use crate::notify::Notice;
 use crate::profiles::profile_store::{self, Registered, Stored};
 use crate::run::{TicketEnd, TicketedChange, carry_out};
 use passquorum_domain::directory::UserRef;
@@ -26,7 +27,7 @@ const LONGEST_FORM_ID: usize = 64;
 
 /// A form that an operator sent to help a user.
 pub(crate) struct Help<'a> {
-    pub desk: &'a Desk,
+    pub context: &'a OperatorContext,
     pub user: &'a PersonStatus,
     /// The id of the form, which makes a repetition harmless.
     pub once: &'a str,
@@ -41,12 +42,12 @@ pub(crate) struct Known {
 
 /// Ends the self-service lock that wrong answers caused.
 pub(crate) async fn lift_lock(help: &Help<'_>) -> Result<Message, Failure> {
-    let Help { desk, user, .. } = help;
+    let Help { context, user, .. } = help;
     if user.locked.is_none() {
         return Ok(NO_LOCK.into());
     }
-    let (ports, actor) = (&desk.app.ports, desk.staff.actor());
-    let detail = Some(ports.seal_detail(&desk.note(user))?);
+    let (ports, actor) = (&context.app.ports, context.staff.actor());
+    let detail = Some(ports.seal_detail(&context.note(user))?);
     match ports.commit_with(actor.clone(), Action::LiftLock(user.subject), detail).await {
         Ok(_) => {
             let what = ("Helpdesk: unlock profile", MailTemplate::LockLifted);
@@ -109,7 +110,7 @@ pub(crate) async fn enforce_update(help: &Help<'_>) -> Result<Message, Failure> 
         mail: MailTemplate::MustUpdateProfile,
     };
     let (directory, who) = help.directory().await?;
-    let ports = &help.desk.app.ports;
+    let ports = &help.context.app.ports;
     let held = directory.read_profile(&who).await?;
     let profile = match profile_store::open(ports, who.guid, &held) {
         Stored::Profile(registered) if registered.has_questions() => registered.profile,
@@ -117,7 +118,7 @@ pub(crate) async fn enforce_update(help: &Help<'_>) -> Result<Message, Failure> 
     };
     let registered = Registered { profile, made_under: RequirementsDigest::OUTDATED };
     let sealed = profile_store::seal(&*ports.vault, who.guid, registered, &held)?;
-    let permit = help.desk.permit()?;
+    let permit = help.context.permit()?;
     let work = async move { profile_store::write(&permit, &*directory, &who, &held, Some(&sealed)).await };
     help.under_ticket(known, work).await?.done()?;
     Ok(Key("update-enforced").into())
@@ -127,7 +128,7 @@ impl Help<'_> {
     /// The user's domain and their identity in it.
     pub(crate) async fn directory(&self) -> Result<(Arc<dyn Directory>, UserRef), Failure> {
         let who = self.user.record.user.clone();
-        Ok((self.desk.app.ports.directories.open(who.connection).await?, who))
+        Ok((self.context.app.ports.directories.open(who.connection).await?, who))
     }
 
     /// Runs `work` under the ticket of the form.
@@ -137,12 +138,12 @@ impl Help<'_> {
         work: impl Future<Output = Result<T, DirectoryError>> + Send + 'static,
     ) -> Result<TicketEnd<T>, Failure> {
         let Known { kind, task, mail } = known;
-        let Self { desk, user, .. } = self;
-        let (whom, actor) = ((&user.record.user, user.subject), desk.staff.actor());
+        let Self { context, user, .. } = self;
+        let (whom, actor) = ((&user.record.user, user.subject), context.staff.actor());
         let notice = Notice::by_helpdesk(&user.config, &user.policy, whom, actor, (task, mail));
         carry_out(
-            &desk.app.ports,
-            TicketedChange { notice, ..self.ticketed_change(kind, desk.note(user))? },
+            &context.app.ports,
+            TicketedChange { notice, ..self.ticketed_change(kind, context.note(user))? },
             work,
         )
         .await
@@ -150,9 +151,9 @@ impl Help<'_> {
 
     /// Commits an action that changes only the log. A repeated form does not commit it again.
     pub(crate) async fn commit_once(&self, action: Action) -> Result<(), Failure> {
-        let Self { desk, user, once } = self;
-        let (ports, actor) = (&desk.app.ports, desk.staff.actor());
-        let detail = Some(ports.seal_detail(&desk.note(user))?);
+        let Self { context, user, once } = self;
+        let (ports, actor) = (&context.app.ports, context.staff.actor());
+        let detail = Some(ports.seal_detail(&context.note(user))?);
         if once.is_empty() {
             return ports.commit_with(actor, action, detail).await.map(drop);
         }
@@ -162,22 +163,22 @@ impl Help<'_> {
 
     /// A change under the ticket of the form that sends no mail.
     pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, Failure> {
-        let (actor, subject) = (self.desk.staff.actor(), self.user.subject);
+        let (actor, subject) = (self.context.staff.actor(), self.user.subject);
         Ok(TicketedChange { actor, subject, ticket: self.ticket()?, kind, note, notice: None, run: None })
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed
     /// nothing, the next one is derived from it, so that the operator can send the form again.
     fn ticket(&self) -> Result<TicketId, Failure> {
-        let Self { desk, user, once } = self;
+        let Self { context, user, once } = self;
         if once.is_empty() || once.len() > LONGEST_FORM_ID {
             return Err(Failure::bad_input(Key("form-not-whole")));
         }
-        let ports = &desk.app.ports;
+        let ports = &context.app.ports;
         // A node that does not know yet that a ticket ended refuses the form as a repetition.
         let state = ports.consensus.local();
         let parts =
-            [b"passquorum helpdesk".as_slice(), &desk.staff.subject.0, &user.subject.0, once.as_bytes()];
+            [b"passquorum helpdesk".as_slice(), &context.staff.subject.0, &user.subject.0, once.as_bytes()];
         let mut named = parts.concat();
         loop {
             let bytes = ports.vault.keyed_hash(Purpose::Session, &named)?.0;
@@ -197,5 +198,5 @@ fn came_to_nothing(ticket: &Ticket) -> bool {
     let TicketState::Closed { result: TicketResult::Failed { code }, .. } = &ticket.state else {
         return false;
     };
-    ticket.kind != TicketKind::HelpdeskWorkflow || first::did_nothing(code)
+    ticket.kind != TicketKind::HelpdeskWorkflow || intake_form::did_nothing(code)
 }

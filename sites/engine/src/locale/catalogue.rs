@@ -1,6 +1,6 @@
 //! The texts of one language, from one or more Fluent files (<https://projectfluent.org>).
 
-use super::message::{Form, Message, Value};
+use super::message::{Message, MessageBody, Value};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
 use fluent_syntax::ast::{CallArguments, Entry, Expression, InlineExpression, Pattern, PatternElement};
@@ -77,8 +77,8 @@ impl Catalogue {
     /// The text of a message. Returns none if the text or one of its parameters is missing. `inner` formats messages within the message.
     pub(super) fn say(&self, message: &Message, inner: impl Fn(&Message) -> String) -> Option<String> {
         let (key, values) = match &message.0 {
-            Form::Said(words) => return Some(words.clone().into_owned()),
-            Form::Keyed(key, values) => (key.0, values),
+            MessageBody::Said(words) => return Some(words.clone().into_owned()),
+            MessageBody::Keyed(key, values) => (key.0, values),
         };
         let mut args = FluentArgs::with_capacity(values.len());
         for (name, value) in values {

@@ -17,7 +17,7 @@ pub fn catalogues(data: &[u8]) {
 }
 
 #[cfg(test)]
-#[path = "../../../../fuzz/replay.rs"]
+#[path = "../../../../tests/fuzz/replay.rs"]
 mod replay;
 
 #[cfg(test)]

@@ -11,10 +11,10 @@ pub struct Key(pub &'static str);
 
 /// A text for a visitor. It is sent to other nodes as plain words, which nodes of every release can read.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Message(pub(super) Form);
+pub struct Message(pub(super) MessageBody);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Form {
+pub(super) enum MessageBody {
     /// Plain words, already in their language.
     Said(Cow<'static, str>),
     /// A text of the catalogues.
@@ -39,7 +39,7 @@ impl Key {
 impl Message {
     /// Sets one more parameter.
     pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Self {
-        if let Form::Keyed(_, values) = &mut self.0 {
+        if let MessageBody::Keyed(_, values) = &mut self.0 {
             values.push((name, value.into()));
         }
         self
@@ -72,19 +72,19 @@ impl<'de> Deserialize<'de> for Message {
 
 impl From<Key> for Message {
     fn from(key: Key) -> Self {
-        Self(Form::Keyed(key, Vec::new()))
+        Self(MessageBody::Keyed(key, Vec::new()))
     }
 }
 
 impl From<&'static str> for Message {
     fn from(words: &'static str) -> Self {
-        Self(Form::Said(Cow::Borrowed(words)))
+        Self(MessageBody::Said(Cow::Borrowed(words)))
     }
 }
 
 impl From<String> for Message {
     fn from(words: String) -> Self {
-        Self(Form::Said(Cow::Owned(words)))
+        Self(MessageBody::Said(Cow::Owned(words)))
     }
 }
 

@@ -206,7 +206,7 @@ fn a_visitor_gets_what_was_chosen_then_what_the_browser_likes_then_the_realms_la
     let choose = |chosen: Option<&str>, accepted: Option<&str>, usual: Option<&str>| {
         let usual = usual.map(|tag| tag.parse().unwrap());
         let chosen = chosen.map(|tag| tag.parse().unwrap());
-        let spoken = locales.choose(Wishes { chosen, accepted, usual: usual.as_ref() });
+        let spoken = locales.choose(LanguagePreferences { chosen, accepted, usual: usual.as_ref() });
         (spoken.texts.language().to_string(), spoken.wanted.map(String::from).unwrap_or_default())
     };
     let is = |language: &str, wanted: &str| (language.to_owned(), wanted.to_owned());

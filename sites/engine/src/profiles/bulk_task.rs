@@ -5,12 +5,12 @@
 mod dry_run;
 mod work;
 
-pub use dry_run::{DryRun, FoundUser, Selection, dry_run};
+pub use dry_run::{BulkSelection, DryRun, FoundUser, dry_run};
 pub(crate) use work::advance;
 
 use crate::failure::Failure;
-use crate::people::permission::Rights;
 use crate::ports::Ports;
+use crate::staff::permission::Rights;
 use crate::visitor::session::Staff;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};

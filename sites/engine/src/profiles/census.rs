@@ -1,9 +1,9 @@
 //! The census: each user with name, place and policy. The audit knows users only by keyed hashes, so reports and flat records take
 //! their names from here.
 
+use crate::app::App;
 use crate::failure::Failure;
 use crate::ports::Ports;
-use crate::ports::app::App;
 use crate::profiles::user_count;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
@@ -14,7 +14,7 @@ use std::time::Duration;
 /// How old a census may be for a report.
 pub const FRESH: Span = Span::hours(1);
 /// How long a page waits for a census.
-const PATIENCE: Duration = Duration::from_secs(8);
+const CENSUS_TIMEOUT: Duration = Duration::from_secs(8);
 /// How old the census must be before an unknown user causes another one.
 const LEAST_AGE: Span = Span::minutes(10);
 
@@ -53,7 +53,7 @@ pub async fn soon(app: &App, age: Span) -> Census {
         });
         own.await.map_err(Failure::internal)?
     };
-    match tokio::time::timeout(PATIENCE, taken).await {
+    match tokio::time::timeout(CENSUS_TIMEOUT, taken).await {
         Err(_) => Census::UnderWay,
         Ok(ended) => ended.map_or_else(Census::Failed, |()| Census::Fresh),
     }

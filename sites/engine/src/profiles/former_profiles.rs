@@ -61,7 +61,7 @@ pub async fn left_between(
 
 /// Warns of other programs' data in the attributes that the next version would use for profiles. These are no problems of the
 /// configuration, since passquorum never overwrites such data.
-pub async fn in_the_way(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+pub async fn attribute_conflicts(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let mut warnings = Vec::new();
     for after in &next.connections {
         let Some(before) = present.connection(after.id) else { continue };

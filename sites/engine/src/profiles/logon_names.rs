@@ -11,16 +11,16 @@ use std::time::Duration;
 use tokio::sync::{Semaphore, mpsc};
 use tokio::time::{sleep, timeout};
 
-const PATIENCE: Duration = Duration::from_secs(2);
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause after a failed census, so that each batch of records does not ask the directory for all users.
 const REST: Duration = Duration::from_secs(60);
 
-pub type Names = BTreeMap<KeyedHash, String>;
+pub type NamesByHash = BTreeMap<KeyedHash, String>;
 
 #[async_trait]
 pub trait LogonNames: Send + Sync {
     /// The names of those of these users who are found soon.
-    async fn of(&self, users: BTreeSet<KeyedHash>) -> Names;
+    async fn of(&self, users: BTreeSet<KeyedHash>) -> NamesByHash;
 }
 
 /// The names of the census.
@@ -36,7 +36,7 @@ impl CensusNames {
         Self { ports, turn: Arc::new(Semaphore::new(1)) }
     }
 
-    async fn find(&self, users: BTreeSet<KeyedHash>, names: &mut Names) {
+    async fn find(&self, users: BTreeSet<KeyedHash>, names: &mut NamesByHash) {
         let mut unknown = Vec::new();
         for user in users {
             match self.ports.history.user(user).await {
@@ -72,9 +72,9 @@ impl CensusNames {
 
 #[async_trait]
 impl LogonNames for CensusNames {
-    async fn of(&self, users: BTreeSet<KeyedHash>) -> Names {
-        let mut names = Names::new();
-        if timeout(PATIENCE, self.find(users, &mut names)).await.is_err() {
+    async fn of(&self, users: BTreeSet<KeyedHash>) -> NamesByHash {
+        let mut names = NamesByHash::new();
+        if timeout(LOOKUP_TIMEOUT, self.find(users, &mut names)).await.is_err() {
             tracing::debug!("records are sent without the names that were not found in time");
         }
         names

@@ -5,7 +5,7 @@
 //! someone writes back is recognised as [`Stored::Rewritten`] and not used. A directory that reports no versions cannot show this.
 
 use crate::failure::Failure;
-use crate::people::guard::ChangePermit;
+use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::mail::MailAddress;

@@ -9,16 +9,16 @@ mod migrate;
 mod questions_only;
 mod unregister;
 
-pub use import::{Brought, Hashing, import};
+pub use import::{AnswerHashing, Brought, import};
 pub use migrate::{Rewritten, migrate};
 pub use questions_only::{QuestionsOnly, questions_only};
-pub use unregister::{Selection, unregister};
+pub use unregister::{RemovalSelection, unregister};
 
 use crate::failure::Failure;
-use crate::people;
-use crate::people::guard::ChangePermit;
+use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Registered};
+use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{ListedUser, ObjectGuid, UserRef};
@@ -43,7 +43,7 @@ const STEP: usize = 64;
 const LISTENER_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// What a task needs: the ports, and the administrator who runs it.
-pub struct Desk {
+pub struct TaskContext {
     pub ports: Arc<Ports>,
     pub actor: Actor,
     /// Whether the task only reports what it would do.
@@ -52,7 +52,7 @@ pub struct Desk {
 
 /// The progress of a task.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Progress {
+pub struct TaskProgress {
     /// The number of users, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub of: Option<u64>,
@@ -122,8 +122,8 @@ impl Write {
 
 /// Receives the progress of a task. The task ends when the listener is gone.
 pub struct Listener {
-    progress: Progress,
-    lines: mpsc::Sender<Progress>,
+    progress: TaskProgress,
+    lines: mpsc::Sender<TaskProgress>,
 }
 
 /// Why a task ended early.
@@ -141,8 +141,8 @@ impl<E: Into<Failure>> From<E> for Stopped {
 }
 
 impl Listener {
-    pub fn new(lines: mpsc::Sender<Progress>) -> Self {
-        Self { progress: Progress::default(), lines }
+    pub fn new(lines: mpsc::Sender<TaskProgress>) -> Self {
+        Self { progress: TaskProgress::default(), lines }
     }
 
     fn count(&mut self, outcome: Outcome) {
@@ -173,7 +173,7 @@ impl Listener {
     }
 }
 
-impl Desk {
+impl TaskContext {
     fn permit(&self) -> Result<ChangePermit, Failure> {
         ChangePermit::of_staff(&self.actor)
     }
@@ -187,7 +187,7 @@ impl Desk {
 
     async fn finish(&self, task: ProfileTask, listener: Listener) -> Result<(), Stopped> {
         if !self.dry_run {
-            let Progress { changed, failed, .. } = listener.progress;
+            let TaskProgress { changed, failed, .. } = listener.progress;
             let event = AuditEvent::ProfilesEnded { task, changed, failed };
             self.commit(event, None).await?;
         }
@@ -196,7 +196,7 @@ impl Desk {
 
     /// Writes the audit record that has to exist before the answers of these users change.
     async fn note(&self, task: ProfileTask, people: &[ObjectGuid]) -> Result<(), Failure> {
-        let subjects = people.iter().map(|guid| people::subject(&self.ports, *guid));
+        let subjects = people.iter().map(|guid| users::subject(&self.ports, *guid));
         let people = subjects.collect::<Result<Vec<_>, _>>()?;
         self.commit(AuditEvent::ProfilesTaken { task, people }, None).await
     }

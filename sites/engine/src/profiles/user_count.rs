@@ -6,10 +6,10 @@
 //! named, so that the numbers of the others still appear.
 
 use crate::failure::Failure;
-use crate::people;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::Stopped;
 use crate::profiles::user_methods;
+use crate::users;
 use futures::future::join;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -239,7 +239,7 @@ pub async fn count(
         Some(why) if !is_any_counted => Err(Stopped::Failed(why)),
         _ => {
             counted.done = true;
-            tell(line, &counted).await
+            send_count(line, &counted).await
         }
     }
 }
@@ -254,7 +254,7 @@ fn said(failure: &Failure) -> String {
     failure.cause.clone().unwrap_or_else(|| failure.what().to_string())
 }
 
-async fn tell(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Result<(), Stopped> {
+async fn send_count(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Result<(), Stopped> {
     line.send(counted.clone()).await.map_err(|_| Stopped::Deserted)
 }
 
@@ -368,7 +368,7 @@ async fn count_in(
             let belonging = Belonging { to, gone: gone.clone() };
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
             let place = config.policies.iter().position(|policy| policy.scope.iter().any(serves));
-            let subject = people::subject(ports, guid)?;
+            let subject = users::subject(ports, guid)?;
             let policy = place.and_then(|place| config.policies.get(place));
             // A list does not show private addresses.
             let has_enough =
@@ -404,7 +404,7 @@ async fn count_in(
                 counted.people.push(UserToAct { user: name(), policy: policy.id, must });
             }
         }
-        tell(line, counted).await?;
+        send_count(line, counted).await?;
         counted.people.clear();
         counted.found.clear();
     }
@@ -435,7 +435,7 @@ async fn identities(
     let mut found = HashSet::new();
     while let Some(page) = pages.next().await? {
         found.extend(page.into_iter().map(|listed| listed.user.guid));
-        tell(line, counted).await?;
+        send_count(line, counted).await?;
     }
     Ok(found)
 }

@@ -4,13 +4,14 @@
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
 use crate::failure::Failure;
-use crate::people::guard::ChangePermit;
-use crate::people::methods::credentials::{self, Listed};
-use crate::people::notify;
-use crate::people::notify::method_mails::{self, Owner};
-use crate::people::passcodes::{self, NewPasscode, PasscodeSource};
-use crate::people::{self, DirectoryMatches, Person};
+use crate::methods::credentials::CredentialSummary;
+use crate::methods::guard::ChangePermit;
+use crate::methods::method_mails::Owner;
+use crate::methods::passcodes::{NewPasscode, PasscodeSource};
+use crate::methods::{credential_changes, credentials, passcodes};
 use crate::ports::Ports;
+use crate::users::{DirectoryMatches, UserMatch, roles};
+use crate::{notify, users};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::config::RealmConfig;
@@ -71,8 +72,8 @@ pub struct CredentialJson {
     codes_left: Option<usize>,
 }
 
-impl From<&Listed> for CredentialJson {
-    fn from(&Listed { id, kind, ref name, added, last_used, codes }: &Listed) -> Self {
+impl From<&CredentialSummary> for CredentialJson {
+    fn from(&CredentialSummary { id, kind, ref name, added, last_used, codes }: &CredentialSummary) -> Self {
         let codes_left = (kind == CredentialKind::RecoveryCodes).then_some(codes);
         Self { id, kind, name: name.clone(), added, last_used, codes_left }
     }
@@ -97,21 +98,21 @@ struct UserCredentials {
     matches: DirectoryMatches,
     name: String,
     subject: KeyedHash,
-    credentials: Vec<Listed>,
+    credentials: Vec<CredentialSummary>,
 }
 
 async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserCredentials, Failure> {
     let missing = |why: &'static str| Err(Failure::new(ErrorCode::NotFound).saying(why));
-    let matches = match people::find(ports, config, name).await? {
-        Person::One(matches) => matches,
-        Person::Nobody => return missing("No user has this name."),
-        Person::Several => {
+    let matches = match users::find(ports, config, name).await? {
+        UserMatch::One(matches) => matches,
+        UserMatch::Nobody => return missing("No user has this name."),
+        UserMatch::Several => {
             return missing("Several users have this name. Use DOMAIN\\name or the user principal name.");
         }
     };
     let record = &matches.first.record;
     let alias = config.connection(record.user.connection).map_or("", |connection| connection.alias.as_str());
-    let (name, subject) = (format!("{alias}\\{}", record.account), people::subject(ports, matches.guid())?);
+    let (name, subject) = (format!("{alias}\\{}", record.account), users::subject(ports, matches.guid())?);
     let credentials = credentials::list(ports, &*ports.current().await?, subject);
     Ok(UserCredentials { matches, name, subject, credentials })
 }
@@ -136,10 +137,11 @@ pub async fn remove(
         let why = "This user has no method with this id. List their methods again.";
         return Err(Failure::new(ErrorCode::NotFound).saying(why));
     }
-    let policy = people::likely(&config, &matches).await?;
+    let policy = users::likely(&config, &matches).await?;
     let owner = Owner { user: &matches.first.record.user, subject, policy, language: None };
     for listed in &credentials {
-        method_mails::remove_and_tell(ports, &ChangePermit::of_staff(actor)?, &owner, listed, &name).await?;
+        credential_changes::remove_and_notify(ports, &ChangePermit::of_staff(actor)?, &owner, listed, &name)
+            .await?;
     }
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }
@@ -162,7 +164,7 @@ pub async fn assign_passcode(
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, .. } = find(ports, &config, name).await?;
     let unusable = |why: &'static str| Err(Failure::bad_input(why));
-    let Some((policy, matched)) = people::serving(&config, &matches).await? else {
+    let Some((policy, matched)) = users::serving(&config, &matches).await? else {
         return unusable(
             "No policy serves this user. Add them to one that has the workflow I Have a Passcode.",
         );
@@ -172,7 +174,7 @@ pub async fn assign_passcode(
             "No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.",
         );
     }
-    if config.is_delegated(policy.id) && people::sign_in::is_staff(&config, &matches).await? {
+    if config.is_delegated(policy.id) && roles::is_staff(&config, &matches).await? {
         return unusable(
             "Staff cannot register in a policy that has administrators of its own. Let another policy serve this user.",
         );

@@ -1,8 +1,9 @@
 //! Counts the attempts of a run's user.
 
 use super::Context;
+use crate::attempt;
+use crate::attempt::{AttemptNames, Counted};
 use crate::failure::Failure;
-use crate::ports::attempt::{self, AttemptNames, Counted};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// Counts an attempt with the typed values. A repetition of the same form, at any node, is the same attempt and reveals nothing new.

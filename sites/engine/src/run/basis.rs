@@ -4,37 +4,15 @@
 //! Invariants: the basis is read before the first proof, so a proof that is sent again gets no newer one; it is checked only after a
 //! proof, so a stranger learns nothing of it.
 
+use super::progress::ProofBasis;
 use super::{Context, Progress, Subject};
 use crate::failure::Failure;
 use crate::locale::Key;
-use crate::people::revocation;
-use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
-use passquorum_domain::directory::UserRecord;
+use crate::methods::revocation;
+use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
-use serde::{Deserialize, Serialize};
-
-/// A user's account when their run began. The names are short, since a cookie carries them.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ProofBasis {
-    #[serde(rename = "r")]
-    pub revocation: RevocationMark,
-    #[serde(rename = "p")]
-    pub password: PasswordDate,
-    #[serde(rename = "d")]
-    pub is_disabled: bool,
-}
-
-impl ProofBasis {
-    pub fn new(revocation: RevocationMark, record: &UserRecord) -> Self {
-        Self {
-            revocation,
-            password: PasswordDate { set: record.password_set },
-            is_disabled: record.status.disabled,
-        }
-    }
-}
 
 /// Fails if the run has a proof that no longer holds, or if the account is disabled and the workflow does not enable it.
 pub(crate) async fn verify(context: &Context<'_>) -> Result<(), Failure> {

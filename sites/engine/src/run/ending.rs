@@ -4,12 +4,12 @@
 //! remembers that it has ended, for every copy of its cookie. Without that it expires soon after its last step.
 
 use super::{Ending, Progress, Stage};
+use crate::app::App;
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::ports::Ports;
-use crate::ports::app::App;
 use crate::visitor::Form;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::policy::workflow::{Activity, IdleTimeout};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
@@ -17,9 +17,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 
-/// How long a page may stay open that only needs a password or a button.
 const SHORT: Span = Span::minutes(5);
-/// How long a page may stay open with much to read or write, or with a mail to wait for.
 const LONG: Span = Span::minutes(10);
 /// The clocks of two nodes differ by less than this. An end is remembered for so much longer.
 const CLOCK_DIFFERENCE: Span = Span::minutes(5);
@@ -38,16 +36,10 @@ impl Stage {
     /// When the run expires unless the user takes the next step.
     pub fn awaits(&self, progress: &Progress, now: Timestamp) -> Timestamp {
         let present = self.present(progress).filter(|_| self.has_proved(progress));
-        let patience = present.map(|activity| match activity {
+        let patience = present.map(|activity| match activity.traits().idle_timeout {
             // A step to choose new questions may come first.
-            _ if progress.update => LONG,
-            Activity::EditProfile(_)
-            | Activity::Custom(_)
-            | Activity::AcceptAgreement(_)
-            | Activity::RegisterMethods(_)
-            | Activity::RegisterPrivateAddress(_) => LONG,
-            proof if proof.authenticates() => LONG,
-            _ => SHORT,
+            IdleTimeout::Short if !progress.update => SHORT,
+            IdleTimeout::Short | IdleTimeout::Long => LONG,
         });
         patience.map_or(progress.expires, |patience| progress.expires.min(now.plus(patience)))
     }

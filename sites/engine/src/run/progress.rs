@@ -1,19 +1,17 @@
 //! The progress of one run of a workflow. The browser carries it in a sealed cookie.
 
-use super::ProofBasis;
-use super::step::Ending;
 use super::values::Values;
+use crate::attempt::AttemptNames;
 use crate::failure::Failure;
 use crate::failure::problems::Wrong;
 use crate::locale::Key;
-use crate::people::offline::Asked;
+use crate::offline::OfflineChallenge;
 use crate::ports::Ports;
-use crate::ports::attempt::AttemptNames;
-use crate::visitor::session::KeptRun;
-use crate::visitor::session::{BrowserId, MAX_CLEAR, SealedCookie, length_hiding};
+use crate::visitor::session::{BrowserId, KeptRun, MAX_CLEAR, SealedCookie, length_hiding};
 use crate::visitor::{Form, csrf};
+use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
-use passquorum_domain::directory::UserRef;
+use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::workflow::{Factor, Registrable, Strength, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -108,7 +106,7 @@ pub struct Progress {
     pub values: Values,
     /// What the user's computer shows, if the run began as an offline reset.
     #[serde(default, rename = "pc", skip_serializing_if = "Option::is_none")]
-    pub offline: Option<Asked>,
+    pub offline: Option<OfflineChallenge>,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -321,6 +319,37 @@ fn as_uuid(hash: [u8; 32]) -> Result<Uuid, Failure> {
     Ok(uuid::Builder::from_random_bytes(first).into_uuid())
 }
 
+/// A user's account when their run began. The names are short, since a cookie carries them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProofBasis {
+    #[serde(rename = "r")]
+    pub revocation: RevocationMark,
+    #[serde(rename = "p")]
+    pub password: PasswordDate,
+    #[serde(rename = "d")]
+    pub is_disabled: bool,
+}
+
+impl ProofBasis {
+    pub fn new(revocation: RevocationMark, record: &UserRecord) -> Self {
+        Self {
+            revocation,
+            password: PasswordDate { set: record.password_set },
+            is_disabled: record.status.disabled,
+        }
+    }
+}
+
+/// How a run ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Ending {
+    Done,
+    /// The directory got the change but did not answer.
+    Unknown,
+    /// There was nothing to change in the last step. Known from feature level 7 on.
+    Needless,
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -331,7 +360,7 @@ mod tests {
 
     #[test]
     fn the_longest_progress_fits_a_cookie_and_is_read_back() {
-        let value = "x".repeat(Values::MOST - r#"{"a":""}"#.len());
+        let value = "x".repeat(Values::MAX_BYTES - r#"{"a":""}"#.len());
         let values = Values::default().with([("a".parse().unwrap(), value)].into()).unwrap();
         let progress = Progress { values, ..longest() };
         let json = serde_json::to_vec(&(progress.expires, &progress)).unwrap();
@@ -407,7 +436,7 @@ mod tests {
             },
             left_out: (0..12).collect(),
             values: Values::default(),
-            offline: Some(Asked(
+            offline: Some(OfflineChallenge(
                 ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX)).unwrap(),
                 "00000-00000".parse().unwrap(),
             )),

@@ -1,5 +1,6 @@
 //! The content of a step's page, and the possible results of submitting it.
 
+use super::progress::Ending;
 use super::{Values, Within};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -174,14 +175,4 @@ impl Verdict {
             other => (other, Strength::Basic),
         }
     }
-}
-
-/// How a run ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Ending {
-    Done,
-    /// The directory got the change but did not answer.
-    Unknown,
-    /// There was nothing to change in the last step. Known from feature level 7 on.
-    Needless,
 }

@@ -4,8 +4,8 @@ use super::progress::Use;
 use super::{Context, Ending, Verdict};
 use crate::failure::Failure;
 use crate::locale::text;
-use crate::people::notify::Notice;
-use crate::people::revocation;
+use crate::methods::revocation;
+use crate::notify::Notice;
 use crate::ports::Ports;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
@@ -218,7 +218,7 @@ async fn open_and_do<T, E: Undone>(
         // The answer to the user does not wait for the mail. A node that stops waits only for open tickets, so the mail is started before
         // this one is closed.
         let ports = ports.clone();
-        tokio::spawn(async move { letter.tell(&ports, outcome).await });
+        tokio::spawn(async move { letter.queue(&ports, outcome).await });
     }
     let may_have_set = matches!(kind, TicketKind::Reset | TicketKind::Change)
         && matches!(outcome, Ok(()) | Err(ErrorCode::UnknownOutcome));

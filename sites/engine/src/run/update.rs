@@ -55,9 +55,7 @@ async fn registered(context: &Context<'_>) -> Option<Registered> {
 
 /// The position of the first activity that changes something. The registration of a private address does not count.
 fn first_change(activities: &[Activity]) -> Option<usize> {
-    let is_one =
-        |activity: &Activity| activity.acts() && !matches!(activity, Activity::RegisterPrivateAddress(_));
-    activities.iter().position(is_one)
+    activities.iter().position(|activity| activity.traits().follows_new_questions)
 }
 
 /// Inserts the step for new questions before the first change, unless that change is this step.

@@ -11,7 +11,7 @@ pub struct Values(BTreeMap<Identifier, String>);
 
 impl Values {
     /// The maximum size of all values, in bytes of JSON.
-    pub const MOST: usize = 800;
+    pub const MAX_BYTES: usize = 800;
 
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -27,7 +27,7 @@ impl Values {
         values.0.extend(set);
         values.0.retain(|_, value| !value.is_empty());
         let json = serde_json::to_vec(&values).ok()?;
-        (json.len() <= Self::MOST).then_some(values)
+        (json.len() <= Self::MAX_BYTES).then_some(values)
     }
 }
 

@@ -1,22 +1,22 @@
 //! Carries out the requests of the Self-Service site on a node with the realm key.
 
+use super::admission::admit;
 use super::steps::Moved;
-use super::tasks::{CONTROLLER, DOMAIN, LANGUAGE, PAGE_LANGUAGE, Wanted, offered};
-use super::{Answer, Ask, Run, Search, Searched, SelfService, Shown, Step};
-use super::{search, steps};
-use crate::activity;
+use super::tasks::{CONTROLLER, DOMAIN, LANGUAGE, PAGE_LANGUAGE, RequestedTask, offered};
+use super::{
+    Ask, RunSummary, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep, StepState, search,
+    steps,
+};
+use crate::app::App;
+use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::failure::problems::{Problems, Wrong};
-use crate::locale::Texts;
-use crate::locale::text;
-use crate::people::{self, Person, offline};
-use crate::ports::app::App;
-use crate::ports::limits::{self, Origin};
+use crate::locale::{Texts, text};
 use crate::run::{self, Plan, Progress, ProofBasis, Stage, Subject, Values, Within, plan};
-use crate::visitor::Form;
-use crate::visitor::Visitor;
-use crate::visitor::csrf;
+use crate::users::UserMatch;
 use crate::visitor::session::{KeptRun, SealedCookie, stored};
+use crate::visitor::{Form, Visitor, csrf};
+use crate::{activity, offline, users};
 use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
@@ -38,20 +38,20 @@ pub struct Engine(pub App);
 
 #[async_trait]
 impl SelfService for Engine {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure> {
+    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         let texts = self.texts(&ask);
         match self.answer(visitor, ask).await {
-            Ok(Answer::Again { run, problems, shown }) => Ok(Answer::Again {
+            Ok(SelfServiceAnswer::Again { run, problems, shown }) => Ok(SelfServiceAnswer::Again {
                 run,
                 problems: problems.said_in(&texts),
                 shown: shown.map_err(|failure| failure.said_in(&texts)),
             }),
-            Ok(Answer::Failed { run, failure }) => {
-                Ok(Answer::Failed { run, failure: failure.said_in(&texts) })
+            Ok(SelfServiceAnswer::Failed { run, failure }) => {
+                Ok(SelfServiceAnswer::Failed { run, failure: failure.said_in(&texts) })
             }
-            Ok(Answer::Searched(Searched(Search::Check { view, problems }))) => {
+            Ok(SelfServiceAnswer::Searched(Searched(SearchOutcome::Check { view, problems }))) => {
                 let problems = problems.said_in(&texts);
-                Ok(Answer::Searched(Searched(Search::Check { view, problems })))
+                Ok(SelfServiceAnswer::Searched(Searched(SearchOutcome::Check { view, problems })))
             }
             Ok(other) => Ok(other),
             Err(failure) => Err(failure.said_in(&texts)),
@@ -79,26 +79,30 @@ impl Engine {
         language.and_then(|language| locales.nearest(language)).unwrap_or_else(Texts::english)
     }
 
-    async fn answer(&self, visitor: &Visitor, ask: Ask) -> Result<Answer, Failure> {
+    async fn answer(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         match ask {
-            Ask::Enter => Ok(Answer::Entered { csrf: self.token(visitor)? }),
-            Ask::Begin { task, form } => self.begin(visitor, Wanted::Kind(task), &form).await,
-            Ask::BeginCustom { workflow, form } => self.begin(visitor, Wanted::Custom(workflow), &form).await,
+            Ask::Enter => Ok(SelfServiceAnswer::Entered { csrf: self.token(visitor)? }),
+            Ask::Begin { task, form } => self.begin(visitor, RequestedTask::Kind(task), &form).await,
+            Ask::BeginCustom { workflow, form } => {
+                self.begin(visitor, RequestedTask::Custom(workflow), &form).await
+            }
             Ask::Search { form } => {
                 self.check(visitor, &form)?;
-                search::search(&self.0, visitor, &form).await.map(|search| Answer::Searched(Searched(search)))
+                search::search(&self.0, visitor, &form)
+                    .await
+                    .map(|search| SelfServiceAnswer::Searched(Searched(search)))
             }
             Ask::Former => Err(Failure::new(ErrorCode::BadInput)),
             Ask::ShowIn { language, run } => {
                 let progress = self.read(visitor, &run).await?;
-                self.show(visitor, &progress, Some(language), None).await.map(Answer::Shown)
+                self.show(visitor, &progress, Some(language), None).await.map(SelfServiceAnswer::Shown)
             }
             Ask::End { run } => {
                 // A run that cannot be read has expired already.
                 if let Ok(progress) = self.read(visitor, &run).await {
                     run::end(&self.0, &progress).await?;
                 }
-                Ok(Answer::Ended)
+                Ok(SelfServiceAnswer::Ended)
             }
             Ask::Submit { run, form } => self.submit(visitor, None, &run, &form).await,
             Ask::SubmitOnly { task, run, form } => self.submit(visitor, Some(task), &run, &form).await,
@@ -134,24 +138,29 @@ impl Engine {
         Ok(KeptRun(stored::shorten(ports, SealedCookie::Progress, whole, progress.expires).await))
     }
 
-    async fn begin(&self, visitor: &Visitor, task: Wanted, form: &Form) -> Result<Answer, Failure> {
+    async fn begin(
+        &self,
+        visitor: &Visitor,
+        task: RequestedTask,
+        form: &Form,
+    ) -> Result<SelfServiceAnswer, Failure> {
         self.check(visitor, form)?;
         let (person, name) = search::chosen(&self.0, visitor.browser(), form)?.unzip();
-        let asked = Asked {
+        let asked = RequestedUser {
             typed: name.as_deref().or(form.text("name")).unwrap_or("").trim(),
             person,
             domain: form.text(DOMAIN).filter(|domain| !domain.is_empty()),
             near: form.text(CONTROLLER).and_then(ClientController::parse),
         };
         let mut problems = Problems::default();
-        let offline = offline::Asked::read(form, &mut problems);
+        let offline = offline::OfflineChallenge::read(form, &mut problems);
         if let Some((_, message)) = problems.all().first() {
             return Err(Failure::bad_input(message.clone()));
         }
         let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
         progress.language = language_of(form, LANGUAGE);
         progress.offline = offline;
-        Ok(Answer::Begun(self.keep(visitor, None, &progress).await?))
+        Ok(SelfServiceAnswer::Begun(self.keep(visitor, None, &progress).await?))
     }
 
     async fn show(
@@ -160,21 +169,21 @@ impl Engine {
         progress: &Progress,
         language: Option<Language>,
         form: Option<&Form>,
-    ) -> Result<Box<Shown>, Failure> {
+    ) -> Result<Box<ShownStep>, Failure> {
         let stage = Stage::of(&self.0, progress, language).await?;
         let step = match progress.ending {
-            Some(ending) => Step::Ended(ending),
+            Some(ending) => StepState::Ended(ending),
             None => {
                 stage.admits(progress)?;
                 let wrong = progress.within.wrong.as_ref();
                 let entered = wrong.map(|wrong| Form::from(wrong.entered.clone()));
                 let showing = steps::show(&self.0, &stage, progress, visitor, form.or(entered.as_ref()));
                 let view = self.guarded(&stage, progress, showing).await?;
-                Step::Open { view, csrf: self.token(visitor)? }
+                StepState::Open { view, csrf: self.token(visitor)? }
             }
         };
         let called = called(&self.0, &stage, progress).await;
-        let shown = Shown { run: Run::of(progress, &stage, called), step };
+        let shown = ShownStep { run: RunSummary::of(progress, &stage, called), step };
         Ok(Box::new(if self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH {
             let problems = progress.within.wrong.as_ref().map(|wrong| wrong.problems.clone());
             let response = self.response(progress).await?;
@@ -199,7 +208,7 @@ impl Engine {
         only: Option<WorkflowKind>,
         run: &KeptRun,
         form: &Form,
-    ) -> Result<Answer, Failure> {
+    ) -> Result<SelfServiceAnswer, Failure> {
         self.check(visitor, form)?;
         let mut progress = self.read(visitor, run).await?;
         // A mail has the language of the page that caused it.
@@ -216,12 +225,12 @@ impl Engine {
             return Err(run::replaced());
         }
         if progress.ending.is_some() || step != progress.marker() {
-            return Ok(Answer::Elsewhere);
+            return Ok(SelfServiceAnswer::Elsewhere);
         }
         let language = language_of(form, PAGE_LANGUAGE);
         let state = self.0.ports.current().await?;
         if let Some(finished) = run::finished_by(&self.0, &state, progress, form)? {
-            return Ok(Answer::Moved(self.keep(visitor, None, &finished).await?));
+            return Ok(SelfServiceAnswer::Moved(self.keep(visitor, None, &finished).await?));
         }
         let stage = Stage::in_state(&self.0, &state, progress, language.clone())?;
         let taking = steps::submit(&self.0, &stage, progress, visitor, form);
@@ -230,7 +239,7 @@ impl Engine {
                 if let Some(ending) = next.ending {
                     run::finish(&self.0.ports, progress, form, ending).await;
                 }
-                Answer::Moved(self.keep(visitor, Some(&stage), &next).await?)
+                SelfServiceAnswer::Moved(self.keep(visitor, Some(&stage), &next).await?)
             }
             Moved::Again(next, problems) => {
                 // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
@@ -246,14 +255,18 @@ impl Engine {
                     None
                 };
                 if let Some(told) = told {
-                    return Ok(Answer::Moved(self.keep(visitor, Some(&stage), &told).await?));
+                    return Ok(SelfServiceAnswer::Moved(self.keep(visitor, Some(&stage), &told).await?));
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
                 let run = self.keep(visitor, Some(&stage), &next).await?;
-                Answer::Again { run, problems, shown: self.show(visitor, &next, language, Some(form)).await }
+                SelfServiceAnswer::Again {
+                    run,
+                    problems,
+                    shown: self.show(visitor, &next, language, Some(form)).await,
+                }
             }
             Moved::Failed(next, failure) => {
-                Answer::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
+                SelfServiceAnswer::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
             }
         })
     }
@@ -295,7 +308,7 @@ fn language_of(form: &Form, field: &str) -> Option<Language> {
 }
 
 /// The user for whom a visitor starts a run.
-struct Asked<'a> {
+struct RequestedUser<'a> {
     typed: &'a str,
     /// The user whom the visitor chose from a search.
     person: Option<UserRef>,
@@ -306,8 +319,13 @@ struct Asked<'a> {
 }
 
 /// Starts a run: finds the user, the policy and the workflow by a linearizable read.
-async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Result<Progress, Failure> {
-    let Asked { typed, domain, .. } = asked;
+async fn begin(
+    app: &App,
+    origin: Origin,
+    task: RequestedTask,
+    asked: &RequestedUser<'_>,
+) -> Result<Progress, Failure> {
+    let RequestedUser { typed, domain, .. } = asked;
     let ports = &app.ports;
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -319,7 +337,7 @@ async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Re
         Ok(served) => served,
         Err(why) => {
             not_served(app, origin, name, why).await?;
-            let hash = people::nobody(ports, config, name)?;
+            let hash = users::nobody(ports, config, name)?;
             // An unknown name gets any of the policies, as users do, but always the same one.
             let KeyedHash([high, low, ..]) = hash;
             let (policy, workflow) = offered(config, task, u16::from_be_bytes([high, low]).into())?;
@@ -354,17 +372,6 @@ async fn begin(app: &App, origin: Origin, task: Wanted, asked: &Asked<'_>) -> Re
     })
 }
 
-/// Counts a started task or search against its origin. Fails if the origin has reached its limit.
-pub(super) fn admit(app: &App, state: &State, config: &RealmConfig, origin: Origin) -> Result<(), Failure> {
-    let now = app.ports.now();
-    let source = AttemptTarget::Source(limits::source_hash(&app.ports, origin)?);
-    if let Some(until) = state.locked_until(source, now) {
-        return Err(limits::too_many_until(until));
-    }
-    let most = config.general.source_limit.threshold;
-    app.sources.begin(origin, most, now).map_err(|wait| limits::too_many_until(now.plus(wait)))
-}
-
 /// Why a name gets a run that never passes a proof. Only the audit shows it.
 #[derive(Debug, Clone, Copy)]
 enum NotServed {
@@ -382,29 +389,29 @@ async fn served<'c>(
     app: &App,
     state: &State,
     config: &'c RealmConfig,
-    task: Wanted,
+    task: RequestedTask,
     name: &LoginName,
-    asked: &Asked<'_>,
+    asked: &RequestedUser<'_>,
 ) -> Result<Result<Served<'c>, NotServed>, Failure> {
     let found = match &asked.person {
-        Some(user) => people::matches_of(&app.ports, config, user)
+        Some(user) => users::matches_of(&app.ports, config, user)
             .await
-            .map(|matches| matches.map_or(Person::Nobody, Person::One)),
-        None => people::find_near(&app.ports, config, name, asked.near.as_ref()).await,
+            .map(|matches| matches.map_or(UserMatch::Nobody, UserMatch::One)),
+        None => users::find_near(&app.ports, config, name, asked.near.as_ref()).await,
     };
-    let matches = match found.map_err(|error| people::cannot_ask(error, config, name))? {
-        Person::One(matches) if matches.is_access_account(config) => {
+    let matches = match found.map_err(|error| users::cannot_ask(error, config, name))? {
+        UserMatch::One(matches) if matches.is_access_account(config) => {
             return Ok(Err(NotServed::AccessAccount));
         }
-        Person::One(matches) => matches,
-        Person::Nobody => return Ok(Err(NotServed::NoSuchUser)),
-        Person::Several => return Ok(Err(NotServed::Ambiguous)),
+        UserMatch::One(matches) => matches,
+        UserMatch::Nobody => return Ok(Err(NotServed::NoSuchUser)),
+        UserMatch::Several => return Ok(Err(NotServed::Ambiguous)),
     };
-    let Some((policy, matched)) = people::serving(config, &matches).await? else {
+    let Some((policy, matched)) = users::serving(config, &matches).await? else {
         return Ok(Err(NotServed::OutsideEveryScope));
     };
     let Some(workflow) = task.of(policy) else { return Ok(Err(NotServed::TaskNotOffered)) };
-    let hash = people::subject(&app.ports, matches.guid())?;
+    let hash = users::subject(&app.ports, matches.guid())?;
     let basis = Some(ProofBasis::new(state.revocation(hash).mark, &matched.record));
     Ok(Ok((policy, workflow, Subject::User { user: matched.record.user.clone(), hash, basis })))
 }

@@ -1,8 +1,8 @@
 //! The texts at the end of a run.
 
-use super::Run;
+use super::RunSummary;
 use crate::locale::{Key, Texts};
-use crate::people::offline::spelling::Spelled;
+use crate::offline::spelling::Spelled;
 use crate::run::Ending;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ pub struct End {
 }
 
 impl End {
-    pub fn of(run: &Run, ending: Ending, texts: &Texts) -> Self {
+    pub fn of(run: &RunSummary, ending: Ending, texts: &Texts) -> Self {
         let about = what_it_was(run, ending);
         let is_registration = matches!(about, WorkflowKind::Register | WorkflowKind::Custom)
             && run.activities.iter().any(|activity| matches!(activity, Activity::RegisterMethods(_)));
@@ -38,7 +38,7 @@ impl End {
 
 /// The kind of task that the texts describe. It depends on what was done, not on the kind of the workflow. If several things were done, the
 /// most important one for the user counts.
-fn what_it_was(run: &Run, ending: Ending) -> WorkflowKind {
+fn what_it_was(run: &RunSummary, ending: Ending) -> WorkflowKind {
     let done = match ending {
         Ending::Done | Ending::Needless => &run.activities[..],
         Ending::Unknown => {

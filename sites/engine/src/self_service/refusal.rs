@@ -2,15 +2,14 @@
 
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::Texts;
-use crate::locale::text;
+use crate::locale::{Texts, text};
 use crate::visitor::session::KeptRun;
 use passquorum_domain::config::Problem;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Timestamp;
 use uuid::Uuid;
 
-pub struct Refusal {
+pub struct ApiRefusal {
     pub code: ErrorCode,
     /// What happened, for the user.
     pub what: String,
@@ -22,7 +21,7 @@ pub struct Refusal {
     pub run: Option<KeptRun>,
 }
 
-impl Refusal {
+impl ApiRefusal {
     /// Turns a failure into a refusal. Its cause only goes to the log, as with a page.
     pub fn of(failure: &Failure, request: Uuid, texts: &Texts, now: Timestamp) -> Self {
         failure.log(request);

@@ -1,12 +1,12 @@
 //! The page of a run with all texts in one language. Sites and programs show it without knowing the activities.
 
 use super::outcome::End;
-use super::{Run, Shown, Step};
+use super::{RunSummary, ShownStep, StepState};
 use crate::activity;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts};
-use crate::people::offline::spelling::Spelled;
+use crate::offline::spelling::Spelled;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_offline::code::Response;
@@ -15,11 +15,11 @@ use serde::{Deserialize, Serialize};
 #[derive(Serialize, Deserialize)]
 pub struct RunPage {
     pub bar: Vec<Part>,
-    pub at: At,
+    pub at: PageContent,
 }
 
 #[derive(Serialize, Deserialize)]
-pub enum At {
+pub enum PageContent {
     Step {
         form: StepForm,
         /// The errors in the last form.
@@ -48,37 +48,42 @@ pub fn bar(plan: &[Activity], here: usize, texts: &Texts) -> Vec<Part> {
     end(Key("part-who")).chain(steps).chain(end(Key("part-done"))).enumerate().filter_map(part).collect()
 }
 
-impl Shown {
+impl ShownStep {
     /// Returns the page with its texts.
     pub fn in_words(self, texts: &Texts) -> Result<RunPage, Failure> {
         let Self { run, step } = self;
         let end = run.activities.len().saturating_add(1);
         Ok(match step {
-            Step::InWords(page) => serde_json::from_str(&page).map_err(Failure::internal)?,
-            Step::Open { view, csrf } => RunPage {
+            StepState::InWords(page) => serde_json::from_str(&page).map_err(Failure::internal)?,
+            StepState::Open { view, csrf } => RunPage {
                 bar: bar(&run.activities, run.position.saturating_add(1).min(end), texts),
-                at: At::Step { form: activity::form(view, texts), problems: Problems::default(), csrf },
+                at: PageContent::Step {
+                    form: activity::form(view, texts),
+                    problems: Problems::default(),
+                    csrf,
+                },
             },
-            Step::Ended(ending) => {
-                RunPage { bar: bar(&run.activities, end, texts), at: At::End(End::of(&run, ending, texts)) }
-            }
+            StepState::Ended(ending) => RunPage {
+                bar: bar(&run.activities, end, texts),
+                at: PageContent::End(End::of(&run, ending, texts)),
+            },
         })
     }
 
-    /// Converts the step to [`Step::InWords`], for a node that may not know the activity.
+    /// Converts the step to [`StepState::InWords`], for a node that may not know the activity.
     pub(super) fn for_any_node(
         self,
         wrong: Problems,
         response: Option<Response>,
         texts: &Texts,
     ) -> Result<Self, Failure> {
-        let run = Run { activities: Vec::new(), ..self.run.clone() };
+        let run = RunSummary { activities: Vec::new(), ..self.run.clone() };
         let mut page = self.in_words(texts)?;
         match &mut page.at {
-            At::Step { problems, .. } => *problems = wrong,
-            At::End(end) => end.response = response.map(|response| Spelled::of(response, texts)),
+            PageContent::Step { problems, .. } => *problems = wrong,
+            PageContent::End(end) => end.response = response.map(|response| Spelled::of(response, texts)),
         }
-        let step = Step::InWords(serde_json::to_string(&page).map_err(Failure::internal)?);
+        let step = StepState::InWords(serde_json::to_string(&page).map_err(Failure::internal)?);
         Ok(Self { run, step })
     }
 }

@@ -1,18 +1,17 @@
 //! The search for the visitor's own account by name. It reveals users' names to strangers, so it is off until an administrator turns
 //! it on. Each search needs a check first and counts as a started task, and only users whom a policy serves are shown.
 
-use super::engine::admit;
+use super::admission::admit;
 use super::tasks::PERSON;
 use crate::activity::Check;
+use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
-use crate::people;
-use crate::ports::app::App;
-use crate::self_service::{FoundPerson, Search};
-use crate::visitor::Form;
-use crate::visitor::Visitor;
+use crate::self_service::{FoundPerson, SearchOutcome};
+use crate::users;
 use crate::visitor::session::{BrowserId, SealedCookie};
+use crate::visitor::{Form, Visitor};
 use passquorum_domain::config::{PersonSearch, RealmConfig, ShownAttribute};
 use passquorum_domain::directory::{PersonQuery, UserRef};
 use passquorum_domain::policy::workflow::Captcha;
@@ -26,7 +25,7 @@ use passquorum_domain::types::sealed::Purpose;
 const MOST_CANDIDATES: u32 = 50;
 
 /// Answers a search. Until the visitor passes the check, the answer is the check.
-pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<Search, Failure> {
+pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<SearchOutcome, Failure> {
     let (ports, origin) = (&app.ports, visitor.origin());
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -41,11 +40,11 @@ pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<
     };
     let check = Check { ports, origin, settings: Captcha::default(), draw: Box::new(draw) };
     if form.text("challenge").is_none() {
-        return Ok(Search::Check { view: check.view(None)?, problems: Problems::default() });
+        return Ok(SearchOutcome::Check { view: check.view(None)?, problems: Problems::default() });
     }
     let problems = check.judge(form).await?;
     if !problems.is_empty() {
-        return Ok(Search::Check { view: check.view(Some(form))?, problems });
+        return Ok(SearchOutcome::Check { view: check.view(Some(form))?, problems });
     }
     admit(app, &state, config, origin)?;
     let note = format!("{typed:?} from {origin}");
@@ -60,7 +59,7 @@ async fn people(
     settings: &PersonSearch,
     query: &PersonQuery,
     browser: BrowserId,
-) -> Result<Search, Failure> {
+) -> Result<SearchOutcome, Failure> {
     let ports = &app.ports;
     let shown: Vec<_> = settings.shown.iter().copied().map(ShownAttribute::ldap_name).collect();
     let expires = ports.now().plus(config.general.session);
@@ -69,7 +68,7 @@ async fn people(
         let directory = ports.directories.open(connection.id).await?;
         let candidates = directory.search(query, &shown, MOST_CANDIDATES).await?;
         if candidates.len() >= MOST_CANDIDATES as usize {
-            return Ok(Search::TooMany);
+            return Ok(SearchOutcome::TooMany);
         }
         for candidate in candidates {
             let user = &candidate.record.user;
@@ -77,8 +76,8 @@ async fn people(
                 continue;
             }
             seen.push(user.guid);
-            let Some(matches) = people::matches_of(ports, config, user).await? else { continue };
-            if people::serving(config, &matches).await?.is_none() {
+            let Some(matches) = users::matches_of(ports, config, user).await? else { continue };
+            if users::serving(config, &matches).await?.is_none() {
                 continue;
             }
             let name: String = candidate.record.display_name.chars().take(64).collect();
@@ -87,7 +86,11 @@ async fn people(
             people.push(FoundPerson { name, about: candidate.shown, person });
         }
     }
-    if people.len() > settings.most as usize { Ok(Search::TooMany) } else { Ok(Search::People(people)) }
+    if people.len() > settings.most as usize {
+        Ok(SearchOutcome::TooMany)
+    } else {
+        Ok(SearchOutcome::People(people))
+    }
 }
 
 /// The user whom the visitor chose from the results, and the user's name.

@@ -1,7 +1,7 @@
 //! A step as JSON for programs: the texts and fields of its page. `sites/tests/sites/api/steps.rs` compares both.
 
 use super::outcome::End;
-use crate::visitor::step_form::{self, Button, Legend, Paragraph, StepForm, Takes};
+use crate::visitor::step_form::{self, Button, InputKind, Legend, Paragraph, StepForm};
 use serde::Serialize;
 
 #[derive(Debug, Serialize)]
@@ -120,26 +120,26 @@ impl From<End> for EndJson {
 fn typed(field: step_form::Field) -> Result<Field, Vec<String>> {
     let step_form::Field { name, label, takes, is_secret, is_required, value, mut hints, rules } = field;
     let takes = match takes {
-        Takes::Note => return Err(std::iter::once(label).chain(hints).collect()),
-        Takes::Text { min_length, max_length, typing: _ } => Type::Text { min_length, max_length },
-        Takes::Choice { options, is_open: _ } => {
+        InputKind::Note => return Err(std::iter::once(label).chain(hints).collect()),
+        InputKind::Text { min_length, max_length, typing: _ } => Type::Text { min_length, max_length },
+        InputKind::Choice { options, is_open: _ } => {
             let option = |step_form::Choice { value, label }| Choice { value, label };
             Type::Choice { options: options.into_iter().map(option).collect() }
         }
-        Takes::Checkbox => Type::Checkbox,
-        Takes::Fixed => Type::Fixed,
-        Takes::Work { challenge, bits, instead: _ } => Type::Work { challenge, bits },
-        Takes::Shown => Type::Shown,
-        Takes::QrCode => Type::QrCode,
-        Takes::Link => Type::Link,
-        Takes::Button { about } => {
+        InputKind::Checkbox => Type::Checkbox,
+        InputKind::Fixed => Type::Fixed,
+        InputKind::Work { challenge, bits, instead: _ } => Type::Work { challenge, bits },
+        InputKind::Shown => Type::Shown,
+        InputKind::QrCode => Type::QrCode,
+        InputKind::Link => Type::Link,
+        InputKind::Button { about } => {
             hints.splice(..0, Some(about).filter(|about| !about.is_empty()));
             Type::Button
         }
-        Takes::Passkey { options, creates } => {
+        InputKind::Passkey { options, creates } => {
             Type::Passkey { options: serde_json::from_str(&options).unwrap_or_default(), creates }
         }
-        Takes::Wait { seconds } => Type::Wait { seconds },
+        InputKind::Wait { seconds } => Type::Wait { seconds },
     };
     hints.extend(rules.into_iter().map(|rule| rule.text));
     Ok(Field { name, label, takes, secret: is_secret, required: is_required, value, hints })

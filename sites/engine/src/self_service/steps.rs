@@ -1,9 +1,9 @@
 //! The workflow engine: computes the next step from the activities, the progress and the input.
 
 use crate::activity;
+use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::ports::app::App;
 use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, basis, update};
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::policy::workflow::{Activity, EditProfile};

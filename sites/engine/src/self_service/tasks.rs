@@ -24,13 +24,13 @@ pub const PERSON: &str = "person";
 
 /// The task that a visitor wants to start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Wanted {
+pub enum RequestedTask {
     Kind(WorkflowKind),
     /// A workflow that an administrator defined.
     Custom(WorkflowId),
 }
 
-impl Wanted {
+impl RequestedTask {
     /// Finds a task by its name in URLs.
     pub fn named(name: &str) -> Option<Self> {
         let ready = TASKS.iter().find(|(_, known)| *known == name).map(|(kind, _)| Self::Kind(*kind));
@@ -58,7 +58,7 @@ impl Wanted {
 /// unknown names.
 pub fn offered(
     config: &RealmConfig,
-    task: Wanted,
+    task: RequestedTask,
     from: usize,
 ) -> Result<(&ManagementPolicy, &Workflow), Failure> {
     // Policies without a scope come last. They serve no user, so they would reveal that a name is unknown.

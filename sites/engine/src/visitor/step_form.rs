@@ -54,7 +54,8 @@ impl StepForm {
     /// Puts what the user entered before into the fields that hold no secret.
     pub fn filled_from(mut self, entered: Option<&Form>) -> Self {
         let fields = self.groups.iter_mut().flat_map(|group| &mut group.fields);
-        for field in fields.filter(|field| matches!(field.takes, Takes::Text { .. }) && !field.is_secret) {
+        for field in fields.filter(|field| matches!(field.takes, InputKind::Text { .. }) && !field.is_secret)
+        {
             if let Some(value) = entered.and_then(|form| form.text(&field.name)) {
                 field.value = value.to_owned();
             }
@@ -64,17 +65,17 @@ impl StepForm {
 
     /// Whether the page needs the script for factors.
     pub fn has_factor_script(&self) -> bool {
-        self.fields().any(|field| matches!(field.takes, Takes::Passkey { .. } | Takes::Wait { .. }))
+        self.fields().any(|field| matches!(field.takes, InputKind::Passkey { .. } | InputKind::Wait { .. }))
     }
 
     /// Whether a link leads on, so that no button submits the fields.
     pub fn has_link(&self) -> bool {
-        self.fields().any(|field| matches!(field.takes, Takes::Link))
+        self.fields().any(|field| matches!(field.takes, InputKind::Link))
     }
 
     /// Whether the browser has to compute a number while the user waits.
     pub fn has_work(&self) -> bool {
-        self.fields().any(|field| matches!(field.takes, Takes::Work { .. }))
+        self.fields().any(|field| matches!(field.takes, InputKind::Work { .. }))
     }
 }
 
@@ -145,7 +146,7 @@ impl Legend {
 pub struct Field {
     pub name: String,
     pub label: String,
-    pub takes: Takes,
+    pub takes: InputKind,
     /// Whether only the user may see the value.
     pub is_secret: bool,
     pub is_required: bool,
@@ -158,7 +159,7 @@ pub struct Field {
 
 /// The kind of input of a field.
 #[derive(Debug, Serialize, Deserialize)]
-pub enum Takes {
+pub enum InputKind {
     Text {
         typing: Typing,
         min_length: Option<u32>,
@@ -245,7 +246,7 @@ impl RuleText {
 }
 
 impl Field {
-    pub fn new(name: impl Into<String>, label: String, takes: Takes) -> Self {
+    pub fn new(name: impl Into<String>, label: String, takes: InputKind) -> Self {
         Self {
             name: name.into(),
             label,
@@ -264,22 +265,22 @@ impl Field {
             Secret | Answer | Password | NewPassword | Code | Passcode => true,
             Words | MailAddress | Number => false,
         };
-        let takes = Takes::Text { typing, min_length: None, max_length: None };
+        let takes = InputKind::Text { typing, min_length: None, max_length: None };
         Self { is_secret, ..Self::new(name, label, takes) }
     }
 
     /// A secret that the page shows to its user.
-    pub fn secret_shown(name: &str, label: String, takes: Takes, value: &str) -> Self {
+    pub fn secret_shown(name: &str, label: String, takes: InputKind, value: &str) -> Self {
         Self { is_secret: true, is_required: false, value: value.to_owned(), ..Self::new(name, label, takes) }
     }
 
     pub fn button(name: String, label: String, about: String) -> Self {
-        Self { is_required: false, ..Self::new(name, label, Takes::Button { about }) }
+        Self { is_required: false, ..Self::new(name, label, InputKind::Button { about }) }
     }
 
     /// Sets the minimum and maximum length of the text.
     pub fn long(mut self, least: impl Into<Option<u32>>, most: u32) -> Self {
-        if let Takes::Text { min_length, max_length, .. } = &mut self.takes {
+        if let InputKind::Text { min_length, max_length, .. } = &mut self.takes {
             (*min_length, *max_length) = (least.into(), Some(most));
         }
         self

@@ -1,21 +1,20 @@
 //! Builds and reads the form for a bulk task.
 
-use crate::admin::duration;
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Input, Section};
-use crate::admin::lookup::Lookup;
+use crate::admin::form::duration;
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Input, Lookup, Section};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::state::bulk_task::{BulkTask, LockChange, Measures};
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::profiles::bulk_task::Selection;
+use passquorum_sites_engine::profiles::bulk_task::BulkSelection;
 
 const LONGEST_REASON: usize = 200;
 
 /// What the form asks for.
-pub(super) struct Asked<'c> {
+pub(super) struct BulkTaskForm<'c> {
     pub(super) connection: &'c DomainConnection,
-    pub(super) selection: Selection,
+    pub(super) selection: BulkSelection,
     pub(super) measures: Measures,
     pub(super) reason: String,
 }
@@ -73,7 +72,7 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<Section> {
 }
 
 /// Reads [`sections`] back. Returns `None` if a field has a problem.
-pub(super) fn read<'c>(fields: &mut Fields, config: &'c RealmConfig) -> Option<Asked<'c>> {
+pub(super) fn read<'c>(fields: &mut Fields, config: &'c RealmConfig) -> Option<BulkTaskForm<'c>> {
     let connection = match config.connections.as_slice() {
         [only] => Some(only),
         _ => fields.raw("domain").parse().ok().and_then(|id| config.connection(id)),
@@ -86,24 +85,24 @@ pub(super) fn read<'c>(fields: &mut Fields, config: &'c RealmConfig) -> Option<A
     if !(1..=LONGEST_REASON).contains(&reason.chars().count()) {
         fields.refuse("reason", &format!("say why, in at most {LONGEST_REASON} characters"));
     }
-    fields.is_readable().then_some(Asked { connection: connection?, selection, measures, reason })
+    fields.is_readable().then_some(BulkTaskForm { connection: connection?, selection, measures, reason })
 }
 
-fn selection(fields: &mut Fields) -> Selection {
+fn selection(fields: &mut Fields) -> BulkSelection {
     if ["users", "groups", "ous"].iter().all(|name| fields.lines(name).is_empty()) {
         fields.refuse("users", "enter users, a group or an OU");
     }
     let most = [
-        ("users", Selection::MOST_NAMES),
-        ("groups", Selection::MOST_OBJECTS),
-        ("ous", Selection::MOST_OBJECTS),
+        ("users", BulkSelection::MOST_NAMES),
+        ("groups", BulkSelection::MOST_OBJECTS),
+        ("ous", BulkSelection::MOST_OBJECTS),
     ];
     for (name, most) in most {
         if fields.lines(name).len() > most {
             fields.refuse(name, &format!("enter at most {most} lines, and make another task for the rest"));
         }
     }
-    Selection {
+    BulkSelection {
         names: fields.lines("users"),
         groups: fields.distinguished_names("groups"),
         ous: fields.distinguished_names("ous"),

@@ -1,7 +1,7 @@
 //! The page of one bulk task: its progress, its users, and the buttons to approve and to stop it.
 
 use super::PART;
-use crate::admin::edit::Desk;
+use crate::admin::context::AdminContext;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::staff::{fresh, not_permitted};
@@ -106,16 +106,16 @@ fn find<'s>(state: &'s State, id: &str) -> Result<(BulkTaskId, &'s BulkTask), Fa
     found.ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(why))
 }
 
-fn may_stop(desk: &Desk, task: &BulkTask) -> bool {
-    desk.rights.are_full() || task.requested.by == desk.staff.actor()
+fn may_stop(context: &AdminContext, task: &BulkTask) -> bool {
+    context.rights.are_full() || task.requested.by == context.staff.actor()
 }
 
 pub(in crate::admin) async fn show(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let ports = &desk.app.ports;
+    let ports = &context.app.ports;
     let state = ports.current().await?;
     let (id, task) = find(&state, &id)?;
     let query = Form::parse(uri.query().unwrap_or("").as_bytes())?;
@@ -130,16 +130,16 @@ pub(in crate::admin) async fn show(
     let from = |first: usize| format!("{}?{only}from={first}", address(id));
     let summary = Summary::of(ports, (id, task));
     let may_approve = summary.status == BulkStatus::AwaitsApproval
-        && desk.rights.are_full()
-        && task.requested.by != desk.staff.actor();
-    if may_approve && let Some(sign_in) = fresh::before_form(&desk.app, &desk.visit, &desk.staff) {
+        && context.rights.are_full()
+        && task.requested.by != context.staff.actor();
+    if may_approve && let Some(sign_in) = fresh::before_form(&context.app, &context.visit, &context.staff) {
         return Ok(sign_in);
     }
     render(&TaskPage {
-        page: desk.page("Bulk task")?,
+        page: context.page("Bulk task")?,
         part: PART,
         may_approve,
-        may_stop: may_stop(&desk, task),
+        may_stop: may_stop(&context, task),
         summary,
         only_problems,
         rows: names.into_iter().zip(problems).collect(),
@@ -149,34 +149,37 @@ pub(in crate::admin) async fn show(
 }
 
 /// The part of the page that changes, for the script that refreshes it.
-pub(in crate::admin) async fn progress(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
-    let ports = &desk.app.ports;
+pub(in crate::admin) async fn progress(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
     let state = ports.current().await?;
     render(&Progress { summary: Summary::of(ports, find(&state, &id)?) })
 }
 
 pub(in crate::admin) async fn approve(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     _: Checked,
 ) -> Result<Response, PageError> {
-    let id = find(&*desk.app.ports.current().await?, &id)?.0;
-    bulk_task::approve(&desk.app.ports, &desk.staff, id).await?;
+    let id = find(&*context.app.ports.current().await?, &id)?.0;
+    bulk_task::approve(&context.app.ports, &context.staff, id).await?;
     Ok(Redirect::to(&address(id)).into_response())
 }
 
 pub(in crate::admin) async fn stop(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     _: Checked,
 ) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
+    let state = context.app.ports.current().await?;
     let (id, task) = find(&state, &id)?;
-    if !may_stop(&desk, task) {
-        return Err(not_permitted(&desk.app, &desk.staff, "Stop of another administrator's bulk task")
+    if !may_stop(&context, task) {
+        return Err(not_permitted(&context.app, &context.staff, "Stop of another administrator's bulk task")
             .await
             .into());
     }
-    bulk_task::stop(&desk.app.ports, &desk.staff, id).await?;
+    bulk_task::stop(&context.app.ports, &context.staff, id).await?;
     Ok(Redirect::to(&address(id)).into_response())
 }

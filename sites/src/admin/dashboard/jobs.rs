@@ -1,6 +1,6 @@
 //! Links to the commonest jobs of an administrator.
 
-use crate::admin::edit::{HELPDESK_RESETS, TEST_MAIL};
+use crate::admin::context::{HELPDESK_RESETS, TEST_MAIL};
 use crate::view::Page;
 use passquorum_domain::config::RealmConfig;
 

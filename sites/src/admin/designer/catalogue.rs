@@ -1,11 +1,11 @@
 //! Builds and reads the inputs of an activity's settings. Most come from the settings' descriptions. The others need
 //! the policy's questions, the realm's factors or the available languages.
 
-use super::{custom, methods, settings};
-use crate::admin::described;
-use crate::admin::fields::Fields;
-use crate::admin::inputs::Input;
-use crate::admin::translations::{self, Languages};
+use super::{methods, settings};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::Input;
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{custom, described, translations};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity};
@@ -74,7 +74,8 @@ pub(super) fn read(fields: &mut Fields, at: &str, blank: Activity) -> Activity {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::admin::inputs::{Section, posted};
+    use crate::admin::form::fields::posted;
+    use crate::admin::form::inputs::Section;
     use passquorum_domain::policy::qa::{Question, QuestionKind};
     use passquorum_domain::policy::workflow::{
         AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha, CodeAddress, EditProfile,

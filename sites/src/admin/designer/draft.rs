@@ -1,14 +1,14 @@
 //! A workflow that is being edited. It exists only in the form: every button press sends all of it, and nothing is
 //! stored until it is saved.
 
-use super::shared::Origin;
-use super::{around, catalogue, custom};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::Input;
-use crate::admin::translations::{self, Languages};
+use super::{catalogue, hooks};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::Input;
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{custom, translations};
 use passquorum_domain::config::Problem;
 use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowProblem};
+use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow, WorkflowProblem};
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
@@ -16,39 +16,39 @@ use uuid::Uuid;
 pub(super) struct Draft {
     pub(super) workflow: Workflow,
     /// What each of its activities was before it was edited, in their order.
-    pub(super) origins: Vec<Origin>,
+    pub(super) origins: Vec<ActivityOrigin>,
 }
 
 impl Draft {
     /// The draft of a stored workflow, before any edit.
     pub(super) fn of(workflow: Workflow) -> Self {
-        let origins = workflow.activities.iter().map(Origin::of).collect();
+        let origins = workflow.activities.iter().map(ActivityOrigin::of).collect();
         Self { workflow, origins }
     }
 
     /// The draft of a new workflow: empty, or a copy of another one.
     pub(super) fn unsaved(workflow: Workflow) -> Self {
-        let origins = workflow.activities.iter().map(Origin::unsaved).collect();
+        let origins = workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
         Self { workflow, origins }
     }
 
     /// Adds an activity at this index, or at the end.
-    pub(super) fn add(&mut self, activity: Activity, place: Option<usize>) -> Done {
+    pub(super) fn add(&mut self, activity: Activity, place: Option<usize>) -> ButtonEffect {
         let last = self.workflow.activities.len();
         let at = place.unwrap_or(last).min(last);
         let label = activity::label(&activity);
-        let origin = Origin::unsaved(&activity);
+        let origin = ActivityOrigin::unsaved(&activity);
         self.put(at, (activity, origin));
         let told = format!("Added “{label}” in place {} of {}.", at + 1, last + 1);
-        Done { at: Some(at), told }
+        ButtonEffect { at: Some(at), told }
     }
 
-    fn put(&mut self, place: usize, (activity, origin): (Activity, Origin)) {
+    fn put(&mut self, place: usize, (activity, origin): (Activity, ActivityOrigin)) {
         self.workflow.activities.insert(place, activity);
         self.origins.insert(place, origin);
     }
 
-    fn take(&mut self, place: usize) -> (Activity, Origin) {
+    fn take(&mut self, place: usize) -> (Activity, ActivityOrigin) {
         (self.workflow.activities.remove(place), self.origins.remove(place))
     }
 }
@@ -101,7 +101,7 @@ impl Press {
 }
 
 /// The effect of a button press on the list of activities.
-pub(super) struct Done {
+pub(super) struct ButtonEffect {
     /// The new index of the affected activity.
     pub(super) at: Option<usize>,
     /// The message for the administrator.
@@ -109,7 +109,7 @@ pub(super) struct Done {
 }
 
 /// Applies a button press to the list of activities. Returns `None` if the list does not change.
-pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<Done> {
+pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect> {
     let last = draft.workflow.activities.len();
     match press {
         Press::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
@@ -117,11 +117,11 @@ pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<Done> {
             let moved = draft.take(from);
             let told = format!("Moved “{}” to place {} of {last}.", activity::label(&moved.0), to + 1);
             draft.put(to, moved);
-            Some(Done { at: Some(to), told })
+            Some(ButtonEffect { at: Some(to), told })
         }
         Press::Remove(place) if place < last => {
             let (removed, _) = draft.take(place);
-            Some(Done { at: None, told: format!("Removed “{}”.", activity::label(&removed)) })
+            Some(ButtonEffect { at: None, told: format!("Removed “{}”.", activity::label(&removed)) })
         }
         _ => None,
     }
@@ -179,9 +179,9 @@ pub(super) fn read(fields: &mut Fields, base: &Workflow) -> Draft {
     while let Some(blank) = activity::blank(fields.raw(&format!("{}.kind", prefix(activities.len())))) {
         let at = prefix(activities.len());
         let mut activity = catalogue::read(fields, &at, blank);
-        around::read(fields, &at, &mut activity);
+        hooks::read(fields, &at, &mut activity);
         activities.push(activity);
-        origins.push(Origin::read(fields, &at));
+        origins.push(ActivityOrigin::read(fields, &at));
     }
     let workflow = Workflow {
         id: base.id,
@@ -248,6 +248,39 @@ pub(super) fn located(found: Vec<Problem>, place: usize) -> Vec<Problem> {
     found.into_iter().filter_map(input).collect()
 }
 
+pub(super) const ONLY_HERE: &str = "here";
+
+/// What an activity of a draft was before it was edited.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct ActivityOrigin {
+    /// The digest of a custom activity. `None` for a built-in activity or a custom one that is still empty.
+    pub(super) was: Option<Uuid>,
+    /// Whether an edit is for this workflow alone.
+    pub(super) only_here: bool,
+}
+
+impl ActivityOrigin {
+    /// The origin of an activity that has not been edited yet.
+    pub(super) fn of(activity: &Activity) -> Self {
+        let was = match activity {
+            Activity::Custom(custom) if **custom != CustomActivity::default() => Some(custom.digest()),
+            _ => None,
+        };
+        Self { was, only_here: false }
+    }
+
+    /// The origin of an unsaved activity. It may be a copy, and adapting a copy must not change the original.
+    pub(super) fn unsaved(activity: &Activity) -> Self {
+        Self { only_here: true, ..Self::of(activity) }
+    }
+
+    /// Reads the origin from the form.
+    pub(super) fn read(fields: &Fields, at: &str) -> Self {
+        let was = fields.raw(&format!("{at}.was")).parse().ok();
+        Self { was, only_here: fields.raw(&format!("{at}.for")) == ONLY_HERE }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -309,7 +342,7 @@ mod tests {
             carry_out(&mut draft, Press::parse(press).unwrap());
         }
         assert_eq!(names(&draft), ["unlock", "custom"]);
-        let origins: Vec<_> = draft.workflow.activities.iter().map(Origin::unsaved).collect();
+        let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
         assert_eq!(draft.origins, origins);
     }
 }

@@ -1,10 +1,10 @@
 //! Builds and reads the inputs of *Authentication methods* and of *Authenticate with a factor*.
 
 use super::settings::{question_inputs, read_questions};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Control, Input};
-use crate::admin::roles::group_inputs;
-use crate::admin::{described, picks};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::groups::group_inputs;
+use crate::admin::form::inputs::{Control, Input};
+use crate::admin::form::{checkboxes, described};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::scope::RoleScope;
@@ -24,7 +24,7 @@ const MAIL_CODE: &str = "mail-code";
 const STRICTER: Requirement = Requirement { methods: 2, strong: 1, phishing_resistant: false };
 
 pub(super) fn factor_input(at: &str, factor: &Factor, config: &RealmConfig) -> Input {
-    let options = picks::factors(&config.general.factors, [factor]);
+    let options = checkboxes::factors(&config.general.factors, [factor]);
     let hint = "You can set up further ones on the page Factors.";
     Input::choice(format!("{at}.factor"), "Factor", hint, &factor.to_string(), &options)
 }
@@ -49,10 +49,10 @@ fn order_inputs(at: &str, offered: &[AuthenticationMethod], config: &RealmConfig
         [(QUESTIONS, "Security questions"), (PASSWORD, "The domain password"), (MAIL_CODE, "A code by mail")];
     let mut methods = basic.map(|(key, label)| (key.to_owned(), label.to_owned())).to_vec();
     let factors =
-        picks::factors(&config.general.factors, offered.iter().filter_map(AuthenticationMethod::factor));
+        checkboxes::factors(&config.general.factors, offered.iter().filter_map(AuthenticationMethod::factor));
     methods.extend(factors.into_iter().map(|(factor, label)| (factor.to_string(), label)));
-    let numbers =
-        (1..=methods.len().min(AuthenticationMethods::MOST)).map(|n| (n.to_string(), format!("Place {n}")));
+    let numbers = (1..=methods.len().min(AuthenticationMethods::MAX_METHODS))
+        .map(|n| (n.to_string(), format!("Place {n}")));
     let places: Vec<_> = std::iter::once((String::new(), "Not offered".to_owned())).chain(numbers).collect();
     let input = |(name, label): &(String, String)| {
         let place = (1_usize..).zip(offered).find(|(_, method)| key(method) == *name);

@@ -1,8 +1,8 @@
 //! Previews the draft's pages one at a time, as users will see them. The bar above the page carries the draft.
 
-use super::{Subject, rehearsal};
-use crate::admin::edit::Desk;
-use crate::admin::fields::Fields;
+use super::{Subject, dry_run};
+use crate::admin::context::AdminContext;
+use crate::admin::form::fields::Fields;
 use crate::page_error::PageError;
 use crate::self_service::preview;
 use crate::view::Preview;
@@ -11,7 +11,7 @@ use passquorum_domain::policy::workflow::Workflow;
 use passquorum_sites_engine::visitor::csrf;
 
 pub(super) fn page(
-    desk: &Desk,
+    context: &AdminContext,
     subject: &Subject,
     draft: &Workflow,
     fields: &Fields,
@@ -22,16 +22,16 @@ pub(super) fn page(
     let press = |number: usize| format!("preview.{number}");
     let bar = Preview {
         action: subject.path(),
-        csrf: csrf::token(&desk.app.ports, desk.visit.browser)?,
+        csrf: csrf::token(&context.app.ports, context.visit.browser)?,
         carried: super::carried(fields),
         number: number.saturating_add(1),
         of,
         earlier: number.checked_sub(1).map(press),
         later: number.checked_add(1).filter(|next| *next < of).map(press),
     };
-    let mut visit = desk.visit.clone();
-    if let Some(texts) = rehearsal::spoken(desk, fields) {
+    let mut visit = context.visit.clone();
+    if let Some(texts) = dry_run::spoken(context, fields) {
         visit.spoken.texts = texts;
     }
-    preview::page((&desk.app, &visit), &subject.policy, draft, number, bar)
+    preview::page((&context.app, &visit), &subject.policy, draft, number, bar)
 }

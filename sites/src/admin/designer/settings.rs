@@ -1,7 +1,7 @@
 //! Builds and reads the inputs of the activities that ask security questions.
 
-use crate::admin::fields::Fields;
-use crate::admin::inputs::Input;
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::Input;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::workflow::{AskedQuestions, QuestionAuthentication, QuestionSort, TooFew};
 use passquorum_domain::types::ids::QuestionId;

@@ -1,9 +1,9 @@
 //! The form for one identity provider, which the realm reaches by OpenID Connect.
 
 use super::{PART, PartForm, Reading, editor, put, with_secret, without_secret};
-use crate::admin::described;
-use crate::admin::edit::Editor;
-use crate::admin::inputs::{Input, Section};
+use crate::admin::form::described;
+use crate::admin::form::edit::Editor;
+use crate::admin::form::inputs::{Input, Section};
 use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, Issuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;

@@ -1,9 +1,9 @@
 //! The form for one provider of text messages, calls or push notifications.
 
 use super::{PART, PartForm, Reading, editor, put, with_secret, without_secret};
-use crate::admin::described;
-use crate::admin::edit::Editor;
-use crate::admin::inputs::{Control, Section};
+use crate::admin::form::described;
+use crate::admin::form::edit::Editor;
+use crate::admin::form::inputs::{Control, Section};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, Provider, ProviderRequest, ProviderTemplate};
 use passquorum_sites_engine::configuration::settings::factors::{

@@ -1,9 +1,9 @@
 //! The form for RADIUS. It has a section for each server, and an empty one for a further server.
 
 use super::{PART, PartForm, Reading, editor, with_secret};
-use crate::admin::described;
-use crate::admin::edit::Editor;
-use crate::admin::inputs::Section;
+use crate::admin::form::described;
+use crate::admin::form::edit::Editor;
+use crate::admin::form::inputs::Section;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, Radius, RadiusServer};
 use passquorum_domain::types::time::Span;
@@ -27,7 +27,7 @@ fn values(radius: Option<&Radius>) -> Map<String, Value> {
 fn slots(radius: Option<&Radius>) -> impl Iterator<Item = (String, Map<String, Value>)> {
     let new = json!({ "address": "", "secret": pending(), "timeout": Span::seconds(5) });
     let servers = radius.into_iter().flat_map(|radius| &radius.servers).map(fields_of);
-    let slots = servers.chain([fields_of(&new)]).take(FactorSettings::MOST).enumerate();
+    let slots = servers.chain([fields_of(&new)]).take(FactorSettings::MAX_ENTRIES).enumerate();
     slots.map(|(place, values)| (format!("server.{place}"), values))
 }
 

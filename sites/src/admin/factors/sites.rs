@@ -1,16 +1,16 @@
 //! The form for the addresses of the sites and the domain of passkeys.
 
 use super::{PART, PartForm, Reading, editor};
-use crate::admin::described;
-use crate::admin::edit::Editor;
-use crate::admin::inputs::Section;
+use crate::admin::form::described;
+use crate::admin::form::edit::Editor;
+use crate::admin::form::inputs::Section;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_sites_engine::configuration::settings::factors::SITES;
 
-pub(super) struct Sites;
+pub(super) struct SitesForm;
 
-impl PartForm for Sites {
+impl PartForm for SitesForm {
     fn editor(&self, config: &RealmConfig) -> Editor {
         let note = "Name the load balancer, not the single nodes.";
         let section = Section::new("Addresses", note, described::inputs("", SITES, &config.general.factors));

@@ -2,7 +2,8 @@
 //! mail at once if it is set aside or its next attempt is far off. Recipients are not shown.
 
 use super::PART;
-use crate::admin::edit::{Desk, Notice};
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::Notice;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
@@ -21,7 +22,7 @@ use serde::Deserialize;
 pub(in crate::admin) const QUEUE: &str = "/admin/mail/queue";
 
 /// The maximum number of mails on the page. `passquorum mail queue` lists all.
-const MOST: usize = 100;
+const MAX_MAILS: usize = 100;
 
 #[derive(Template)]
 #[template(path = "admin/mail_queue.html")]
@@ -64,14 +65,17 @@ impl QueuePage {
 
 /// The query parameter that reports a retry after a redirect.
 #[derive(Deserialize)]
-pub(in crate::admin) struct Asked {
+pub(in crate::admin) struct RetryQuery {
     retried: Option<String>,
 }
 
 /// Lists the mails that are set aside, then the others, each oldest first.
-pub(in crate::admin) async fn show(desk: Desk, Query(query): Query<Asked>) -> Result<Response, PageError> {
-    let state = desk.app.ports.current().await?;
-    let now = desk.app.ports.now();
+pub(in crate::admin) async fn show(
+    context: AdminContext,
+    Query(query): Query<RetryQuery>,
+) -> Result<Response, PageError> {
+    let state = context.app.ports.current().await?;
+    let now = context.app.ports.now();
     let notice = match query.retried {
         Some(_) => Notice::Good("The service sends the mail now. The audit shows the result.".to_owned()),
         None => Notice::None,
@@ -79,18 +83,21 @@ pub(in crate::admin) async fn show(desk: Desk, Query(query): Query<Asked>) -> Re
     let mut rows: Vec<Row> = state.outbox().filter_map(|mail| Row::of(mail, now)).collect();
     let waiting = rows.len();
     rows.sort_by_key(|row| (!row.is_set_aside, row.queued_at, row.id));
-    rows.truncate(MOST);
-    render(&QueuePage { page: desk.page("Waiting mails")?, part: PART, notice, waiting, rows })
+    rows.truncate(MAX_MAILS);
+    render(&QueuePage { page: context.page("Waiting mails")?, part: PART, notice, waiting, rows })
 }
 
 /// Releases a waiting mail, so that the leader tries it at once.
-pub(in crate::admin) async fn retry(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
+pub(in crate::admin) async fn retry(
+    context: AdminContext,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
     let id = form.text("mail").and_then(|id| id.parse().ok());
     let id = id.ok_or_else(|| Failure::bad_input("Choose a mail from the list."))?;
     let refused = |failure: Failure| match failure.code {
         ErrorCode::ConditionFailed => failure.saying("This mail is being sent, or is no longer waiting."),
         _ => failure,
     };
-    desk.app.ports.commit(desk.staff.actor(), Action::ReleaseMail(id)).await.map_err(refused)?;
+    context.app.ports.commit(context.staff.actor(), Action::ReleaseMail(id)).await.map_err(refused)?;
     Ok(Redirect::to(&format!("{QUEUE}?retried=yes")).into_response())
 }

@@ -1,14 +1,15 @@
 //! Sends test mails and waits for the leader's first attempt, so that the page can show the result.
 
-use crate::admin::edit::{Desk, Notice};
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::Notice;
 use passquorum_domain::mail::{MailResult, MailSettings, MailState, QueuedMail};
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::notify;
+use passquorum_sites_engine::notify;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 /// How long the page waits for the results. Browsers and load balancers do not wait much longer.
-const PATIENCE: Duration = Duration::from_secs(15);
+const RESULT_TIMEOUT: Duration = Duration::from_secs(15);
 const PAUSE: Duration = Duration::from_millis(100);
 
 const WAITS: &str = "No result yet. The list of waiting mails shows why the mail waits.";
@@ -32,15 +33,19 @@ fn outcome(mail: &QueuedMail) -> Option<Result<String, String>> {
     }
 }
 
-pub(super) async fn send(desk: &Desk, settings: &MailSettings, first: &str) -> Result<Notice, Failure> {
-    let ports = &desk.app.ports;
+pub(super) async fn send(
+    context: &AdminContext,
+    settings: &MailSettings,
+    first: &str,
+) -> Result<Notice, Failure> {
+    let ports = &context.app.ports;
     let mut mails = Vec::new();
     for to in &settings.administrators {
         let (id, action) = notify::test(ports, settings, to.clone())?;
-        ports.commit(desk.staff.actor(), action).await?;
+        ports.commit(context.staff.actor(), action).await?;
         mails.push((to, id));
     }
-    let (end, mut sentences, mut is_good) = (Instant::now() + PATIENCE, Vec::new(), true);
+    let (end, mut sentences, mut is_good) = (Instant::now() + RESULT_TIMEOUT, Vec::new(), true);
     for (to, id) in mails {
         let result = loop {
             let result = ports.consensus.local().mail(id).and_then(outcome);

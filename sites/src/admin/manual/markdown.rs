@@ -18,7 +18,7 @@ pub(in crate::admin) enum Piece {
 }
 
 /// Turns the target of a link into a URL. A link without one becomes text.
-type Address = fn(&str) -> Option<String>;
+type Address<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// The text of a list item, and whether it has a number.
 fn item(line: &str) -> Option<(&str, bool)> {
@@ -36,7 +36,7 @@ fn continues(line: &&str) -> bool {
 }
 
 /// The blocks after the title.
-pub(in crate::admin) fn blocks(text: &str, address: Address) -> Vec<Block> {
+pub(in crate::admin) fn blocks(text: &str, address: Address<'_>) -> Vec<Block> {
     let (mut blocks, mut lines) = (Vec::new(), text.lines().skip(1).peekable());
     while let Some(line) = lines.next() {
         if is_fence(line) {
@@ -68,14 +68,14 @@ pub(in crate::admin) fn blocks(text: &str, address: Address) -> Vec<Block> {
     blocks
 }
 
-fn cells(row: &str, address: Address) -> Vec<Vec<Piece>> {
+fn cells(row: &str, address: Address<'_>) -> Vec<Vec<Piece>> {
     // No line holds a line break, so one can stand for an escaped bar.
     let row = row.trim().replace("\\|", "\n");
     let row = row.strip_prefix('|').unwrap_or(&row);
     row.split_terminator('|').map(|cell| pieces(&cell.trim().replace('\n', "|"), address)).collect()
 }
 
-fn pieces(text: &str, address: Address) -> Vec<Piece> {
+fn pieces(text: &str, address: Address<'_>) -> Vec<Piece> {
     let (mut pieces, mut rest) = (Vec::new(), text);
     while let Some((before, from)) = rest.find(['`', '*', '[']).and_then(|at| rest.split_at_checked(at)) {
         pieces.push(Piece::Text(before.to_owned()));
@@ -89,7 +89,7 @@ fn pieces(text: &str, address: Address) -> Vec<Piece> {
 }
 
 /// The marked piece with which a text begins, and the text after it.
-fn marked(text: &str, address: Address) -> Option<(Piece, &str)> {
+fn marked<'a>(text: &'a str, address: Address<'_>) -> Option<(Piece, &'a str)> {
     let between = |mark: &str| text.strip_prefix(mark)?.split_once(mark);
     if let Some((code, rest)) = between("`") {
         return Some((Piece::Code(code.to_owned()), rest));

@@ -1,10 +1,11 @@
 //! The form that says which domains' controllers get the password rules.
 
 use super::{PART, change, indexed};
-use crate::admin::described;
-use crate::admin::edit::{Desk, Edit, Editor, Notice};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Control, Section};
+use crate::admin::context::AdminContext;
+use crate::admin::form::described;
+use crate::admin::form::edit::{Edit, Editor, Notice};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Control, Section};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -45,13 +46,16 @@ fn read(fields: &mut Fields, connection: ConnectionId) -> Option<ControllerSetti
     Some(described::read(fields, &at, settings::CONTROLLERS, &usual))
 }
 
-pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::None)
+pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::None)
 }
 
-pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+pub(in crate::admin) async fn save(
+    context: AdminContext,
+    Checked(posted): Checked,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
     let mut fields = Fields::new(posted);
     let controllers: Vec<_> =
         config.connections.iter().filter_map(|connection| read(&mut fields, connection.id)).collect();
@@ -64,6 +68,6 @@ pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Resu
     let located =
         |problem: Problem| Problem { field: input_of(&problem.field).unwrap_or(problem.field), ..problem };
     editor(&config)
-        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .save_and_go(PART, &context, &fields, edit, |problems| problems.into_iter().map(&located).collect())
         .await
 }

@@ -1,26 +1,25 @@
 //! The form of one password policy. Before it is saved, it can show what the change means for the members of a group.
 
 use super::{PART, change, indexed, rule_form};
-use crate::admin::confirm::{self, Step};
-use crate::admin::described;
-use crate::admin::edit::{Desk, Edit, Editor, Notice, Verdict, saved};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Control, Input, Section};
-use crate::admin::lookup::{self, Lookup};
-use crate::admin::translations::{self, Languages};
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, saved};
+use crate::admin::form::fields::{Fields, Step};
+use crate::admin::form::inputs::{Control, Input, Lookup, Section};
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{confirm, described, lookup, translations};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::extract::Path;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::policy::password_policy::{Mode, PasswordPolicy, PasswordScope, PolicyMessage};
+use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMessage, PolicyMode};
 use passquorum_domain::ports::{ObjectKind, fresh_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::settings::password as settings;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::passwords::what_if::what_if;
+use passquorum_sites_engine::passwords::what_if::what_if;
 
 pub(in crate::admin) const NEW: &str = "/admin/passwords/policies/new";
 const PLACE: &str = "place";
@@ -44,7 +43,7 @@ fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
     stored.cloned().unwrap_or_else(|| {
         let whole = |connection| PasswordScope { connection, ous: Vec::new(), groups: Vec::new() };
         let scope = config.connections.iter().map(|connection| whole(connection.id)).collect();
-        PasswordPolicy { id, mode: Mode::Off, scope, ..PasswordPolicy::none() }
+        PasswordPolicy { id, mode: PolicyMode::Off, scope, ..PasswordPolicy::none() }
     })
 }
 
@@ -147,55 +146,58 @@ fn parse(id: &str) -> Result<PolicyId, Failure> {
     id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
 }
 
-async fn form(desk: &Desk, id: PolicyId) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&stored_or_new(&config, id), &config, &Languages::of(&desk.app)).show(
-        desk,
+async fn form(context: &AdminContext, id: PolicyId) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&stored_or_new(&config, id), &config, &Languages::of(&context.app)).show(
+        context,
         config.revision,
         Notice::None,
     )
 }
 
-pub(in crate::admin) async fn new(desk: Desk) -> Result<Response, PageError> {
-    form(&desk, PolicyId(fresh_uuid(&*desk.app.ports.entropy))).await
+pub(in crate::admin) async fn new(context: AdminContext) -> Result<Response, PageError> {
+    form(&context, PolicyId(fresh_uuid(&*context.app.ports.entropy))).await
 }
 
-pub(in crate::admin) async fn show(desk: Desk, Path(id): Path<String>) -> Result<Response, PageError> {
+pub(in crate::admin) async fn show(
+    context: AdminContext,
+    Path(id): Path<String>,
+) -> Result<Response, PageError> {
     let id = parse(&id)?;
-    place_of(&*desk.config().await?, id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
-    form(&desk, id).await
+    place_of(&*context.config().await?, id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    form(&context, id).await
 }
 
 pub(in crate::admin) async fn save(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.seen(&posted).await?;
+    let config = context.seen(&posted).await?;
     let present = stored_or_new(&config, parse(&id)?);
     let mut fields = Fields::new(posted);
-    let editor = editor(&present, &config, &Languages::of(&desk.app));
-    lookup::resolve(&desk.app.ports, &config, &editor.sections, &mut fields).await;
+    let editor = editor(&present, &config, &Languages::of(&context.app));
+    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
     let (policy, prefixes) = read(&mut fields, &present, &config);
     let mut next = (*config.general.passwords).clone();
     next.policies.retain(|other| other.id != policy.id);
     let place = fields.number(PLACE, 1_usize).saturating_sub(1).min(next.policies.len());
     next.policies.insert(place, policy.clone());
     let change = change(&config, next);
-    let notes = effects(&desk, &mut fields, &config, &change).await?;
+    let notes = effects(&context, &mut fields, &config, &change).await?;
     let edit = Edit { notes, ..Edit::new(&mut fields, change)?.merging() };
     let located = |problem: Problem| Problem {
         field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field),
         ..problem
     };
     editor
-        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .save_and_go(PART, &context, &fields, edit, |problems| problems.into_iter().map(&located).collect())
         .await
 }
 
 /// What the change means for the group that the administrator has named, if any.
 async fn effects(
-    desk: &Desk,
+    context: &AdminContext,
     fields: &mut Fields,
     config: &RealmConfig,
     change: &ConfigChange,
@@ -207,7 +209,7 @@ async fn effects(
     };
     let found = match DistinguishedName::parse(&typed) {
         Ok(group) => {
-            what_if(&desk.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned())
+            what_if(&context.app, config, &next, &group).await?.ok_or("no domain has this group".to_owned())
         }
         Err(error) => Err(error.to_string()),
     };
@@ -222,24 +224,24 @@ async fn effects(
 }
 
 pub(in crate::admin) async fn remove(
-    desk: Desk,
+    context: AdminContext,
     Path(id): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+    let config = context.config().await?;
     let mut next = (*config.general.passwords).clone();
     let removed = next
         .policies
         .remove(place_of(&config, parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?);
-    let editor = editor(&removed, &config, &Languages::of(&desk.app));
+    let editor = editor(&removed, &config, &Languages::of(&context.app));
     let mut fields = Fields::new(posted);
     let edit = Edit::new(&mut fields, change(&config, next))?;
     let note = format!("Removed: {}", editor.title);
-    match desk.propose(&edit, &note).await? {
+    match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor.show(&desk, config.revision, Notice::None),
+        Verdict::Back => editor.show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => confirm::page(
-            &desk,
+            &context,
             (PART, &format!("{}/remove", editor.action)),
             &note,
             (edit.base, outlook),
@@ -247,7 +249,7 @@ pub(in crate::admin) async fn remove(
         ),
         Verdict::Invalid(_) | Verdict::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor.refuse(&desk, desk.config().await?.revision, why)
+            editor.refuse(&context, context.config().await?.revision, why)
         }
     }
 }

@@ -2,11 +2,11 @@
 //! each kind of rule that it could get.
 
 use super::indexed;
-use crate::admin::described;
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Control, Input, Section};
-use crate::admin::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
-use crate::admin::translations::{self, Languages};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Control, Input, Section};
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{described, translations};
+use crate::admin::policy::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_rules::facts::Attribute;
 use passquorum_rules::rule::{
@@ -164,7 +164,7 @@ pub(super) fn input_of(path: &str, prefixes: &[String]) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::admin::inputs::posted;
+    use crate::admin::form::fields::posted;
     use passquorum_domain::types::language::Language;
     use passquorum_rules::corpus::Corpus;
 

@@ -1,9 +1,10 @@
 //! The form for word lists. It has a section for each list, and an empty one for a further list.
 
 use super::{PART, change};
-use crate::admin::edit::{Desk, Edit, Editor, Notice};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::{Input, Section};
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::{Edit, Editor, Notice};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Input, Section};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -51,13 +52,16 @@ fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
     lists
 }
 
-pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::None)
+pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::None)
 }
 
-pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Result<Response, PageError> {
-    let config = desk.config().await?;
+pub(in crate::admin) async fn save(
+    context: AdminContext,
+    Checked(posted): Checked,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
     let (editor, mut fields) = (editor(&config), Fields::new(posted));
     fields.add_unseen(&editor.sections);
     let word_lists = read(&mut fields, &config.general.passwords.word_lists);
@@ -70,6 +74,6 @@ pub(in crate::admin) async fn save(desk: Desk, Checked(posted): Checked) -> Resu
         if problem.field == new { Problem { field: NEW_WORDS.to_owned(), ..problem } } else { problem }
     };
     editor
-        .save_and_go(PART, &desk, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .save_and_go(PART, &context, &fields, edit, |problems| problems.into_iter().map(&located).collect())
         .await
 }

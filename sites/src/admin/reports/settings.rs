@@ -1,9 +1,10 @@
 //! The form for mailed reports and for the allowance of users.
 
-use crate::admin::described;
-use crate::admin::edit::{Desk, Edit, Editor, Notice};
-use crate::admin::fields::Fields;
-use crate::admin::inputs::Section;
+use crate::admin::context::AdminContext;
+use crate::admin::form::described;
+use crate::admin::form::edit::{Edit, Editor, Notice};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::Section;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -33,13 +34,16 @@ pub(in crate::admin) fn editor(config: &RealmConfig) -> Editor {
     }
 }
 
-pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
-    let config = desk.config().await?;
-    editor(&config).show(&desk, config.revision, Notice::after(desk.saved))
+pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::after(context.saved))
 }
 
-pub(in crate::admin) async fn save(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let config = desk.seen(&form).await?;
+pub(in crate::admin) async fn save(
+    context: AdminContext,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let config = context.seen(&form).await?;
     let mut fields = Fields::new(form);
     let reports = described::read(&mut fields, AT, &[MAILED, ALLOWANCE].concat(), &config.general.reports);
     let edit = Edit::new(
@@ -47,5 +51,5 @@ pub(in crate::admin) async fn save(desk: Desk, Checked(form): Checked) -> Result
         ConfigChange::SetGeneral(GeneralSettings { reports, ..config.general.clone() }),
     )?
     .merging();
-    editor(&config).save(&desk, &fields, edit, |problems| problems).await
+    editor(&config).save(&context, &fields, edit, |problems| problems).await
 }

@@ -3,8 +3,8 @@
 
 use super::Step;
 use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION, OUS, YOU};
-use crate::admin::connection_form;
-use crate::admin::fields::Fields;
+use crate::admin::directory::connection_form;
+use crate::admin::form::fields::Fields;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };

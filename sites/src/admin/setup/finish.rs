@@ -2,7 +2,7 @@
 
 use super::Step;
 use super::findings::{self, Found};
-use crate::admin::edit::Desk;
+use crate::admin::context::AdminContext;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
@@ -13,8 +13,9 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::RightsAsked;
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::people::{self, Person};
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::users;
+use passquorum_sites_engine::users::UserMatch;
 
 pub(in crate::admin) const PATH: &str = "/admin/setup/finish";
 
@@ -29,27 +30,35 @@ struct FinishPage {
     found: Vec<Found>,
 }
 
-fn page(desk: &Desk, config: &RealmConfig, name: &str, found: Vec<Found>) -> Result<Response, PageError> {
+fn page(
+    context: &AdminContext,
+    config: &RealmConfig,
+    name: &str,
+    found: Vec<Found>,
+) -> Result<Response, PageError> {
     let mail_servers = config.general.mail.as_ref().map_or(0, |mail| mail.servers.len());
-    let (page, name) = (desk.page("Set up")?, name.chars().take(LoginName::MAX).collect());
+    let (page, name) = (context.page("Set up")?, name.chars().take(LoginName::MAX).collect());
     render(&FinishPage { page, part: "/admin/", step: Step::Finish, mail_servers, name, found })
 }
 
-pub(in crate::admin) async fn show(desk: Desk) -> Result<Response, PageError> {
-    page(&desk, &*desk.config().await?, "", Vec::new())
+pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    page(&context, &*context.config().await?, "", Vec::new())
 }
 
-pub(in crate::admin) async fn check(desk: Desk, Checked(form): Checked) -> Result<Response, PageError> {
-    let (config, name) = (desk.config().await?, form.text("name").unwrap_or("").trim());
-    let found = of_user(&desk.app.ports, &config, name).await.unwrap_or_else(Found::failure);
-    page(&desk, &config, name, found)
+pub(in crate::admin) async fn check(
+    context: AdminContext,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let (config, name) = (context.config().await?, form.text("name").unwrap_or("").trim());
+    let found = of_user(&context.app.ports, &config, name).await.unwrap_or_else(Found::failure);
+    page(&context, &config, name, found)
 }
 
 async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec<Found>, Failure> {
     let unknown = || Ok(vec![Found::bad("No single user has this name.")]);
     let Ok(name) = LoginName::parse(typed) else { return unknown() };
-    let Person::One(matches) = people::find(ports, config, &name).await? else { return unknown() };
-    let Some((policy, user)) = people::serving(config, &matches).await? else {
+    let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return unknown() };
+    let Some((policy, user)) = users::serving(config, &matches).await? else {
         return Ok(vec![Found::bad(
             "No policy serves this user. Choose one who is neither an administrator nor an operator.",
         )]);
@@ -57,7 +66,7 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
     let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
     found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
-    let (state, subject) = (ports.current().await?, people::subject(ports, matches.guid())?);
+    let (state, subject) = (ports.current().await?, users::subject(ports, matches.guid())?);
     for (event, done, open) in [
         ("profile.write", "The user has registered.", "The user has not registered lately."),
         (

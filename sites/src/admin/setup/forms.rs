@@ -1,9 +1,8 @@
 //! The form of each step of the set-up. The set-up knows one domain and one policy: the first of each.
 
 use super::Step;
-use crate::admin::connection_form;
-use crate::admin::inputs::{Input, Section};
-use crate::admin::lookup::Lookup;
+use crate::admin::directory::connection_form;
+use crate::admin::form::inputs::{Input, Lookup, Section};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 

@@ -1,7 +1,8 @@
 //! *Send a test*: writes an audit record for one webhook and waits for its delivery. The leader sends it as it sends
 //! every record, so the test takes the real way.
 
-use crate::admin::edit::{Desk, Notice};
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::Notice;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::ids::WebhookId;
@@ -10,7 +11,7 @@ use passquorum_sites_engine::failure::Failure;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
-pub(super) const LABELS: [&str; Webhook::MOST] = [
+pub(super) const LABELS: [&str; Webhook::MAX_PER_REALM] = [
     "Send a test to webhook 1",
     "Send a test to webhook 2",
     "Send a test to webhook 3",
@@ -21,18 +22,18 @@ pub(super) const LABELS: [&str; Webhook::MOST] = [
     "Send a test to webhook 8",
 ];
 
-const PATIENCE: Duration = Duration::from_secs(8);
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(8);
 const PAUSE: Duration = Duration::from_millis(100);
 
-pub(super) async fn run(desk: &Desk, id: WebhookId) -> Result<Notice, Failure> {
-    let ports = &desk.app.ports;
-    let config = desk.config().await?;
+pub(super) async fn run(context: &AdminContext, id: WebhookId) -> Result<Notice, Failure> {
+    let ports = &context.app.ports;
+    let config = context.config().await?;
     let Some(Webhook { name, .. }) = config.general.webhooks.iter().find(|webhook| webhook.id == id) else {
         return Ok(Notice::Bad("No test was sent: this webhook was removed in the meantime.".to_owned()));
     };
     let test = AuditEvent::WebhookTested(id);
-    let note = format!("Test of {name}, by {}", desk.staff.display_name);
-    ports.record(desk.staff.actor(), test.clone(), None, &note).await?;
+    let note = format!("Test of {name}, by {}", context.staff.display_name);
+    ports.record(context.staff.actor(), test.clone(), None, &note).await?;
     let state = ports.current().await?;
     let seq = state.audit().rev().find(|record| record.event == test).map_or(u64::MAX, |record| record.seq);
     let waiting = async {
@@ -43,7 +44,7 @@ pub(super) async fn run(desk: &Desk, id: WebhookId) -> Result<Notice, Failure> {
             sleep(PAUSE).await;
         }
     };
-    Ok(timeout(PATIENCE, waiting).await.unwrap_or_else(|_| {
+    Ok(timeout(DELIVERY_TIMEOUT, waiting).await.unwrap_or_else(|_| {
         Notice::Bad(format!(
             "The test of {name} has no result yet: the receiver is slow, or older records wait before it. Open this page \
              again in a minute, and read the state of the webhook."

@@ -1,7 +1,7 @@
 //! The OpenAPI document describes exactly the API's routes, each with its scope and body limit. The tests rely on its
 //! layout: one line for each path, method, scope and limit. `ops/rig/openapi.py` checks it against a running realm.
 
-use super::{Access, Api, ROUTES};
+use super::{Api, ApiAccess, ROUTES};
 use crate::fakes::policy;
 use axum::body::Body;
 use http::{Request, StatusCode};
@@ -9,7 +9,7 @@ use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::config::schedule::TaskKind;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
 use passquorum_domain::policy::helpdesk::{
-    HelpdeskTask, HelpdeskWorkflow, MustChange, TaskOrder, Verification,
+    CallerVerification, HelpdeskTask, HelpdeskWorkflow, MustChange, TaskOrder,
 };
 use passquorum_domain::ports::Right;
 use passquorum_domain::state::audit::AuditEvent;
@@ -78,11 +78,11 @@ fn the_document_tells_of_each_route_and_its_scope_and_of_no_other() {
         .iter()
         .map(|route| {
             let security = match route.access {
-                Access::Open => "[]".to_owned(),
-                Access::Scope(scope) => {
+                ApiAccess::Open => "[]".to_owned(),
+                ApiAccess::Scope(scope) => {
                     format!("[{{token: [{}]}}]", serde_json::to_value(scope).unwrap().as_str().unwrap())
                 }
-                Access::Monitor => "[{}, {token: [read]}]".to_owned(),
+                ApiAccess::Monitor => "[{}, {token: [read]}]".to_owned(),
             };
             let operation = Operation { security, body_limit: Some(route.body_limit) };
             ((route.path.to_owned(), route.method.to_string()), operation)
@@ -154,7 +154,7 @@ fn fields_of(value: &impl Serialize) -> BTreeSet<String> {
 fn the_schemas_name_each_event_and_right_and_the_fields_that_came_later() {
     let mut policy = policy();
     policy.helpdesk.must_change = MustChange::OperatorChooses;
-    policy.helpdesk.verification = Some(Verification::PROPOSED);
+    policy.helpdesk.verification = Some(CallerVerification::PROPOSED);
     let workflow = HelpdeskWorkflow {
         id: WorkflowId(Uuid::nil()),
         name: "One".into(),

@@ -14,7 +14,7 @@ use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{
-    CallerCheck, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow, TaskOrder, Verification,
+    CallerCheck, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow, TaskOrder,
 };
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::ports::{Answered, ExtensionError, Phase, Vault as _};
@@ -202,7 +202,7 @@ async fn answers_are_shown_to_whoever_compares_them_and_judged_once() {
     let world = World::raised();
     configure(&world, all());
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
-    policy.helpdesk.verification = Some(Verification { how: CallerCheck::OperatorSees, ..VERIFIED });
+    policy.helpdesk.verification = Some(CallerVerification { how: CallerCheck::OperatorSees, ..VERIFIED });
     policy.qa.keep_mandatory_answers = true;
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;

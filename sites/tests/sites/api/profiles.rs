@@ -3,7 +3,7 @@
 use super::Api;
 use crate::fakes::{Controller, config, policy};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::policy::profile::{HeldProfile, Place, RequirementsDigest};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{AuditEvent, ProfileTask};
@@ -168,7 +168,7 @@ async fn a_migration_seals_kept_answers_anew_too() {
 async fn answers_that_are_brought_in_leave_a_private_address_as_it_is() {
     let api = Api::new();
     let guid = api.world.directory.user("alice").record.user.guid;
-    let held = HeldProfile::in_one(None, Place { attribute: "comment".into(), version: Some(0) });
+    let held = HeldProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
     let registered = Registered { profile, made_under: RequirementsDigest::NONE };

@@ -13,7 +13,8 @@ use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::totp;
-use passquorum_sites_engine::people::passcodes::{self, PasscodeSource};
+use passquorum_sites_engine::methods::passcodes;
+use passquorum_sites_engine::methods::passcodes::PasscodeSource;
 
 const CONFIRM: &str = "Before you change anything, confirm that it is you";
 

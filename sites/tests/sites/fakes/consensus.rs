@@ -147,6 +147,7 @@ impl Consensus for FakeConsensus {
             applied: Some(40 + id),
             lag: Some(0),
             answers: Some(true),
+            engine: None,
         };
         ClusterStatus {
             node: NodeId(1),

@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::*;
-use passquorum_domain::policy::profile::{HeldProfile, Place, ProfileValue};
+use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::*;
 use passquorum_domain::types::ids::ConnectionId;
@@ -58,7 +58,7 @@ pub(crate) struct FakeUser {
 
 impl FakeUser {
     fn held_profile(&self) -> HeldProfile {
-        let place = Place { attribute: "comment".into(), version: Some(self.profile_version) };
+        let place = AttributeVersion { attribute: "comment".into(), version: Some(self.profile_version) };
         HeldProfile::in_one(self.profile.clone(), place)
     }
 }

@@ -2,11 +2,11 @@
 
 use super::{FakeConsensus, FakeVault};
 use async_trait::async_trait;
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::locale::audit_text;
+use passquorum_sites_engine::audit::audit_text;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
@@ -38,9 +38,9 @@ impl History for FakeHistory {
     async fn read(
         &self,
         selection: &Selection,
-        before: Option<Place>,
+        before: Option<Offset>,
         most: usize,
-    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
         self.reach()?;
         let (state, older) = (self.consensus.state(), self.older.lock().unwrap());
         let window: Vec<_> =
@@ -56,9 +56,9 @@ impl History for FakeHistory {
                 && selection.person.is_none_or(is_theirs)
         };
         let at = |place: usize| older.get(place).unwrap_or_else(|| &window[place - older.len()]);
-        let end = before.map_or(older.len() + window.len(), |Place(place)| place as usize);
+        let end = before.map_or(older.len() + window.len(), |Offset(place)| place as usize);
         let meant = (0..end).rev().filter(|place| is_meant(at(*place)));
-        Ok(meant.take(most).map(|place| (Place(place as u64), at(place).clone())).collect())
+        Ok(meant.take(most).map(|place| (Offset(place as u64), at(place).clone())).collect())
     }
 
     async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError> {

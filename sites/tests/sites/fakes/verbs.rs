@@ -40,7 +40,7 @@ impl Membership for Verbs {
 }
 
 #[async_trait]
-impl KeyCare for Verbs {
+impl KeyAdmin for Verbs {
     async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyCareError> {
         Ok(Timestamp(7))
     }

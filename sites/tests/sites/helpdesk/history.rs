@@ -9,14 +9,14 @@ use crate::helpdesk_tasks::{act, all, configure, named};
 use async_trait::async_trait;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::{
-    CountedUser, Entry, History, HistoryError, Place, Registration, Selection,
+    CountedUser, Entry, History, HistoryError, Offset, Registration, Selection,
 };
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites::{Ports, SiteSettings, Sites};
-use passquorum_sites_engine::locale::audit_text;
-use passquorum_sites_engine::people;
+use passquorum_sites_engine::audit::audit_text;
+use passquorum_sites_engine::users;
 use std::sync::Arc;
 
 fn sentences(page: &Page) -> Vec<&str> {
@@ -80,11 +80,11 @@ impl History for Stored {
     async fn read(
         &self,
         wanted: &Selection,
-        _: Option<Place>,
+        _: Option<Offset>,
         _: usize,
-    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
         let entries = self.0.iter().filter(|entry| entry.at < wanted.until);
-        Ok(entries.map(|entry| (Place(entry.seq), entry.clone())).collect())
+        Ok(entries.map(|entry| (Offset(entry.seq), entry.clone())).collect())
     }
 
     async fn keep_users(&self, _: Vec<CountedUser>) -> Result<(), HistoryError> {
@@ -118,7 +118,7 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (ports, state) = (world.ports(), world.consensus.state());
-    let user = people::subject(&ports, world.directory.user("alice").record.user.guid).unwrap();
+    let user = users::subject(&ports, world.directory.user("alice").record.user.guid).unwrap();
     let mut entries: Vec<_> =
         state.audit_of(user).map(|one| audit_text::entry(&*ports.vault, &state.flat(one))).collect();
     let (model, other) = (entries[0].clone(), KeyedHash([9; 32]));

@@ -13,7 +13,7 @@ const REASON: (&str, &str) = ("reason", "Called back\n on the  desk phone <b>");
 
 /// Every task, for callers who are verified by an app or a recovery code.
 pub(crate) fn by_factors() -> HelpdeskPolicy {
-    let verification = Some(Verification { questions: 0, ..VERIFIED });
+    let verification = Some(CallerVerification { questions: 0, ..VERIFIED });
     HelpdeskPolicy { verification, caller_factors: vec![Factor::App, Factor::RecoveryCode], ..all() }
 }
 

@@ -11,7 +11,7 @@ const SCHOOL: &str = "What was your first school called?";
 /// about the school is for the helpdesk only. Otherwise the answers to mandatory questions are kept.
 async fn verifying(from: CallerQuestions, how: CallerCheck) -> World {
     let world = World::raised();
-    let verification = Some(Verification { from, how, ..VERIFIED });
+    let verification = Some(CallerVerification { from, how, ..VERIFIED });
     configure(&world, HelpdeskPolicy { verification: None, ..all() });
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.helpdesk.verification = verification;

@@ -128,9 +128,10 @@ async fn a_verification_is_worth_nothing_once_the_policy_asks_for_more() {
     let fields = named(&world, "alice", "1");
     act(&mut browser, "/helpdesk/verify", &fields, &answers(&asked)).await;
     assert!(find(&mut browser, "alice").await.html.contains("/helpdesk/reset"));
-    for stricter in
-        [Verification { questions: 2, ..VERIFIED }, Verification { valid_for: Span::minutes(1), ..VERIFIED }]
-    {
+    for stricter in [
+        CallerVerification { questions: 2, ..VERIFIED },
+        CallerVerification { valid_for: Span::minutes(1), ..VERIFIED },
+    ] {
         configure(&world, HelpdeskPolicy { verification: Some(stricter), ..all() });
         world.clock.forward(Span::minutes(1));
         let page = act(&mut browser, "/helpdesk/force-change", &fields, &[]).await;

@@ -13,9 +13,10 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites::Failure;
-use passquorum_sites_engine::people::sign_in::{Admission, Identified, admit};
-use passquorum_sites_engine::people::{self, Person};
-use passquorum_sites_engine::visitor::session::{BrowserId, Staff, Way};
+use passquorum_sites_engine::staff::sign_in::{Admission, Identified, admit};
+use passquorum_sites_engine::users;
+use passquorum_sites_engine::users::UserMatch;
+use passquorum_sites_engine::visitor::session::{BrowserId, SignInMethod, Staff};
 use std::net::IpAddr;
 
 /// A realm whose staff may sign in at an issuer that claims their groups.
@@ -49,11 +50,12 @@ fn federated() -> World {
 /// A browser with the session that the issuer's claim gives to a user.
 async fn claiming(world: &World, site: Site, name: &str, groups: &[&str]) -> Result<Browser, Failure> {
     let (ports, config) = (world.ports(), world.consensus.state().config().unwrap().clone());
-    let Person::One(matches) = people::find(&ports, &config, &LoginName::parse(name).unwrap()).await? else {
+    let UserMatch::One(matches) = users::find(&ports, &config, &LoginName::parse(name).unwrap()).await?
+    else {
         return Err(Failure::internal("no such user"));
     };
     let (way, claimed) =
-        (Way::Issuer("corp".parse().unwrap()), Some(groups.iter().copied().map(group).collect()));
+        (SignInMethod::Issuer("corp".parse().unwrap()), Some(groups.iter().copied().map(group).collect()));
     let identified = Identified { name: name.to_owned(), matches, way, claimed };
     let Admission::Session(staff) =
         admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await?

@@ -5,7 +5,7 @@
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::locale::siem::{ActorKind, LONGEST, SiemRecord, cef, ocsf, syslog};
+use passquorum_sites_engine::audit::siem::{ActorKind, LONGEST, SiemRecord, cef, ocsf, syslog};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};

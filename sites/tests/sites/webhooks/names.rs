@@ -4,12 +4,13 @@
 
 use crate::fakes::World;
 use async_trait::async_trait;
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Place, Selection};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::RecordDetail::{self, Note, Operator, Person};
-use passquorum_sites_engine::locale::siem::{self, Disclosure, SiemRecord};
+use passquorum_sites_engine::audit::siem;
+use passquorum_sites_engine::audit::siem::{Disclosure, SiemRecord};
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::logon_names::{CensusNames, LogonNames};
 use passquorum_sites_engine::profiles::user_count;
@@ -29,9 +30,9 @@ impl History for Census {
     async fn read(
         &self,
         _: &Selection,
-        _: Option<Place>,
+        _: Option<Offset>,
         _: usize,
-    ) -> Result<Vec<(Place, Entry)>, HistoryError> {
+    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
         Ok(Vec::new())
     }
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::record::Record;
 
 #[derive(Debug, Clone, Copy)]
-struct Place {
+struct ValueLocation {
     segment: u32,
     offset: u64,
     length: usize,
@@ -31,7 +31,7 @@ pub(super) struct Located {
 
 #[derive(Debug, Default)]
 pub(super) struct Index {
-    places: BTreeMap<Box<[u8]>, Place>,
+    places: BTreeMap<Box<[u8]>, ValueLocation>,
     segments: BTreeMap<u32, Segment>,
 }
 
@@ -47,7 +47,7 @@ impl Index {
     /// Takes note of a record that begins at this offset of a segment.
     pub(super) fn apply(&mut self, record: &Record<'_>, segment: u32, begin: u64) {
         for (key, value) in &record.changes {
-            let place = value.map(|(offset, value)| Place {
+            let place = value.map(|(offset, value)| ValueLocation {
                 segment,
                 offset: begin + offset as u64,
                 length: value.len(),
@@ -71,7 +71,7 @@ impl Index {
         self.segments.get(&segment).map_or(0, |segment| segment.live)
     }
 
-    fn located(&self, key: &[u8], place: Place) -> Option<Located> {
+    fn located(&self, key: &[u8], place: ValueLocation) -> Option<Located> {
         let file = Arc::clone(&self.segments.get(&place.segment)?.file);
         Some(Located { key: key.to_vec(), file, offset: place.offset, length: place.length })
     }

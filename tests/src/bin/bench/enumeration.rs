@@ -88,7 +88,7 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
 async fn walk(visitor: &mut Visitor, attempt: &Attempt) -> Result<(), Failure> {
     visitor.begin("forgot-password", &attempt.name).await?;
     if let Some((place, _)) = attempt.method {
-        return crate::factors::guess(visitor, place).await;
+        return crate::visitor::factors::guess(visitor, place).await;
     }
     let wrong: Vec<_> =
         visitor.answers().into_iter().map(|(field, _)| (field, "a guess".to_owned())).collect();

@@ -13,7 +13,6 @@ mod connection;
 mod cpu;
 mod crowd;
 mod enumeration;
-mod factors;
 mod failover;
 mod ldaps;
 mod load;

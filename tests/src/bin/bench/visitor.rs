@@ -1,6 +1,8 @@
 //! A user of the Self-Service site without a browser. It keeps one connection from its own address, its cookies, the
 //! questions of the current page and the time that each response took.
 
+pub(super) mod factors;
+
 use crate::Failure;
 use rand::Rng as _;
 use reqwest::{Certificate, Client, RequestBuilder, StatusCode, redirect};
@@ -112,7 +114,7 @@ impl Visitor {
         }
         self.step(["answers", "registered"], fields).await?;
         if self.expect("<h1>Your methods</h1>").is_ok() {
-            return crate::factors::register(self).await;
+            return factors::register(self).await;
         }
         self.expect("Your security questions are saved")
     }

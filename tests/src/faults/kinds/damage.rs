@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::World;
 use crate::faults::api::Reply;
-use crate::faults::history::{Answer, Condition, Op};
+use crate::faults::history::{Condition, Op, OperationResult};
 use crate::rig::RigError;
 use crate::wait;
 
@@ -64,13 +64,13 @@ async fn mark(world: &World, victim: u64) -> Result<(), RigError> {
     let put = Op::Put { key: LABEL.to_owned(), value: MARK.to_owned(), condition: Condition::Always };
     wait::until("the mark is written", SOON, || async {
         let told = world.api.label(victim, &put, LABEL).await;
-        matches!(told, Reply::Answer(Answer::Put(_))).then_some(())
+        matches!(told, Reply::Answer(OperationResult::Put(_))).then_some(())
     })
     .await?;
     let get = Op::Get { key: LABEL.to_owned() };
     wait::until("the victim has the mark", SOON, || async {
         let told = world.api.label(victim, &get, LABEL).await;
-        matches!(told, Reply::Answer(Answer::Get { value: Some(_), .. })).then_some(())
+        matches!(told, Reply::Answer(OperationResult::Get { value: Some(_), .. })).then_some(())
     })
     .await?;
     Ok(())

@@ -14,7 +14,7 @@ use std::fmt::Write as _;
 use std::sync::LazyLock;
 
 pub(super) static CORPUS: LazyLock<Value> =
-    LazyLock::new(|| serde_json::from_str(include_str!("../../../../rules/corpus.json")).unwrap());
+    LazyLock::new(|| serde_json::from_str(include_str!("../../../../libs/rules/corpus.json")).unwrap());
 
 /// The first password of each user.
 pub(super) const FIRST: &str = "Made-before-any-rule-1";

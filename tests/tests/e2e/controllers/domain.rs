@@ -2,13 +2,12 @@
 
 use super::corpus::{self, CORPUS};
 use crate::TURNS;
-use passquorum_tests::rig::cluster;
-use passquorum_tests::rig::command_line;
 use passquorum_tests::rig::controllers::start_two;
 use passquorum_tests::rig::password_change::{Changed, Way};
 use passquorum_tests::rig::process::{self, Group, Output};
 use passquorum_tests::rig::realm::Realm;
 use passquorum_tests::rig::samba::{Options, Samba};
+use passquorum_tests::rig::{cluster, command_line};
 use passquorum_tests::wait;
 use rustix::process::Signal;
 use serde_json::{Value, json};
@@ -79,7 +78,7 @@ impl Domain {
         }
         let last = format!("{}-2", corpus::account(CORPUS["groups"].as_array().unwrap().last().unwrap()));
         let has_arrived = || async { second.attribute(&last, "pwdLastSet").await.ok()?.pop() };
-        wait::until("the second controller has the users", super::PATIENCE, has_arrived).await.unwrap();
+        wait::until("the second controller has the users", super::TIMEOUT, has_arrived).await.unwrap();
         let (agents, passwords) = Default::default();
         let domain =
             Self { realm, node: 1, agents, controllers: [first, second], passwords, dir, _turn: turn };

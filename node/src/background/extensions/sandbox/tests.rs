@@ -152,7 +152,7 @@ fn what_is_printed_has_its_line_and_changes_nothing() {
 }
 
 #[test]
-fn who_prints_without_end_prints_little() {
+fn script_output_is_truncated() {
     let script =
         "fn post_load(run) { let x = \"\"; x.pad(5000, \"x\"); for n in 0..1000 { print(`${n}${x}`); } }";
     let (answer, printed) = said(script, Some(&told(Phase::PostLoad)));

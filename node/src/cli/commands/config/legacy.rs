@@ -3,7 +3,7 @@
 
 use crate::cli::args::LegacyArgs;
 use crate::cli::commands::{Failure, answer, plain};
-use crate::cli::former_config::{Connection, Item, Plan};
+use crate::cli::former_config::{Connection, FormerSetting, ImportPlan};
 use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
@@ -19,7 +19,7 @@ pub(super) fn run(args: &LegacyArgs) -> Result<(), Failure> {
     for file in &args.files {
         files.push((plain(&file.display().to_string()), read(file)?));
     }
-    let plan = Plan::of(&files).map_err(|(file, error)| Failure::failed(format!("{file}: {error}")))?;
+    let plan = ImportPlan::of(&files).map_err(|(file, error)| Failure::failed(format!("{file}: {error}")))?;
     if args.json {
         return answer(&serde_json::to_string(&plan)?);
     }
@@ -35,7 +35,7 @@ fn read(file: &Path) -> Result<Vec<u8>, Failure> {
     Ok(bytes)
 }
 
-fn readable(plan: &Plan) -> String {
+fn readable(plan: &ImportPlan) -> String {
     let mut text = String::new();
     let lists = [
         (
@@ -59,7 +59,7 @@ fn readable(plan: &Plan) -> String {
     text
 }
 
-fn line(item: &Item) -> String {
+fn line(item: &FormerSetting) -> String {
     let value = item.value.as_ref().map_or_else(String::new, |value| format!(" = \"{}\"", plain(value)));
     format!("  {}: {} {}{value}: {}\n", item.file, plain(&item.path), plain(&item.name), plain(&item.note))
 }

@@ -4,11 +4,10 @@
 //! or at the one that the operator names explicitly. After that, its `tree.toml` has the new revision, so that the
 //! next edit can start there.
 
-use super::history;
-use super::{Exit, Failure, answer, data_dir, plain, tell_warnings};
+use super::{Exit, Failure, answer, data_dir, history, plain, tell_warnings};
 use crate::cli::args::{ApplyArgs, Local, TreeArgs};
 use crate::cli::client::{Client, ClientError};
-use crate::cli::commands::tell;
+use crate::cli::commands::log;
 use crate::config_tree::{Described, Tree, folder};
 use passquorum_domain::config::{
     ConfigChange, FieldDifference, ObjectChange, ObjectDifference, RealmConfig, differences,
@@ -51,7 +50,7 @@ struct Compared {
 async fn compare(client: &Client, from: &Path) -> Result<Compared, Failure> {
     let tree = folder::read(from)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::holds_key(text)) {
-        tell(&format!("{file} contains a private key, which was ignored; remove it from the file too"));
+        log(&format!("{file} contains a private key, which was ignored; remove it from the file too"));
     }
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let described = tree.parse(&present)?;
@@ -70,7 +69,7 @@ async fn planned(args: &TreeArgs) -> Result<Exit, Failure> {
         compare(&Client::of(data_dir(&args.output.local.dir)?), &args.tree).await?;
     let stale = described.revision != present.revision && !found.is_empty();
     if stale {
-        tell(&format!(
+        log(&format!(
             "the tree was exported at revision {}, but the realm is at revision {} now; see `passquorum config history`",
             described.revision, present.revision
         ));
@@ -174,7 +173,7 @@ fn note_revision(folder: &Path, stated: Revision, now: Revision) {
     }
     let noted = folder::read(folder).and_then(|tree| folder::write_head(folder, &tree.at_revision(now)));
     if let Err(error) = noted {
-        tell(&format!("write revision = {now} into tree.toml before the next edit: {error}"));
+        log(&format!("write revision = {now} into tree.toml before the next edit: {error}"));
     }
 }
 

@@ -33,7 +33,7 @@ const ANSWERS: [(&str, &str); 3] = [
 
 /// A user to sign in as.
 #[derive(Serialize)]
-pub(super) struct Account {
+pub(super) struct DemoAccount {
     pub(super) user: String,
     pub(super) password: String,
     /// By question. Empty if the user has no profile.
@@ -45,10 +45,10 @@ pub(super) struct Account {
 }
 
 /// The users with their first passwords.
-pub(super) fn accounts() -> Vec<Account> {
+pub(super) fn accounts() -> Vec<DemoAccount> {
     let people = Seed::demo().people.into_iter().filter(|person| !person.disabled);
     people
-        .map(|person| Account {
+        .map(|person| DemoAccount {
             answers: if person.account == REGISTERED { ANSWERS.into() } else { BTreeMap::new() },
             user: person.account,
             password: person.password.expose_secret().to_owned(),

@@ -1,6 +1,6 @@
 //! The output of the demo: one line of JSON for programs, or text for the user.
 
-use super::realm::{Account, accounts};
+use super::realm::{DemoAccount, accounts};
 use crate::cli::commands::Failure;
 use crate::cli::commands::fleet::{DemoNode, Fleet};
 use serde::Serialize;
@@ -9,9 +9,9 @@ use std::path::PathBuf;
 
 /// The output of `demo`. Programs rely on its JSON form.
 #[derive(Serialize)]
-pub(super) struct Report {
+pub(super) struct DemoReport {
     nodes: Vec<NodeReport>,
-    accounts: Vec<Account>,
+    accounts: Vec<DemoAccount>,
     api_token: String,
     /// The certificate of the realm authority, for clients that verify the nodes.
     authority: PathBuf,
@@ -29,7 +29,7 @@ struct NodeReport {
     restart: Vec<String>,
 }
 
-impl Report {
+impl DemoReport {
     pub(super) fn new(fleet: &Fleet, api_token: String) -> Result<Self, Failure> {
         let node = |node: DemoNode| {
             let url = node.config.site_url.as_str();
@@ -63,7 +63,7 @@ impl Report {
             line(format!("  node {id}  {self_service}   (process {pid})\n          {admin}   {helpdesk}"));
         }
         line("\nPeople (user / first password):".to_owned());
-        for Account { user, password, display_name, groups, .. } in &self.accounts {
+        for DemoAccount { user, password, display_name, groups, .. } in &self.accounts {
             line(format!("  {user:<6} {password:<24} {display_name:<13} {}", groups.join(", ")));
         }
         for account in &self.accounts {

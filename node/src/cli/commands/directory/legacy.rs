@@ -1,6 +1,6 @@
 //! `directory points` and `directory mirror`: the objects in the directory that legacy clients read.
 
-use super::super::{Failure, answer, confirm, data_dir, plain, tell};
+use super::super::{Failure, answer, confirm, data_dir, log, plain};
 use crate::cli::args::{Local, MirrorCommand, PointsCommand, RemovePointArgs};
 use crate::cli::client::Client;
 use http::Method;
@@ -74,7 +74,7 @@ fn render(listing: &Listing) -> String {
 async fn remove(args: &RemovePointArgs) -> Result<(), Failure> {
     let client = client(&args.local)?;
     if !args.yes {
-        tell(&format!("This removes {}. Clients can no longer find it.", plain(&args.dn)));
+        log(&format!("This removes {}. Clients can no longer find it.", plain(&args.dn)));
         let config: RealmConfig = client.get("/api/v1/config").await?;
         confirm::by_name("the organisation's name", &config.general.organisation, "--yes")?;
     }

@@ -1,7 +1,7 @@
 //! The check of the last backup's age. The audit records when a backup began, but not whether its file was kept.
 
-use super::check::{timely, unanswered};
-use super::report::{Area, Check, Verdict};
+use super::report::{Area, Check, CheckVerdict};
+use super::unanswered::{timely, unanswered};
 use crate::cli::client::{Client, ClientError};
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -30,7 +30,7 @@ enum LastBackup {
 pub(super) async fn age(client: &Client, now: Timestamp) -> Check {
     match timely(last(client, now)).await {
         Ok(last) => judge(last, now),
-        Err(error) => unanswered(Area::Backup, Verdict::Unknown, &error),
+        Err(error) => unanswered(Area::Backup, CheckVerdict::Unknown, &error),
     }
 }
 
@@ -59,11 +59,11 @@ fn judge(last: LastBackup, now: Timestamp) -> Check {
     match last {
         LastBackup::At(at) => {
             let what = format!("The last backup began at {}.", utc::format(at));
-            if now.since(at) > OLDEST { found(Verdict::Warning, what) } else { Area::Backup.ok(what) }
+            if now.since(at) > OLDEST { found(CheckVerdict::Warning, what) } else { Area::Backup.ok(what) }
         }
-        LastBackup::Never => found(Verdict::Warning, "This realm has no backup.".to_owned()),
+        LastBackup::Never => found(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
         LastBackup::NotSince(since) => found(
-            if now.since(since) > OLDEST { Verdict::Warning } else { Verdict::Unknown },
+            if now.since(since) > OLDEST { CheckVerdict::Warning } else { CheckVerdict::Unknown },
             format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
         ),
     }
@@ -77,10 +77,13 @@ mod tests {
     fn a_backup_is_old_after_a_week_and_a_short_audit_proves_nothing() {
         let then = Timestamp(1000);
         let after = |days, last| judge(last, then.plus(Span::days(days))).verdict;
-        assert_eq!([7, 8].map(|days| after(days, LastBackup::At(then))), [Verdict::Ok, Verdict::Warning]);
+        assert_eq!(
+            [7, 8].map(|days| after(days, LastBackup::At(then))),
+            [CheckVerdict::Ok, CheckVerdict::Warning]
+        );
         assert_eq!(
             [7, 8].map(|days| after(days, LastBackup::NotSince(then))),
-            [Verdict::Unknown, Verdict::Warning]
+            [CheckVerdict::Unknown, CheckVerdict::Warning]
         );
     }
 }

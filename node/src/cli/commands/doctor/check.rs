@@ -1,8 +1,9 @@
 //! `doctor --check`: runs all checks that apply to this host's node, side by side and each within a time limit.
 
-use super::report::{Area, Check, Report, Verdict};
+use super::report::{Area, Check, CheckVerdict, DoctorReport};
+use super::unanswered::{timely, unanswered};
 use super::{backup, directory, host, mail};
-use crate::cli::client::{Client, ClientError};
+use crate::cli::client::Client;
 use crate::cli::commands::{first_steps, status};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemClock;
@@ -14,20 +15,19 @@ use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::findings;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::time::Timestamp;
-use std::time::Duration;
 
-/// The limit of one question to the node. It may itself need 24 s to give up on a connection's controllers.
-const LIMIT: Duration = Duration::from_secs(30);
-
-pub(super) async fn run(data: &DataDir) -> Report {
+pub(super) async fn run(data: &DataDir) -> DoctorReport {
     let (client, now) = (Client::of(data.clone()), SystemClock.now());
     let told = match timely(client.get::<NodeStatus>("/status")).await {
         Ok(told) => told,
         // A full disk may be why the node does not run.
         Err(error) if error.is_outage() => {
-            return Report::of(vec![unanswered(Area::Realm, Verdict::Wrong, &error), host::disk(data)]);
+            return DoctorReport::of(vec![
+                unanswered(Area::Realm, CheckVerdict::Wrong, &error),
+                host::disk(data),
+            ]);
         }
-        Err(error) => return Report::of(vec![unanswered(Area::Realm, Verdict::Unknown, &error)]),
+        Err(error) => return DoctorReport::of(vec![unanswered(Area::Realm, CheckVerdict::Unknown, &error)]),
     };
     let mut checks = realm(&told);
     checks.extend([host::clock(&told.cluster), host::disk(data)]);
@@ -39,7 +39,7 @@ pub(super) async fn run(data: &DataDir) -> Report {
             tokio::join!(services(&client, &told.cluster, now), backup::age(&client, now));
         checks.extend(services.into_iter().chain([backup]));
     }
-    Report::of(checks)
+    DoctorReport::of(checks)
 }
 
 /// The servers that the configuration names. The node's own copy of it is read, which needs no majority.
@@ -48,7 +48,7 @@ async fn services(client: &Client, cluster: &ClusterStatus, now: Timestamp) -> V
         Ok(config) => config,
         Err(error) => {
             return [Area::Directory, Area::Mail]
-                .map(|area| unanswered(area, Verdict::Unknown, &error))
+                .map(|area| unanswered(area, CheckVerdict::Unknown, &error))
                 .into();
         }
     };
@@ -57,8 +57,8 @@ async fn services(client: &Client, cluster: &ClusterStatus, now: Timestamp) -> V
     let sender = own.filter(|own| own.joined_as.is_none_or(|role| role == Role::Voter));
     let domains = config.connections.iter().map(|it| directory::connection(client, it.id, &it.alias));
     let (domains, mail) = tokio::join!(join_all(domains), mail::check(client, &config, sender, now));
-    let unfinished =
-        first_steps::next(&config).map(|step| Area::Realm.found(Verdict::Warning, step.what, step.command));
+    let unfinished = first_steps::next(&config)
+        .map(|step| Area::Realm.found(CheckVerdict::Warning, step.what, step.command));
     unfinished.into_iter().chain(domains.into_iter().flatten()).chain(mail).collect()
 }
 
@@ -69,7 +69,7 @@ fn realm(told: &NodeStatus) -> Vec<Check> {
     let mut checks: Vec<_> = found.map(|finding| Area::Realm.adopt(finding)).collect();
     if told.lenders.as_ref().is_some_and(|voters| voters.is_empty()) {
         let remedy = "Let the voters reach this node's cluster port, then run: passquorum status";
-        checks.push(Area::Realm.found(Verdict::Wrong, "No voter is connected to this node.", remedy));
+        checks.push(Area::Realm.found(CheckVerdict::Wrong, "No voter is connected to this node.", remedy));
     }
     if let Some(leader) = cluster.leader.filter(|_| cluster.quorum) {
         checks.insert(0, Area::Realm.ok(format!("Node {leader} leads and has a majority.")));
@@ -84,47 +84,4 @@ fn controllers(domain: &DomainControllers) -> Vec<Check> {
         checks.push(Area::Controllers.ok(format!("{alias}: {count} of {count} enforce the password rules.")));
     }
     checks
-}
-
-pub(super) async fn timely<T>(asked: impl Future<Output = Result<T, ClientError>>) -> Result<T, Unanswered> {
-    tokio::time::timeout(LIMIT, asked).await.map_err(|_| Unanswered::Late)?.map_err(Unanswered::Failed)
-}
-
-/// Why a check got no answer from the node.
-pub(super) enum Unanswered {
-    Late,
-    Failed(ClientError),
-}
-
-impl Unanswered {
-    fn is_outage(&self) -> bool {
-        match self {
-            Self::Late => true,
-            Self::Failed(error) => error.is_outage(),
-        }
-    }
-}
-
-pub(super) fn unanswered(area: Area, verdict: Verdict, why: &Unanswered) -> Check {
-    const LOOK: &str = "Read the node's log (journalctl -u passquorum), and run: passquorum status";
-    let (what, remedy) = match why {
-        Unanswered::Late => {
-            (format!("The node did not answer within {} s.", LIMIT.as_secs()), LOOK.to_owned())
-        }
-        Unanswered::Failed(ClientError::NotRunning { start, .. }) => {
-            ("The node does not run.".to_owned(), format!("Start it with: {start}"))
-        }
-        Unanswered::Failed(ClientError::Refused(problem)) if problem.status == 404 => (
-            "The running node does not have this check.".to_owned(),
-            "Restart it with this release: systemctl restart passquorum".to_owned(),
-        ),
-        Unanswered::Failed(ClientError::Refused(problem)) => {
-            (format!("The node cannot check this now: {} {}", problem.code, problem.detail), LOOK.to_owned())
-        }
-        Unanswered::Failed(error @ (ClientError::Ask(_) | ClientError::NoAnswer)) => {
-            (format!("The node did not answer: {error}."), LOOK.to_owned())
-        }
-        Unanswered::Failed(error) => ("The node cannot be asked.".to_owned(), error.to_string()),
-    };
-    area.found(verdict, what, remedy)
 }

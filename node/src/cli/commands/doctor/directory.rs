@@ -1,7 +1,7 @@
 //! The check of a domain connection: whether each controller answers this host's node and accepts the access account.
 
-use super::check::{timely, unanswered};
-use super::report::{Area, Check, Verdict};
+use super::report::{Area, Check, CheckVerdict};
+use super::unanswered::{timely, unanswered};
 use crate::cli::client::Client;
 use crate::realm::controller_check::{PATH, Reply, Tried};
 use passquorum_domain::types::ids::ConnectionId;
@@ -10,19 +10,19 @@ use serde_json::json;
 pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -> Vec<Check> {
     let tried: Vec<Tried> = match timely(client.post(&format!("{PATH}/{id}"), &json!({}))).await {
         Ok(tried) => tried,
-        Err(error) => return vec![unanswered(Area::Directory, Verdict::Unknown, &error)],
+        Err(error) => return vec![unanswered(Area::Directory, CheckVerdict::Unknown, &error)],
     };
     if tried.is_empty() {
         let remedy = "Correct the DNS records, or name the controllers: passquorum connection set --server ldaps://HOST …";
         return vec![Area::Directory.found(
-            Verdict::Wrong,
+            CheckVerdict::Wrong,
             format!("{alias}: DNS names no controller."),
             remedy,
         )];
     }
     // One controller is enough to serve the users.
     let serves = tried.iter().any(|tried| matches!(tried.reply, Reply::Serves));
-    let failure = if serves { Verdict::Warning } else { Verdict::Wrong };
+    let failure = if serves { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |Tried { controller, reply }| {
         match reply {
         Reply::Serves => Area::Directory.ok(format!("{alias}: {controller} answers and accepts the access account.")),
@@ -31,7 +31,7 @@ pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -
             Area::Directory.found(failure, format!("{alias}: {controller}: {why}."), remedy)
         }
         Reply::NotAsked => Area::Directory.found(
-            Verdict::Unknown,
+            CheckVerdict::Unknown,
             format!("{alias}: {controller} was not asked, because another one refused the account or took all the time."),
             "Mend that one, then run: passquorum doctor --check",
         ),

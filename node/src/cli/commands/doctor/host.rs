@@ -1,6 +1,6 @@
 //! The checks of this host: clock, disk and certificates. They warn at the limits of `ops/prometheus/alerts.yml`.
 
-use super::report::{Area, Check, Verdict};
+use super::report::{Area, Check, CheckVerdict};
 use crate::cli::commands::{day, status};
 use crate::host::data_dir::DataDir;
 use crate::keys::authority::validity_of_pem;
@@ -19,7 +19,7 @@ const AUTHORITY_NOTICE: Span = Span::days(180);
 pub(super) fn clock(cluster: &ClusterStatus) -> Check {
     const REMEDY: &str = "Set the clocks of all nodes by NTP. On each host, run: timedatectl";
     let Some(ahead) = cluster.clock_ahead_ms else {
-        let verdict = if cluster.clock_fit { Verdict::Note } else { Verdict::Wrong };
+        let verdict = if cluster.clock_fit { CheckVerdict::Note } else { CheckVerdict::Wrong };
         return Area::Clock.found(
             verdict,
             "This node has not compared its clock with another voter's.",
@@ -31,14 +31,14 @@ pub(super) fn clock(cluster: &ClusterStatus) -> Check {
     if !cluster.clock_fit {
         let side = if ahead < 0 { "behind" } else { "ahead of" };
         Area::Clock.found(
-            Verdict::Wrong,
+            CheckVerdict::Wrong,
             format!("This node's clock is {seconds} {side} the other voters'."),
             REMEDY,
         )
     } else if off > DRIFT {
         // If only one other voter answers, its clock may be the wrong one.
         Area::Clock.found(
-            Verdict::Warning,
+            CheckVerdict::Warning,
             format!("This node's clock and another voter's are {seconds} apart."),
             REMEDY,
         )
@@ -58,23 +58,23 @@ pub(super) fn disk(data: &DataDir) -> Check {
                 "Make room, but remove nothing from the node's folder store. Begin with: df -h {dir}"
             );
             match room(free, size) {
-                Verdict::Ok => Area::Disk.ok(what),
+                CheckVerdict::Ok => Area::Disk.ok(what),
                 verdict => Area::Disk.found(verdict, what, remedy),
             }
         }
         Err(error) => {
-            Area::Disk.found(Verdict::Unknown, format!("{dir}: {error}"), format!("Run: df -h {dir}"))
+            Area::Disk.found(CheckVerdict::Unknown, format!("{dir}: {error}"), format!("Run: df -h {dir}"))
         }
     }
 }
 
-fn room(free: u64, size: u64) -> Verdict {
+fn room(free: u64, size: u64) -> CheckVerdict {
     if free < LEAST_ROOM {
-        Verdict::Wrong
+        CheckVerdict::Wrong
     } else if free < size / 10 {
-        Verdict::Warning
+        CheckVerdict::Warning
     } else {
-        Verdict::Ok
+        CheckVerdict::Ok
     }
 }
 
@@ -93,7 +93,7 @@ pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) ->
         None => {
             let what = format!("{} cannot be read as a certificate.", file.display());
             Area::Certificates.found(
-                Verdict::Warning,
+                CheckVerdict::Warning,
                 what,
                 "Copy it from another node before this one restarts.",
             )
@@ -106,9 +106,9 @@ pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) ->
 fn expiry(which: &str, end: Timestamp, now: Timestamp, notice: Span, remedy: &str) -> Check {
     let what = |verb| format!("The certificate {which} {verb} on {}.", day(end));
     if end <= now {
-        Area::Certificates.found(Verdict::Wrong, what("expired"), remedy)
+        Area::Certificates.found(CheckVerdict::Wrong, what("expired"), remedy)
     } else if end.since(now) < notice {
-        Area::Certificates.found(Verdict::Warning, what("expires"), remedy)
+        Area::Certificates.found(CheckVerdict::Warning, what("expires"), remedy)
     } else {
         Area::Certificates.ok(what("expires"))
     }
@@ -123,7 +123,7 @@ mod tests {
         let of = |free| room(free * MIB, 10_000 * MIB);
         assert_eq!(
             [1000, 999, 100, 99].map(of),
-            [Verdict::Ok, Verdict::Warning, Verdict::Warning, Verdict::Wrong]
+            [CheckVerdict::Ok, CheckVerdict::Warning, CheckVerdict::Warning, CheckVerdict::Wrong]
         );
     }
 
@@ -131,6 +131,6 @@ mod tests {
     fn a_certificate_warns_before_it_expires() {
         let now = Timestamp(1000);
         let of = |days| expiry("", now.plus(Span::days(days)), now, CERTIFICATE_NOTICE, "").verdict;
-        assert_eq!([14, 13, 0].map(of), [Verdict::Ok, Verdict::Warning, Verdict::Wrong]);
+        assert_eq!([14, 13, 0].map(of), [CheckVerdict::Ok, CheckVerdict::Warning, CheckVerdict::Wrong]);
     }
 }

@@ -1,8 +1,8 @@
 //! The checks of mail: whether each server greets this host, and whether the outbox moves. No mail is sent, and no
 //! account signs in.
 
-use super::check::{timely, unanswered};
-use super::report::{Area, Check, Verdict};
+use super::report::{Area, Check, CheckVerdict};
+use super::unanswered::{timely, unanswered};
 use crate::background::mail::Smtp;
 use crate::cli::client::Client;
 use crate::keys::authority::host_of;
@@ -17,7 +17,7 @@ use tokio::time::timeout;
 
 const GREETING: Duration = Duration::from_secs(15);
 /// A mail that has waited longer is stuck.
-const PATIENCE: Span = Span::minutes(15);
+const STUCK_AFTER: Span = Span::minutes(15);
 
 /// `sender` is this node, if it may have to send mails.
 pub(super) async fn check(
@@ -29,7 +29,7 @@ pub(super) async fn check(
     let Some(mail) = &config.general.mail else {
         let what = "No mail server is set, so users do not learn of a reset of their password.";
         return vec![Area::Mail.found(
-            Verdict::Note,
+            CheckVerdict::Note,
             what,
             "passquorum mail set --server HOST --sender ADDRESS",
         )];
@@ -45,7 +45,7 @@ pub(super) async fn check(
     );
     checks.push(match outbox {
         Ok(outbox) => outbox.check(now),
-        Err(error) => unanswered(Area::Mail, Verdict::Unknown, &error),
+        Err(error) => unanswered(Area::Mail, CheckVerdict::Unknown, &error),
     });
     checks
 }
@@ -55,7 +55,8 @@ async fn servers(servers: &[MailServer], own_host: &str) -> Vec<Check> {
     let smtp = Smtp::new(own_host.to_owned());
     let greetings = join_all(servers.iter().map(|server| greeting(&smtp, server))).await;
     // One server is enough to send the mails.
-    let failure = if greetings.iter().any(Result::is_ok) { Verdict::Warning } else { Verdict::Wrong };
+    let failure =
+        if greetings.iter().any(Result::is_ok) { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |(server, greeting): (&MailServer, Result<(), String>)| match greeting {
         Ok(()) => Area::Mail.ok(format!("{} answers this host.", server.address())),
         Err(why) => Area::Mail.found(failure, format!("{}: {why}.", server.address()), REMEDY),
@@ -96,13 +97,16 @@ enum Standing {
 impl Outbox {
     fn check(&self, now: Timestamp) -> Check {
         let waiting = || self.mails.iter().filter(|mail| mail.state == Standing::Waiting);
-        let is_stuck =
-            |mail: &&Queued| mail.set_aside || mail.trouble.is_some() || now.since(mail.queued_at) > PATIENCE;
+        let is_stuck = |mail: &&Queued| {
+            mail.set_aside || mail.trouble.is_some() || now.since(mail.queued_at) > STUCK_AFTER
+        };
         match waiting().filter(is_stuck).count() {
             0 => Area::Mail.ok(format!("No mail is stuck in the queue; {} waiting.", waiting().count())),
             stuck => Area::Mail.found(
-                Verdict::Warning,
-                format!("Mails are stuck in the queue: {stuck} failed or waited for more than {PATIENCE}."),
+                CheckVerdict::Warning,
+                format!(
+                    "Mails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."
+                ),
                 "See why: passquorum mail queue",
             ),
         }

@@ -33,19 +33,24 @@ impl Area {
     }
 
     pub(super) fn ok(self, what: impl Into<String>) -> Check {
-        Check { area: self, verdict: Verdict::Ok, what: what.into(), remedy: None }
+        Check { area: self, verdict: CheckVerdict::Ok, what: what.into(), remedy: None }
     }
 
-    pub(super) fn found(self, verdict: Verdict, what: impl Into<String>, remedy: impl Into<String>) -> Check {
+    pub(super) fn found(
+        self,
+        verdict: CheckVerdict,
+        what: impl Into<String>,
+        remedy: impl Into<String>,
+    ) -> Check {
         Check { area: self, verdict, what: what.into(), remedy: Some(remedy.into()) }
     }
 
     /// A finding of `status`.
     pub(super) fn adopt(self, Finding { severity, what, remedy }: Finding) -> Check {
         let verdict = match severity {
-            Severity::Bad => Verdict::Wrong,
-            Severity::Warning => Verdict::Warning,
-            Severity::Note => Verdict::Note,
+            Severity::Bad => CheckVerdict::Wrong,
+            Severity::Warning => CheckVerdict::Warning,
+            Severity::Note => CheckVerdict::Note,
         };
         self.found(verdict, what, remedy)
     }
@@ -60,7 +65,7 @@ impl Serialize for Area {
 /// The result of a check. The worst is last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Verdict {
+pub(crate) enum CheckVerdict {
     Ok,
     /// Something could be better.
     Note,
@@ -72,7 +77,7 @@ pub(crate) enum Verdict {
     Wrong,
 }
 
-impl Verdict {
+impl CheckVerdict {
     fn word(self) -> &'static str {
         match self {
             Self::Ok => "ok",
@@ -87,7 +92,7 @@ impl Verdict {
 #[derive(Debug, Serialize)]
 pub(crate) struct Check {
     area: Area,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: CheckVerdict,
     what: String,
     /// What to do, unless all is well.
     remedy: Option<String>,
@@ -104,25 +109,25 @@ impl Check {
     }
 }
 
-pub(super) struct Report(Vec<Check>);
+pub(super) struct DoctorReport(Vec<Check>);
 
-impl Report {
+impl DoctorReport {
     pub(super) fn of(mut checks: Vec<Check>) -> Self {
         checks.sort_by_key(|check| check.area);
         Self(checks)
     }
 
-    fn worst(&self) -> Verdict {
-        self.0.iter().map(|check| check.verdict).max().unwrap_or(Verdict::Unknown)
+    fn worst(&self) -> CheckVerdict {
+        self.0.iter().map(|check| check.verdict).max().unwrap_or(CheckVerdict::Unknown)
     }
 
     /// The codes of monitoring plugins, as with `status --check`.
     pub(super) fn exit(&self) -> Exit {
         match self.worst() {
-            Verdict::Ok | Verdict::Note => Exit::Done,
-            Verdict::Unknown => Exit::NotKnown,
-            Verdict::Warning => Exit::Warns,
-            Verdict::Wrong => Exit::Wrong,
+            CheckVerdict::Ok | CheckVerdict::Note => Exit::Done,
+            CheckVerdict::Unknown => Exit::NotKnown,
+            CheckVerdict::Warning => Exit::Warns,
+            CheckVerdict::Wrong => Exit::Wrong,
         }
     }
 

@@ -5,7 +5,7 @@
 
 use super::first_line;
 use super::site::{Site, SiteError};
-use crate::cli::client::Problem;
+use crate::cli::client::ApiProblem;
 use http::Method;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -69,7 +69,7 @@ impl Balancer {
         for Backend { site, .. } in asked {
             match site.ask(Method::PUT, path, Some(&self.token), value.clone()).await {
                 Ok(answer) if answer.status().is_success() => return Ok(()),
-                Ok(answer) => return Err(first_line(&Problem::read(answer.status(), answer.body()))),
+                Ok(answer) => return Err(first_line(&ApiProblem::read(answer.status(), answer.body()))),
                 Err(error @ SiteError::Connect(_)) => refused = first_line(&error),
                 Err(error) => return Err(first_line(&error)),
             }

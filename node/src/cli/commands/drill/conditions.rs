@@ -34,7 +34,7 @@ pub(super) struct Realm {
 }
 
 impl Realm {
-    pub(super) async fn look(client: &Client) -> Result<Self, Failure> {
+    pub(super) async fn inspect(client: &Client) -> Result<Self, Failure> {
         let config: RealmConfig = client.get("/api/v1/config").await?;
         Ok(Self {
             name: config.general.organisation,
@@ -135,6 +135,7 @@ mod tests {
             applied: Some(9),
             lag: Some(0),
             answers: Some(true),
+            engine: None,
         };
         ClusterStatus {
             node: NodeId(1),

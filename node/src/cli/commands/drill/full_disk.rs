@@ -2,7 +2,7 @@
 //! own. Other processes do not see it, it ends with the last process in it, and no disk of the host is filled.
 //! Mounting takes root or a user namespace.
 
-use super::scene::Scene;
+use super::cluster::DrillCluster;
 use super::{STEP, failed};
 use crate::cli::commands::{Exit, Failure};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -84,35 +84,35 @@ pub(super) fn take_away(dir: &Path) {
     let _ = Command::new("umount").arg("--lazy").arg(dir.join(format!("node-{PLACE}"))).output();
 }
 
-pub(super) async fn fill(scene: &mut Scene) -> Result<(), Failure> {
-    let disk = SmallDisk::mount(scene.node(PLACE)?.config.data.path())?;
-    scene.begin().await?;
-    scene.put_under_load().await?;
-    if scene.leader().await? != PLACE {
-        scene.passquorum(PLACE, &["node", "transfer-leader", "--to", &PLACE.to_string()]).await?;
+pub(super) async fn fill(cluster: &mut DrillCluster) -> Result<(), Failure> {
+    let disk = SmallDisk::mount(cluster.node(PLACE)?.config.data.path())?;
+    cluster.begin().await?;
+    cluster.put_under_load().await?;
+    if cluster.leader().await? != PLACE {
+        cluster.passquorum(PLACE, &["node", "transfer-leader", "--to", &PLACE.to_string()]).await?;
     }
-    scene.more_load().await?;
-    scene.journal.note(format!("node {PLACE} is the leader, and its disk is full"));
+    cluster.more_load().await?;
+    cluster.journal.note(format!("node {PLACE} is the leader, and its disk is full"));
     disk.fill()?;
     let full = Instant::now();
-    let node = scene.node(PLACE)?;
-    if !scene.fleet.ends(&node, STEP).await {
+    let node = cluster.node(PLACE)?;
+    if !cluster.fleet.ends(&node, STEP).await {
         return Err(failed(format!("node {PLACE} keeps running with a full disk")));
     }
-    scene.journal.measure_time("ended_after_ms", full.elapsed());
+    cluster.journal.measure_time("ended_after_ms", full.elapsed());
     let (code, said) = (ErrorCode::DiskFailed.to_string(), node.last_words());
     if said.contains(&code) {
-        scene.journal.note(format!("it has stopped with {code}"));
+        cluster.journal.note(format!("it has stopped with {code}"));
     } else {
-        scene.journal.fault(format!("node {PLACE} stopped without {code}: {said}"));
+        cluster.journal.fault(format!("node {PLACE} stopped without {code}: {said}"));
     }
-    scene.serves_again().await?;
-    scene.journal.note("a write is acknowledged again");
-    scene.more_load().await?;
+    cluster.serves_again().await?;
+    cluster.journal.note("a write is acknowledged again");
+    cluster.more_load().await?;
     disk.make_room()?;
-    scene.journal.note("the disk has free space again");
-    scene.start(PLACE).await?;
-    scene.catches_up(PLACE, PLACE + 1).await?;
-    scene.journal.note(format!("node {PLACE} is started again and has caught up"));
+    cluster.journal.note("the disk has free space again");
+    cluster.start(PLACE).await?;
+    cluster.catches_up(PLACE, PLACE + 1).await?;
+    cluster.journal.note(format!("node {PLACE} is started again and has caught up"));
     Ok(())
 }

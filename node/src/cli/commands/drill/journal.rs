@@ -1,7 +1,7 @@
 //! Collects what happens during a drill and makes the report from it.
 
 use super::load::Past;
-use super::report::{Gathered, Report, milliseconds};
+use super::report::{DrillReport, Gathered, milliseconds};
 use crate::cli::args::DrillName;
 use crate::host::env::SystemClock;
 use passquorum_domain::ports::Clock as _;
@@ -57,10 +57,17 @@ impl Journal {
         self.measure(name, milliseconds(time));
     }
 
-    pub(super) fn report(self, drill: DrillName, live: bool, nodes: u64, past: Past, lost: usize) -> Report {
+    pub(super) fn report(
+        self,
+        drill: DrillName,
+        live: bool,
+        nodes: u64,
+        past: Past,
+        lost: usize,
+    ) -> DrillReport {
         let Self { at, notes, measures, remarks, faults } = self;
         let Past { begun, outcomes, .. } = past;
-        Report::new(Gathered {
+        DrillReport::new(Gathered {
             drill,
             live,
             nodes,

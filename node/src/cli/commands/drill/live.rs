@@ -9,11 +9,11 @@ use super::claim::Claim;
 use super::conditions::{Realm, broken, gone};
 use super::journal::Journal;
 use super::load::{Destination, Load, Pace, Past, finds};
-use super::{STEP, failed, first_line, keep, rehearsal, rotation};
+use super::{STEP, failed, first_line, keep, restore_check, rotation};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::cli::client::Client;
 use crate::cli::commands::fleet::until;
-use crate::cli::commands::{Failure, confirm, data_dir, tell};
+use crate::cli::commands::{Failure, confirm, data_dir, log};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemEntropy;
 use crate::server::supervise;
@@ -60,12 +60,12 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     let mut hangup = unix::signal(unix::SignalKind::hangup())?;
     let data = data_dir(&node_dir(&args))?;
     let client = Client::of(data.clone());
-    let realm = Realm::look(&client).await?;
+    let realm = Realm::inspect(&client).await?;
     let objections = realm.objections();
     if !objections.is_empty() {
         return Err(Failure::not_now(format!("nothing was done:\n  {}", objections.join("\n  "))));
     }
-    tell(&format!("{}: {}", drill.as_str(), what_it_does(drill)));
+    log(&format!("{}: {}", drill.as_str(), what_it_does(drill)));
     if !args.yes {
         confirm::by_name("the realm's name", &realm.name, "--yes")?;
     }
@@ -81,10 +81,10 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
         _ = hangup.recv() => Err(Failure::not_now("stopped by a signal")),
     };
     if let Err(why) = rehearsed {
-        tell(&why.message);
+        log(&why.message);
         journal.note(why.message.clone());
         journal.fault(why.message);
-        mend(drill, &client, &realm, &load, &mut journal).await;
+        remedy(drill, &client, &realm, &load, &mut journal).await;
     }
     let past = load.end().await;
     let lost = clear_away(&client, &past, &mut journal).await;
@@ -148,7 +148,7 @@ async fn perform(
             rotation::replace_data_key(client, journal).await?;
             journal.remark("to renew the certificates of other nodes, run passquorum node renew on each");
         }
-        DrillName::RestoreBackup => rehearsal::restore(client, data, load, journal).await?,
+        DrillName::RestoreBackup => restore_check::restore(client, data, load, journal).await?,
         _ => hand_over_and_back(client, load, journal).await?,
     }
     load.goes_on(SOME).await
@@ -183,7 +183,7 @@ async fn leads_again(client: &Client, first: NodeId) -> Option<()> {
 }
 
 /// Returns the realm to its earlier state, as far as possible.
-async fn mend(drill: DrillName, client: &Client, before: &Realm, load: &Load, journal: &mut Journal) {
+async fn remedy(drill: DrillName, client: &Client, before: &Realm, load: &Load, journal: &mut Journal) {
     let served = load.serves_again().await.is_ok();
     if served {
         journal.note("writes are acknowledged");

@@ -2,8 +2,8 @@
 //! report what it cannot do, and catch up afterwards.
 
 use super::STEP;
+use super::cluster::DrillCluster;
 use super::relay::Relay;
-use super::scene::Scene;
 use super::site::Site;
 use crate::cli::commands::Failure;
 use crate::cli::commands::fleet::until;
@@ -52,7 +52,7 @@ impl Visitor {
             loop {
                 ticks.tick().await;
                 let begun = Instant::now();
-                let saw = look(&site).await;
+                let saw = inspect(&site).await;
                 locked(&seen).push(Visit { begun, ended: Instant::now(), saw });
             }
         });
@@ -73,7 +73,7 @@ impl Visitor {
     }
 }
 
-async fn look(site: &Site) -> Saw {
+async fn inspect(site: &Site) -> Saw {
     let Ok(answer) = site.ask(Method::GET, PAGE, None, Vec::new()).await else { return Saw::Nothing };
     let says = |code: ErrorCode| String::from_utf8_lossy(answer.body()).contains(&code.to_string());
     match answer.status() {
@@ -87,30 +87,30 @@ fn locked(visits: &Mutex<Vec<Visit>>) -> MutexGuard<'_, Vec<Visit>> {
     visits.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-pub(super) async fn partition(scene: &mut Scene) -> Result<(), Failure> {
-    let place = scene.size().saturating_add(1);
-    let relay = stand_between(scene, place).await?;
-    scene.begin().await?;
-    scene.none_may_fail();
-    scene.put_under_load().await?;
-    let visitor = Visitor::begin(Site::of(&scene.node(place)?.config)?);
+pub(super) async fn partition(cluster: &mut DrillCluster) -> Result<(), Failure> {
+    let place = cluster.size().saturating_add(1);
+    let relay = stand_between(cluster, place).await?;
+    cluster.begin().await?;
+    cluster.none_may_fail();
+    cluster.put_under_load().await?;
+    let visitor = Visitor::begin(Site::of(&cluster.node(place)?.config)?);
     visitor.sees(Saw::Page, Instant::now()).await?;
 
     relay.cut();
     let cut = Instant::now();
-    scene.journal.note(format!("node {place}, in the perimeter, is cut off from all voters"));
+    cluster.journal.note(format!("node {place}, in the perimeter, is cut off from all voters"));
     let told = visitor.sees(Saw::NoVoter, cut).await?;
-    scene.journal.note("its site reports that it cannot serve");
-    scene.more_load().await?;
-    relay.mend();
+    cluster.journal.note("its site reports that it cannot serve");
+    cluster.more_load().await?;
+    relay.restore();
     let mended = Instant::now();
-    scene.journal.note("the voters can reach it again");
+    cluster.journal.note("the voters can reach it again");
     let served = visitor.sees(Saw::Page, mended).await?;
-    scene.journal.note("its site serves again");
-    scene.catches_up(place, 1).await?;
-    scene.journal.note("it has caught up");
+    cluster.journal.note("its site serves again");
+    cluster.catches_up(place, 1).await?;
+    cluster.journal.note("it has caught up");
 
-    let journal = &mut scene.journal;
+    let journal = &mut cluster.journal;
     journal.measure_time("dmz_noticed_ms", told.ended.saturating_duration_since(cut));
     journal.measure_time("dmz_unavailable_ms", served.ended.saturating_duration_since(told.ended));
     journal.measure_time("dmz_back_ms", served.ended.saturating_duration_since(mended));
@@ -122,11 +122,11 @@ pub(super) async fn partition(scene: &mut Scene) -> Result<(), Failure> {
 }
 
 /// Places a node in the perimeter, where the voters reach it through a relay.
-async fn stand_between(scene: &mut Scene, place: u64) -> Result<Relay, Failure> {
-    let own = scene.node(place)?.config.cluster_address;
+async fn stand_between(cluster: &mut DrillCluster, place: u64) -> Result<Relay, Failure> {
+    let own = cluster.node(place)?.config.cluster_address;
     let relay = Relay::begin(own.as_str().parse()?).await?;
     let reached = relay.address.to_string().parse()?;
-    scene.fleet.alter(place, |node| {
+    cluster.fleet.alter(place, |node| {
         node.role = Role::DmzLearner;
         node.config.cluster_listen = Some(own);
         node.config.cluster_address = reached;

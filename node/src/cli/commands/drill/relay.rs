@@ -43,7 +43,7 @@ impl Relay {
     }
 
     /// Passes everything again, including what arrived in the meantime.
-    pub(super) fn mend(&self) {
+    pub(super) fn restore(&self) {
         self.open.send_replace(true);
     }
 }
@@ -96,7 +96,7 @@ mod tests {
         near.write_all(b"b").await.unwrap();
         let waited = tokio::time::timeout(Duration::from_millis(200), far.read_u8()).await;
         assert!(waited.is_err(), "something passed: {waited:?}");
-        relay.mend();
+        relay.restore();
         assert_eq!(far.read_u8().await.unwrap(), b'b');
         drop(near);
         assert!(far.read_u8().await.is_err(), "an end is passed on");

@@ -32,7 +32,7 @@ pub(super) struct Gathered {
     pub(super) faults: Vec<String>,
 }
 
-pub(super) struct Report {
+pub(super) struct DrillReport {
     of: Gathered,
     failed: usize,
     /// The longest time between two acknowledged writes.
@@ -42,7 +42,7 @@ pub(super) struct Report {
     acknowledged: Vec<Duration>,
 }
 
-impl Report {
+impl DrillReport {
     pub(super) fn new(of: Gathered) -> Self {
         let since = |at: Instant| at.saturating_duration_since(of.begun);
         let acknowledged: Vec<Duration> = of
@@ -170,10 +170,10 @@ mod tests {
         Outcome { key: ended, begun: at, ended: at, failure: (!acknowledged).then(|| "refused".to_owned()) }
     }
 
-    fn report(begun: Instant, faults: &[&str]) -> Report {
+    fn report(begun: Instant, faults: &[&str]) -> DrillReport {
         let outcomes = [(100, true), (200, true), (300, false), (900, true), (1000, true)]
             .map(|(at, yes)| outcome(begun, at, yes));
-        Report::new(Gathered {
+        DrillReport::new(Gathered {
             drill: DrillName::KillLeader,
             live: false,
             nodes: 3,

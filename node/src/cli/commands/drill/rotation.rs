@@ -2,8 +2,8 @@
 //! notice.
 
 use super::STEP;
+use super::cluster::DrillCluster;
 use super::journal::Journal;
-use super::scene::Scene;
 use crate::cli::client::Client;
 use crate::cli::commands::Failure;
 use crate::cli::commands::fleet::until;
@@ -31,28 +31,28 @@ impl Keys {
     }
 }
 
-pub(super) async fn rotate(scene: &mut Scene) -> Result<(), Failure> {
-    scene.begin().await?;
-    scene.put_clients_to_work().await?;
-    for place in 1..=scene.size() {
-        let client = Client::of(scene.node(place)?.config.data);
-        renew(&client, &mut scene.journal).await?;
+pub(super) async fn rotate(cluster: &mut DrillCluster) -> Result<(), Failure> {
+    cluster.begin().await?;
+    cluster.put_clients_to_work().await?;
+    for place in 1..=cluster.size() {
+        let client = Client::of(cluster.node(place)?.config.data);
+        renew(&client, &mut cluster.journal).await?;
     }
-    scene.more_load().await?;
-    let client = Client::of(scene.node(2)?.config.data);
-    let generation = replace_data_key(&client, &mut scene.journal).await?;
-    for place in 1..=scene.size() {
-        let client = Client::of(scene.node(place)?.config.data);
+    cluster.more_load().await?;
+    let client = Client::of(cluster.node(2)?.config.data);
+    let generation = replace_data_key(&client, &mut cluster.journal).await?;
+    for place in 1..=cluster.size() {
+        let client = Client::of(cluster.node(place)?.config.data);
         let has = until(STEP, || async {
             let told: Keys = client.get("/api/v1/keys?consistency=local").await.ok()?;
             (told.keys.sealing == generation && told.at_rest()).then_some(())
         });
         if has.await.is_none() {
-            scene.journal.fault(format!("node {place} does not have data key {generation}"));
+            cluster.journal.fault(format!("node {place} does not have data key {generation}"));
         }
     }
-    scene.journal.note(format!("every node encrypts with data key {generation}"));
-    scene.more_load().await
+    cluster.journal.note(format!("every node encrypts with data key {generation}"));
+    cluster.more_load().await
 }
 
 /// Has the node renew its key and certificate.

@@ -2,7 +2,7 @@
 //! clients behind a load balancer are working. Given the program of an earlier release, that program creates the
 //! cluster. One node goes back to it and forward again, and then the upgrade is finalised.
 
-use super::scene::Scene;
+use super::cluster::DrillCluster;
 use super::{STEP, failed};
 use crate::cli::client::Client;
 use crate::cli::commands::Failure;
@@ -21,75 +21,76 @@ use tokio::process::Command;
 /// How long a stopping node keeps serving, so that the load balancer notices.
 const DRAIN: Duration = Duration::from_secs(3);
 
-pub(super) async fn roll(scene: &mut Scene, earlier: Option<&Path>) -> Result<(), Failure> {
+pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> Result<(), Failure> {
     let own = std::env::current_exe()?;
     let earlier = earlier.map(std::path::absolute).transpose()?;
     match &earlier {
         Some(earlier) => {
             let (from, to) = (version(earlier).await?, version(&own).await?);
-            scene.journal.remark(format!("from {from} to {to}"));
-            found_with(scene, earlier).await?;
+            cluster.journal.remark(format!("from {from} to {to}"));
+            found_with(cluster, earlier).await?;
         }
         None => {
             let same = version(&own).await?;
-            scene.journal.remark(format!("a rolling restart of {same}"));
-            for place in 1..=scene.size() {
-                scene.fleet.alter(place, |node| node.config.drain = DRAIN);
+            cluster.journal.remark(format!("a rolling restart of {same}"));
+            for place in 1..=cluster.size() {
+                cluster.fleet.alter(place, |node| node.config.drain = DRAIN);
             }
-            scene.begin().await?;
+            cluster.begin().await?;
         }
     }
-    scene.put_clients_to_work().await?;
-    let leader = scene.leader().await?;
-    let others = (1..=scene.size()).filter(|place| *place != leader);
+    cluster.put_clients_to_work().await?;
+    let leader = cluster.leader().await?;
+    let others = (1..=cluster.size()).filter(|place| *place != leader);
     for place in others.chain([leader]) {
-        replace(scene, place, &own).await?;
-        scene.journal.note(format!("node {place} runs the new program"));
+        replace(cluster, place, &own).await?;
+        cluster.journal.note(format!("node {place} runs the new program"));
     }
     if let Some(earlier) = earlier {
-        replace(scene, leader, &earlier).await?;
-        scene.journal.note(format!("node {leader} went back to the earlier program"));
-        replace(scene, leader, &own).await?;
-        scene.journal.note(format!("node {leader} runs the new program again"));
-        finish(scene).await?;
+        replace(cluster, leader, &earlier).await?;
+        cluster.journal.note(format!("node {leader} went back to the earlier program"));
+        replace(cluster, leader, &own).await?;
+        cluster.journal.note(format!("node {leader} runs the new program again"));
+        finish(cluster).await?;
     }
-    scene.more_load().await
+    cluster.more_load().await
 }
 
 /// Finalises the upgrade, if the two programs support different feature levels.
-async fn finish(scene: &mut Scene) -> Result<(), Failure> {
-    let status = upgrade_status(scene, 1).await?;
+async fn finish(cluster: &mut DrillCluster) -> Result<(), Failure> {
+    let status = upgrade_status(cluster, 1).await?;
     let level = status.supported;
     if status.level >= level {
-        scene
+        cluster
             .journal
             .remark("both programs support the same feature level, so there was nothing to finalise");
         return Ok(());
     }
-    scene.passquorum(1, &["upgrade", "finalise"]).await?;
-    for place in 1..=scene.size() {
-        let raised =
-            until(STEP, || async { (upgrade_status(scene, place).await.ok()?.level == level).then_some(()) });
+    cluster.passquorum(1, &["upgrade", "finalise"]).await?;
+    for place in 1..=cluster.size() {
+        let raised = until(STEP, || async {
+            (upgrade_status(cluster, place).await.ok()?.level == level).then_some(())
+        });
         if raised.await.is_none() {
-            scene.journal.fault(format!("node {place} does not run at feature level {level}"));
+            cluster.journal.fault(format!("node {place} does not run at feature level {level}"));
         }
     }
-    scene.journal.note(format!("the upgrade is finalised: the realm runs at feature level {level}"));
+    cluster.journal.note(format!("the upgrade is finalised: the realm runs at feature level {level}"));
     Ok(())
 }
 
-async fn upgrade_status(scene: &Scene, place: u64) -> Result<UpgradeStatus, Failure> {
-    Ok(Client::of(scene.node(place)?.config.data).get("/api/v1/upgrade").await?)
+async fn upgrade_status(cluster: &DrillCluster, place: u64) -> Result<UpgradeStatus, Failure> {
+    Ok(Client::of(cluster.node(place)?.config.data).get("/api/v1/upgrade").await?)
 }
 
 /// Stops a node, starts it with this program, and waits until all nodes are ready.
-async fn replace(scene: &mut Scene, place: u64, program: &Path) -> Result<(), Failure> {
-    scene.end(place).await?;
-    scene.fleet.alter(place, |node| node.run_with(program));
-    scene.start(place).await?;
-    scene.catches_up(place, place % scene.size() + 1).await?;
-    scene.all_ready().await?;
-    scene.more_load().await
+async fn replace(cluster: &mut DrillCluster, place: u64, program: &Path) -> Result<(), Failure> {
+    cluster.end(place).await?;
+    cluster.fleet.alter(place, |node| node.run_with(program));
+    cluster.start(place).await?;
+    cluster.catches_up(place, place % cluster.size() + 1).await?;
+    cluster.all_ready().await?;
+    cluster.more_load().await
 }
 
 async fn version(program: &Path) -> Result<String, Failure> {
@@ -99,21 +100,21 @@ async fn version(program: &Path) -> Result<String, Failure> {
 }
 
 /// Lets an earlier program create the cluster, and starts the nodes with it.
-async fn found_with(scene: &mut Scene, earlier: &Path) -> Result<(), Failure> {
-    let base_port = scene.base_port()?;
-    scene.token = found(earlier, &scene.dir, scene.size(), base_port).await?;
-    let voters = u16::try_from(scene.size()).unwrap_or(u16::MAX);
-    scene.fleet = Fleet::plan(&scene.dir, voters, base_port)?;
-    for place in 1..=scene.size() {
-        scene.fleet.alter(place, |node| {
+async fn found_with(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), Failure> {
+    let base_port = cluster.base_port()?;
+    cluster.token = found(earlier, &cluster.dir, cluster.size(), base_port).await?;
+    let voters = u16::try_from(cluster.size()).unwrap_or(u16::MAX);
+    cluster.fleet = Fleet::plan(&cluster.dir, voters, base_port)?;
+    for place in 1..=cluster.size() {
+        cluster.fleet.alter(place, |node| {
             node.config.drain = DRAIN;
             node.run_with(earlier);
         });
-        let node = scene.node(place)?;
+        let node = cluster.node(place)?;
         secret_file::write(&node.config.data.settings(), file::render(&node.config).as_bytes())?;
-        scene.fleet.spawn(&node)?;
+        cluster.fleet.spawn(&node)?;
     }
-    scene.all_ready().await
+    cluster.all_ready().await
 }
 
 /// Runs the `demo` command of a program until the cluster exists. Returns a token for the operators' API.

@@ -74,24 +74,24 @@ fn no_columns() -> String {
 
 /// The positions of the columns.
 #[derive(Clone, Copy)]
-struct Places {
+struct ColumnPositions {
     columns: [usize; 3],
     width: usize,
 }
 
 /// Finds the line that names the columns. Titles may precede it.
-fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(Places, R)> {
+fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
     let places = rows.by_ref().take(TITLES).find_map(|row| {
         let is = |column: &str| {
             row.cells.iter().position(|cell| cell.as_ref().is_ok_and(|cell| same(cell, column)))
         };
         let [Some(user), Some(question), Some(answer)] = COLUMNS.map(is) else { return None };
-        Some(Places { columns: [user, question, answer], width: row.cells.len() })
+        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len() })
     })?;
     Some((places, rows))
 }
 
-fn people((places, rows): (Places, impl Iterator<Item = Row>)) -> Answers {
+fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answers {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
     let mut people: Vec<(String, Vec<Value>)> = Vec::new();
     let (mut faults, mut faulty, mut nameless) = (Vec::new(), BTreeSet::new(), 0_usize);
@@ -125,7 +125,7 @@ fn people((places, rows): (Places, impl Iterator<Item = Row>)) -> Answers {
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.
-fn answer_of(places: Places, row: &Row) -> Result<[String; 3], (Option<String>, String)> {
+fn answer_of(places: ColumnPositions, row: &Row) -> Result<[String; 3], (Option<String>, String)> {
     let cell = |place: usize| row.cells.get(place).cloned().unwrap_or(Ok(String::new()));
     let [user, question, answer] = places.columns.map(cell);
     let named = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();

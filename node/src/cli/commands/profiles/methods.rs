@@ -3,7 +3,7 @@
 use super::progress::Lines;
 use crate::cli::args::{ListMethodsArgs, MethodsCommand, Output, PasscodeArgs, RemoveMethodsArgs};
 use crate::cli::client::Client;
-use crate::cli::commands::{Failure, answer, data_dir, day, plain, tell};
+use crate::cli::commands::{Failure, answer, data_dir, day, log, plain};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -40,7 +40,7 @@ async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result
         return answer(&told.to_string());
     }
     let Assigned { user, passcode } = serde_json::from_value(told)?;
-    tell(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
+    log(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
     answer(&plain(&passcode))
 }
 
@@ -113,7 +113,7 @@ async fn report(output: &Output) -> Result<(), Failure> {
     while let Some(piece) = download.piece().await? {
         for mut line in lines.take::<Line>(&piece)? {
             for Problem { user, code, why } in &line.problems {
-                tell(&format!("{}: {}: {}", plain(user), plain(code), plain(why)));
+                log(&format!("{}: {}: {}", plain(user), plain(code), plain(why)));
             }
             if output.json {
                 users.append(&mut line.users);
@@ -130,7 +130,7 @@ async fn report(output: &Output) -> Result<(), Failure> {
     if output.json {
         answer(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
     } else {
-        tell(&format!("{found} of {seen} users with a profile have security questions and nothing else"));
+        log(&format!("{found} of {seen} users with a profile have security questions and nothing else"));
     }
     match failed {
         0 => Ok(()),

@@ -11,7 +11,7 @@ const WIDTH: u64 = 30;
 const LONGEST: usize = 4 * 1024 * 1024;
 
 #[derive(Debug, Clone, Default, Deserialize)]
-pub(super) struct Progress {
+pub(super) struct TaskProgress {
     of: Option<u64>,
     pub(super) seen: u64,
     pub(super) changed: u64,
@@ -75,18 +75,18 @@ impl Lines {
 /// The progress bar of a task that may have several parts.
 pub(super) struct Bar {
     of: Option<u64>,
-    before: Progress,
-    total: Progress,
+    before: TaskProgress,
+    total: TaskProgress,
     drawn: bool,
 }
 
 impl Bar {
     pub(super) fn new(of: Option<u64>) -> Self {
-        let before = Progress::default();
+        let before = TaskProgress::default();
         Self { of, total: before.clone(), before, drawn: false }
     }
 
-    pub(super) fn total(&self) -> &Progress {
+    pub(super) fn total(&self) -> &TaskProgress {
         &self.total
     }
 
@@ -98,9 +98,9 @@ impl Bar {
     }
 
     /// Shows the progress of the current part.
-    pub(super) fn show(&mut self, now: Progress) {
+    pub(super) fn show(&mut self, now: TaskProgress) {
         let before = &self.before;
-        self.total = Progress {
+        self.total = TaskProgress {
             of: self.of.or(now.of),
             seen: before.seen + now.seen,
             changed: before.changed + now.changed,
@@ -137,7 +137,7 @@ impl Bar {
     }
 }
 
-fn line(progress: &Progress) -> String {
+fn line(progress: &TaskProgress) -> String {
     match progress.of.filter(|of| *of > 0) {
         Some(of) => {
             let full = usize::try_from(progress.seen.min(of) * WIDTH / of).unwrap_or(0);
@@ -161,7 +161,7 @@ mod tests {
         let text = format!("{}\n{}\n", numbers(1, false), numbers(2, true));
         for cut in 0..text.len() {
             let mut lines = Lines::default();
-            let mut taken: Vec<Progress> = lines.take(&text.as_bytes()[..cut]).unwrap();
+            let mut taken: Vec<TaskProgress> = lines.take(&text.as_bytes()[..cut]).unwrap();
             taken.extend(lines.take(&text.as_bytes()[cut..]).unwrap());
             assert_eq!(taken.iter().map(|progress| progress.seen).collect::<Vec<_>>(), [1, 2]);
         }
@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn a_problem_ends_it_and_says_how_to_go_on() {
         let line = r#"{"problem":{"code":"PQ-NO-QUORUM","detail":"no majority","remedy":"Wait."}}"#;
-        let failure = Lines::default().take::<Progress>(format!("{line}\n").as_bytes()).unwrap_err();
+        let failure = Lines::default().take::<TaskProgress>(format!("{line}\n").as_bytes()).unwrap_err();
         assert_eq!(failure.exit, crate::cli::commands::Exit::NotNow);
         assert!(failure.message.starts_with("PQ-NO-QUORUM: no majority\nWait.\n"), "{}", failure.message);
     }

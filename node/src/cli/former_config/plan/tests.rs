@@ -4,12 +4,12 @@ use super::super::reader::elements;
 use super::*;
 use proptest::prelude::*;
 
-fn plan(files: &[&str]) -> Plan {
+fn plan(files: &[&str]) -> ImportPlan {
     let named = |(number, text): (usize, &&str)| (format!("file{number}"), text.as_bytes().to_vec());
-    Plan::of(&files.iter().enumerate().map(named).collect::<Vec<_>>()).unwrap()
+    ImportPlan::of(&files.iter().enumerate().map(named).collect::<Vec<_>>()).unwrap()
 }
 
-fn notes(items: &[Item]) -> Vec<(&str, &str)> {
+fn notes(items: &[FormerSetting]) -> Vec<(&str, &str)> {
     items.iter().map(|item| (item.path.as_str(), item.note.as_str())).collect()
 }
 
@@ -66,7 +66,7 @@ fn what_is_said_twice_or_of_no_domain_or_is_no_domain_is_not_taken() {
 
 #[test]
 fn a_file_that_is_none_says_what_to_do() {
-    let refused = |bytes: &[u8]| Plan::of(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
+    let refused = |bytes: &[u8]| ImportPlan::of(&[("f".to_owned(), bytes.to_vec())]).unwrap_err().1;
     assert_eq!(refused(b"\x00\x01\xff\xfe"), NotReadable::NotText);
     assert!(refused(b"\xff\xfe<").to_string().contains("connection set"));
     assert!(matches!(refused(b"{}"), NotReadable::NotXml(_)));
@@ -134,6 +134,6 @@ proptest! {
 
     #[test]
     fn no_bytes_make_it_panic(bytes in prop::collection::vec(any::<u8>(), 0..400)) {
-        drop(Plan::of(&[("f".to_owned(), bytes)]));
+        drop(ImportPlan::of(&[("f".to_owned(), bytes)]));
     }
 }

@@ -16,7 +16,7 @@ fn senders(endpoint: &str) -> (Outbox, [Sender; 2]) {
     let counts = Arc::new(Counts::default());
     let (outbox, inboxes) = queue::channel(Arc::clone(&counts));
     let collector = Arc::new(Collector::new(&settings).ok().unwrap());
-    let trouble = Arc::new(Trouble::new(Arc::clone(&counts)));
+    let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
     let sender = |signal, inbox| {
         let (collector, counts) = (Arc::clone(&collector), Arc::clone(&counts));
         Sender::new(signal, inbox, collector, Resource::default(), counts, Arc::clone(&trouble))
@@ -29,8 +29,8 @@ fn sender() -> (Outbox, Sender) {
     (outbox, logs)
 }
 
-fn log() -> Item {
-    Item::Log(LogRecord::default())
+fn log() -> OtlpRecord {
+    OtlpRecord::Log(LogRecord::default())
 }
 
 /// How many of three records are sent, dropped and still waiting after an answer.
@@ -58,7 +58,7 @@ fn each_record_is_sent_dropped_or_sent_again() {
 async fn a_batch_is_what_came_within_a_moment_and_never_too_much() {
     let (outbox, mut sender) = sender();
     outbox.put(log());
-    outbox.put(Item::Span(Span::default()));
+    outbox.put(OtlpRecord::Span(Span::default()));
     let began = Instant::now();
     assert!(sender.gather().await);
     assert_eq!(sender.batch.len(), 1, "of its own kind");
@@ -105,7 +105,7 @@ async fn a_collector_that_does_not_take_the_log_gets_the_traces_all_the_same() {
     let (outbox, [logs, traces]) = senders(&half_a_collector().await);
     let counts = Arc::clone(&logs.counts);
     (0..2 * BATCH).for_each(|_| outbox.put(log()));
-    (0..3).for_each(|_| outbox.put(Item::Span(Span::default())));
+    (0..3).for_each(|_| outbox.put(OtlpRecord::Span(Span::default())));
     let (_go_on, stop_logs) = oneshot::channel();
     let (end, stop_traces) = oneshot::channel();
     tokio::spawn(logs.run(stop_logs, Duration::from_secs(1)));

@@ -1,79 +1,10 @@
 //! Checks the settings for factors, and that each factor which a policy names is set up.
 
-use super::{FactorSettings, ProviderFault, StaffFault};
-use crate::config::checker::Checker;
+use super::{FactorFault, FactorSettings};
 use crate::config::fault::between;
-use crate::config::{Fault, Things};
+use crate::config::{Checker, Fault, Unit};
 use crate::policy::workflow::{Activity, Factor, Identifier, Registrable};
-use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-use std::net::IpAddr;
-
-/// Why a factor cannot be used as it is set up.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-#[serde(rename_all = "kebab-case")]
-pub enum FactorFault {
-    #[error("{0} is not set up; add it on the page Factors, or in factors.toml")]
-    NotSetUp(Factor),
-    #[error(
-        "{0} needs the address at which browsers reach the sites; enter it on the page Factors, or in factors.toml"
-    )]
-    NoSite(Factor),
-    #[error("browsers allow passkeys only for host names; give the sites a name instead of an IP address")]
-    PasskeyAtAddress,
-    #[error("every site must be in the domain of passkeys; name a domain that they have in common")]
-    OutsidePasskeyDomain,
-    #[error(
-        "no provider sends to registered telephone numbers; add one on the page Factors, or in factors.toml"
-    )]
-    NoPhoneProvider,
-    #[error("another one has this name")]
-    RepeatedName,
-    #[error("{0} cannot verify a caller, since it needs the caller's own browser")]
-    NotForCallers(Factor),
-    #[error("use the issuer's address without a query")]
-    IssuerAddress,
-    #[error(transparent)]
-    Provider(ProviderFault),
-    #[error(transparent)]
-    Staff(StaffFault),
-    #[error(
-        "{0} only signs staff in; to use it as a factor, require a strong sign-in there on the page Factors"
-    )]
-    SignInOnly(Factor),
-}
-
-impl FactorSettings {
-    /// What these settings lack for a factor.
-    pub(super) fn lacks(&self, factor: &Factor) -> Option<FactorFault> {
-        let is_set_up = match factor {
-            Factor::App | Factor::RecoveryCode | Factor::Passkey => true,
-            Factor::Radius => self.radius.is_some(),
-            Factor::Provider(name) => self.provider(name).is_some(),
-            Factor::Identity(name) => self.issuer(name).is_some(),
-        };
-        if !is_set_up {
-            return Some(FactorFault::NotSetUp(factor.clone()));
-        }
-        if matches!(factor, Factor::Passkey | Factor::Identity(_)) && self.sites.is_empty() {
-            return Some(FactorFault::NoSite(factor.clone()));
-        }
-        if let Factor::Identity(name) = factor
-            && self.issuer(name).is_some_and(|issuer| issuer.sign_in_only)
-        {
-            return Some(FactorFault::SignInOnly(factor.clone()));
-        }
-        let domain = self.relying_party().filter(|_| *factor == Factor::Passkey)?;
-        let is_inside = |host: String| host == domain || host.ends_with(&format!(".{domain}"));
-        if domain.parse::<IpAddr>().is_ok() {
-            Some(FactorFault::PasskeyAtAddress)
-        } else if !self.sites.iter().all(|site| is_inside(site.host())) {
-            Some(FactorFault::OutsidePasskeyDomain)
-        } else {
-            None
-        }
-    }
-}
 
 impl Checker {
     pub(in crate::config) fn factor_settings(&mut self, at: &str, settings: &FactorSettings) {
@@ -97,8 +28,8 @@ impl Checker {
 
     /// Refuses a list with fewer than `least` entries, or too many.
     pub(super) fn few(&mut self, field: String, count: usize, least: usize) {
-        if !(least..=FactorSettings::MOST).contains(&count) {
-            self.add(field, between(least as u64, FactorSettings::MOST as u64, Things::Entries));
+        if !(least..=FactorSettings::MAX_ENTRIES).contains(&count) {
+            self.add(field, between(least as u64, FactorSettings::MAX_ENTRIES as u64, Unit::Entries));
         }
     }
 
@@ -135,7 +66,7 @@ impl Checker {
     pub(in crate::config) fn caller_factors(&mut self, at: &str, factors: &[Factor]) {
         self.few(at.to_owned(), factors.len(), 0);
         for factor in factors {
-            if matches!(factor, Factor::Passkey | Factor::Identity(_)) {
+            if factor.traits().needs_browser {
                 self.add(at.to_owned(), Fault::Factor(FactorFault::NotForCallers(factor.clone())));
             } else {
                 self.factor(at, factor);

@@ -1,8 +1,7 @@
 //! Identity providers that the realm reaches by OpenID Connect.
 
 use super::FactorFault;
-use crate::config::Fault;
-use crate::config::checker::Checker;
+use crate::config::{Checker, Fault};
 use crate::directory::DistinguishedName;
 use crate::policy::workflow::Identifier;
 use crate::types::feature_level::FeatureLevel;

@@ -1,6 +1,6 @@
 //! The realm's RADIUS servers.
 
-use crate::config::checker::Checker;
+use crate::config::Checker;
 use crate::policy::workflow::UserAttribute;
 use crate::types::address::HostPort;
 use crate::types::sealed::Sealed;

@@ -1,8 +1,7 @@
 //! How administrators and operators sign in to the Admin and Helpdesk sites.
 
 use super::FactorFault;
-use crate::config::Fault;
-use crate::config::checker::Checker;
+use crate::config::{Checker, Fault};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{Factor, Identifier};
 use crate::types::ids::ConnectionId;

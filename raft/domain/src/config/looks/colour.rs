@@ -46,7 +46,7 @@ pub struct Accent {
 
 /// The browser's colour scheme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mode {
+pub enum ColourScheme {
     /// Dark on light.
     Light,
     /// Light on dark.
@@ -60,14 +60,14 @@ impl Accent {
     }
 
     /// The configured colours, each with its mode.
-    pub fn colours(&self) -> impl Iterator<Item = (Mode, Colour)> + use<> {
-        [(Mode::Light, self.light), (Mode::Dark, self.dark)]
+    pub fn colours(&self) -> impl Iterator<Item = (ColourScheme, Colour)> + use<> {
+        [(ColourScheme::Light, self.light), (ColourScheme::Dark, self.dark)]
             .into_iter()
             .filter_map(|(mode, colour)| Some((mode, colour?)))
     }
 }
 
-impl Mode {
+impl ColourScheme {
     /// The name in CSS.
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -240,11 +240,14 @@ mod tests {
 
     #[test]
     fn one_that_cannot_be_read_is_told_with_both_ratios() {
-        let told = |mode: Mode, text| mode.check(colour(text)).unwrap_err().to_string();
+        let told = |mode: ColourScheme, text| mode.check(colour(text)).unwrap_err().to_string();
         let expected = "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1; take a darker one";
-        assert_eq!(told(Mode::Light, "#ffdd00"), expected);
-        assert!(told(Mode::Dark, "#0f5c63").ends_with("take a lighter one"));
-        assert!(Mode::Light.check(colour("#0f5c63")).is_ok() && Mode::Dark.check(colour("#7fd6ca")).is_ok());
+        assert_eq!(told(ColourScheme::Light, "#ffdd00"), expected);
+        assert!(told(ColourScheme::Dark, "#0f5c63").ends_with("take a lighter one"));
+        assert!(
+            ColourScheme::Light.check(colour("#0f5c63")).is_ok()
+                && ColourScheme::Dark.check(colour("#7fd6ca")).is_ok()
+        );
     }
 
     #[test]
@@ -259,7 +262,7 @@ mod tests {
         #[test]
         fn what_comes_from_a_colour_that_is_taken_can_be_read_too(rgb in 0_u32..0x100_0000) {
             let accent = Colour::of(rgb);
-            for mode in [Mode::Light, Mode::Dark].into_iter().filter(|mode| mode.check(accent).is_ok()) {
+            for mode in [ColourScheme::Light, ColourScheme::Dark].into_iter().filter(|mode| mode.check(accent).is_ok()) {
                 let (strong, tint, on_accent) = (mode.strong(accent), mode.tint(accent), mode.on_accent());
                 let [text, soft] = mode.inks();
                 let mut pairs = vec![(on_accent, accent), (on_accent, strong), (strong, tint), (text, tint), (soft, tint)];

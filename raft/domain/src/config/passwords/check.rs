@@ -2,9 +2,8 @@
 
 use super::{ControllerSettings, PasswordSettings};
 use crate::authentication::password_record::PasswordRecord;
-use crate::config::checker::Checker;
 use crate::config::fault::between;
-use crate::config::{DirectoryEndpoint, Fault, Named, RealmConfig, Things};
+use crate::config::{Checker, DirectoryEndpoint, Fault, Named, RealmConfig, Unit};
 use crate::policy::password_policy::{PasswordPolicy, PolicyRule};
 use crate::policy::password_rules::DictionaryRule;
 use crate::types::translations::Translations;
@@ -179,7 +178,7 @@ impl Checker {
             }
             Rule::Complexity(rule) => {
                 if !(1..=4).contains(&rule.min_kinds) {
-                    self.add(format!("{at}.min_kinds"), between(1, 4, Things::Kinds));
+                    self.add(format!("{at}.min_kinds"), between(1, 4, Unit::Kinds));
                 }
             }
             Rule::Required(required) => self.required(at, required),
@@ -205,7 +204,7 @@ impl Checker {
             Rule::Dictionary(rule) => {
                 if rule.words.is_empty() && rule.lists.is_empty() {
                     self.refuse(format!("{at}.words"), PasswordFault::NoWords);
-                } else if rule.words.iter().nth(DictionaryRule::MOST).is_some() {
+                } else if rule.words.iter().nth(DictionaryRule::MAX_WORDS).is_some() {
                     self.refuse(format!("{at}.words"), PasswordFault::TooManyWords);
                 }
                 self.words(&format!("{at}.words"), &rule.words);
@@ -224,7 +223,7 @@ impl Checker {
             Rule::Breached(_) => {}
             Rule::Similarity(rule) => self.longest(at, rule.longest),
             Rule::History(rule) => {
-                self.number(at, "remembered", Some(rule.remembered), 1..=PasswordRecord::MOST)
+                self.number(at, "remembered", Some(rule.remembered), 1..=PasswordRecord::MAX_PASSWORDS)
             }
             Rule::Age(rule) => self.age(at, rule),
         }
@@ -237,7 +236,7 @@ impl Checker {
 
     fn longest(&mut self, at: &str, longest: u32) {
         if !(2..=LONGEST).contains(&longest) {
-            self.add(format!("{at}.longest"), between(2, 256, Things::Characters));
+            self.add(format!("{at}.longest"), between(2, 256, Unit::Characters));
         }
     }
 
@@ -248,7 +247,7 @@ impl Checker {
         }
         for (name, bound) in bounds {
             if bound.is_some_and(|bound| !(1..=LONGEST).contains(&bound)) {
-                self.add(format!("{at}.{name}"), between(1, 256, Things::Characters));
+                self.add(format!("{at}.{name}"), between(1, 256, Unit::Characters));
             }
         }
     }

@@ -10,7 +10,7 @@ pub(super) fn text(template: MailTemplate) -> (&'static str, &'static str) {
 
 The password of your account {account} was reset on {time} by way of \"{task}\".
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: somebody else may have answered your security questions.
+If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: somebody else may have passed your identity check.
 
 {organisation}
 {site}
@@ -34,7 +34,7 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
 
 Your account {account} was unlocked on {time}. Your password is the same as before.
 
-If this was not you, tell your helpdesk at once: somebody else may have answered your security questions.
+If this was not you, tell your helpdesk at once: somebody else may have passed your identity check.
 
 {organisation}
 {site}

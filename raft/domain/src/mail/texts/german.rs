@@ -16,7 +16,7 @@ pub(super) fn text(template: MailTemplate) -> (&'static str, &'static str) {
 
 das Kennwort Ihres Kontos {account} wurde am {time} über „{task}“ zurückgesetzt.
 
-Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Sicherheitsfragen beantwortet.
+Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Identitätsprüfung bestanden.
 
 {organisation}
 {site}
@@ -40,7 +40,7 @@ Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie
 
 Ihr Konto {account} wurde am {time} entsperrt. Ihr Kennwort ist dasselbe wie zuvor.
 
-Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Sicherheitsfragen beantwortet.
+Wenn Sie das nicht selbst waren, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes Ihre Identitätsprüfung bestanden.
 
 {organisation}
 {site}

@@ -35,7 +35,7 @@ pub struct HelpdeskWorkflow {
 
 impl HelpdeskWorkflow {
     /// The maximum number of helpdesk workflows in a policy.
-    pub const MOST: usize = 20;
+    pub const MAX_PER_POLICY: usize = 20;
 
     /// The node command that runs before the tasks.
     #[must_use]

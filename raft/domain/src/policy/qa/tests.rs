@@ -1,6 +1,7 @@
 //! Registrations, and what operators may see of them.
 
 use super::*;
+use crate::policy::profile::RequirementsDigest;
 use uuid::Uuid;
 
 fn id(n: u128) -> QuestionId {

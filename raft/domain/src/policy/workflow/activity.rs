@@ -1,8 +1,7 @@
 //! The steps that a workflow can have, each with its settings. Those that prove the user's identity have a file of
 //! their own.
 
-use super::WorkflowProblem;
-use super::around::Around;
+use super::agreement::AcceptAgreement;
 use super::authentication::{
     AuthenticationMethod, AuthenticationMethods, MailCodeAuthentication, PasscodeAuthentication,
     PasswordAuthentication, QuestionAuthentication,
@@ -10,10 +9,10 @@ use super::authentication::{
 use super::captcha::Captcha;
 use super::custom::CustomActivity;
 use super::factor::{Factor, FactorAuthentication, RegisterMethods, Registrable};
+use super::hooks::Hooks;
 use super::notification::SubscribeToNotifications;
+use super::{Identifier, WorkflowProblem};
 use crate::types::document;
-use crate::types::language::Language;
-use crate::types::translations::Translations;
 use serde::{Deserialize, Serialize};
 
 /// One step of a workflow.
@@ -66,7 +65,7 @@ pub struct EditProfile {
     pub only_when_out_of_date: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Register private mail address*. The address is kept in the Q&A profile, and codes can go
@@ -79,7 +78,7 @@ pub struct RegisterPrivateAddress {
     pub required: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Reset password*.
@@ -95,7 +94,7 @@ pub struct ResetPassword {
     pub offline: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Change password*.
@@ -104,7 +103,7 @@ pub struct ResetPassword {
 pub struct ChangePassword {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Unlock account*.
@@ -113,7 +112,7 @@ pub struct ChangePassword {
 pub struct UnlockAccount {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Enable account*.
@@ -122,91 +121,7 @@ pub struct UnlockAccount {
 pub struct EnableAccount {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Around>>,
-}
-
-/// Settings of *Display user agreement*.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct AcceptAgreement {
-    /// The text to accept; at most [`AcceptAgreement::MOST`] characters. An empty line separates paragraphs. An
-    /// [`AgreementParameter`] in it is replaced when the text is shown.
-    pub text: String,
-    /// Translations of `text`.
-    #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
-    pub texts: Translations,
-}
-
-impl AcceptAgreement {
-    /// The longest text, in characters.
-    pub const MOST: usize = 20_000;
-
-    /// An agreement without translations.
-    pub fn new(text: impl Into<String>) -> Self {
-        Self { text: text.into(), texts: Translations::default() }
-    }
-
-    /// The text for readers of a language.
-    #[must_use]
-    pub fn said_in(&self, language: Option<&Language>) -> &str {
-        self.texts.of(&self.text, language)
-    }
-
-    /// Returns the text with its parameters replaced. A value that looks like a parameter is not replaced again.
-    #[must_use]
-    pub fn filled(
-        &self,
-        language: Option<&Language>,
-        value: impl Fn(AgreementParameter) -> String,
-    ) -> String {
-        let mut rest = self.said_in(language);
-        let mut out = String::with_capacity(rest.len());
-        while let Some((before, from)) = rest.find('#').map(|place| rest.split_at(place)) {
-            out.push_str(before);
-            let known = AgreementParameter::ALL.into_iter().find(|known| from.starts_with(known.name()));
-            let taken = match known {
-                Some(known) => {
-                    out.push_str(&value(known));
-                    known.name().len()
-                }
-                None => {
-                    out.push('#');
-                    1
-                }
-            };
-            rest = from.get(taken..).unwrap_or_default();
-        }
-        out.push_str(rest);
-        out
-    }
-}
-
-/// The parameters of an agreement's text.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AgreementParameter {
-    /// The name of the user's account.
-    AccountName,
-    /// The user's display name.
-    DisplayName,
-    /// The name of the task.
-    WorkflowName,
-    OrganisationName,
-}
-
-impl AgreementParameter {
-    pub const ALL: [Self; 4] =
-        [Self::AccountName, Self::DisplayName, Self::WorkflowName, Self::OrganisationName];
-
-    /// The placeholder as written in a text.
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::AccountName => "#USER_ACCOUNT_NAME#",
-            Self::DisplayName => "#USER_DISPLAY_NAME#",
-            Self::WorkflowName => "#WORKFLOW_NAME#",
-            Self::OrganisationName => "#ORGANISATION_NAME#",
-        }
-    }
+    pub around: Option<Box<Hooks>>,
 }
 
 /// Settings of *Restart workflow if error occurs*.
@@ -214,55 +129,101 @@ impl AgreementParameter {
 #[serde(deny_unknown_fields)]
 pub struct RestartOnError {}
 
+/// What an activity is for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ActivityPurpose {
+    /// It proves the user's identity.
+    Proof,
+    /// It changes something for the user.
+    Change,
+    /// It runs an administrator's form, script or command, which learns about the user.
+    Custom,
+    Other,
+}
+
+/// How long a page may stay open after the user's proof.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IdleTimeout {
+    /// The page needs only a password or a button.
+    Short,
+    /// The page has much to read or write, or waits for an email.
+    Long,
+}
+
+/// What validation and runs need to know about an activity.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ActivityTraits {
+    pub purpose: ActivityPurpose,
+    pub idle_timeout: IdleTimeout,
+    /// Whether a user can pass it with their answers alone, or without any proof.
+    pub passable_with_answers_only: bool,
+    /// Whether it may have to send an email, and so needs a mail server.
+    pub needs_mail: bool,
+    /// Whether new security questions that the helpdesk has demanded come before it.
+    pub follows_new_questions: bool,
+}
+
 impl Activity {
+    /// There is no default arm, so a new activity does not compile until it says what it is.
+    #[must_use]
+    pub fn traits(&self) -> ActivityTraits {
+        use ActivityPurpose::{Change, Custom, Other, Proof};
+        use IdleTimeout::{Long, Short};
+        let of = |purpose, idle_timeout| ActivityTraits {
+            purpose,
+            idle_timeout,
+            passable_with_answers_only: false,
+            needs_mail: false,
+            follows_new_questions: purpose == Change,
+        };
+        let with_answers =
+            |purpose, idle| ActivityTraits { passable_with_answers_only: true, ..of(purpose, idle) };
+        match self {
+            Self::AuthenticateWithQuestions(_) => with_answers(Proof, Long),
+            Self::AuthenticateWithPassword(_)
+            | Self::AuthenticateWithPasscode(_)
+            | Self::AuthenticateWithFactor(_) => of(Proof, Long),
+            Self::AuthenticateWithMailCode(_) => ActivityTraits { needs_mail: true, ..of(Proof, Long) },
+            Self::AuthenticationMethods(methods) => ActivityTraits {
+                passable_with_answers_only: methods.takes_any_one() && methods.asked_questions().is_some(),
+                needs_mail: methods.offered.iter().any(|method| method.activity().traits().needs_mail),
+                ..of(Proof, Long)
+            },
+            Self::ResetPassword(_)
+            | Self::UnlockAccount(_)
+            | Self::EnableAccount(_)
+            | Self::SubscribeToNotifications(_) => with_answers(Change, Short),
+            Self::ChangePassword(_) => of(Change, Short),
+            Self::EditProfile(_) => with_answers(Change, Long),
+            Self::RegisterMethods(settings) => ActivityTraits {
+                needs_mail: settings.offered.contains(&Registrable::PrivateAddress),
+                ..of(Change, Long)
+            },
+            Self::RegisterPrivateAddress(_) => {
+                ActivityTraits { needs_mail: true, follows_new_questions: false, ..of(Change, Long) }
+            }
+            Self::Custom(_) => of(Custom, Long),
+            Self::AcceptAgreement(_) => with_answers(Other, Long),
+            Self::Captcha(_) | Self::RestartOnError(_) => with_answers(Other, Short),
+        }
+    }
+
     /// Whether it proves the user's identity.
     #[must_use]
     pub fn authenticates(&self) -> bool {
-        matches!(
-            self,
-            Self::AuthenticateWithPassword(_)
-                | Self::AuthenticateWithQuestions(_)
-                | Self::AuthenticateWithPasscode(_)
-                | Self::AuthenticationMethods(_)
-                | Self::AuthenticateWithMailCode(_)
-                | Self::AuthenticateWithFactor(_)
-        )
+        self.traits().purpose == ActivityPurpose::Proof
     }
 
     /// Whether it does something for the user.
     #[must_use]
     pub fn acts(&self) -> bool {
-        matches!(
-            self,
-            Self::EditProfile(_)
-                | Self::ResetPassword(_)
-                | Self::ChangePassword(_)
-                | Self::UnlockAccount(_)
-                | Self::EnableAccount(_)
-                | Self::SubscribeToNotifications(_)
-                | Self::RegisterPrivateAddress(_)
-                | Self::RegisterMethods(_)
-        )
+        self.traits().purpose == ActivityPurpose::Change
     }
 
-    /// Whether it needs a proof of identity before it: activities that change something for the user, and
-    /// custom ones, which learn about the user.
+    /// Whether it needs a proof of identity before it.
     #[must_use]
     pub fn needs_proof(&self) -> bool {
-        self.acts() || matches!(self, Self::Custom(_))
-    }
-
-    /// Whether the activity may have to send mail, and so needs a mail server.
-    #[must_use]
-    pub fn needs_mail(&self) -> bool {
-        match self {
-            Self::AuthenticateWithMailCode(_) | Self::RegisterPrivateAddress(_) => true,
-            Self::RegisterMethods(settings) => settings.offered.contains(&Registrable::PrivateAddress),
-            Self::AuthenticationMethods(methods) => {
-                methods.offered.iter().any(|method| method.activity().needs_mail())
-            }
-            _ => false,
-        }
+        matches!(self.traits().purpose, ActivityPurpose::Change | ActivityPurpose::Custom)
     }
 
     /// The factors that it may ask for.
@@ -304,8 +265,9 @@ impl Activity {
                 (!settings.asks_nothing(), WorkflowProblem::AsksNothing(position))
             }
             Self::AcceptAgreement(AcceptAgreement { text, texts }) => {
-                let fits =
-                    |text: &String| !text.trim().is_empty() && text.chars().count() <= AcceptAgreement::MOST;
+                let fits = |text: &String| {
+                    !text.trim().is_empty() && text.chars().count() <= AcceptAgreement::MAX_LENGTH
+                };
                 (fits(text) && texts.0.values().all(fits), WorkflowProblem::AgreementLength(position))
             }
             Self::Captcha(settings) => (settings.is_valid(), WorkflowProblem::CaptchaBounds(position)),
@@ -328,24 +290,70 @@ impl Activity {
             Self::Custom(settings) => {
                 return settings.problem().map(|problem| WorkflowProblem::Custom(position, problem));
             }
-            _ => return None,
+            Self::AuthenticateWithPassword(_)
+            | Self::AuthenticateWithPasscode(_)
+            | Self::AuthenticateWithFactor(_)
+            | Self::EditProfile(_)
+            | Self::ResetPassword(_)
+            | Self::ChangePassword(_)
+            | Self::UnlockAccount(_)
+            | Self::EnableAccount(_)
+            | Self::RestartOnError(_)
+            | Self::RegisterPrivateAddress(_) => return None,
         };
         (!right).then_some(problem)
     }
+
+    /// The script and command around it.
+    #[must_use]
+    pub fn around(&self) -> Option<&Hooks> {
+        match self {
+            Self::EditProfile(EditProfile { around, .. })
+            | Self::ResetPassword(ResetPassword { around, .. })
+            | Self::ChangePassword(ChangePassword { around })
+            | Self::UnlockAccount(UnlockAccount { around })
+            | Self::EnableAccount(EnableAccount { around })
+            | Self::SubscribeToNotifications(SubscribeToNotifications { around, .. })
+            | Self::RegisterPrivateAddress(RegisterPrivateAddress { around, .. }) => around.as_deref(),
+            _ => None,
+        }
+    }
+
+    /// The `around` field; `None` if this kind of activity has none.
+    pub fn place_around(&mut self) -> Option<&mut Option<Box<Hooks>>> {
+        match self {
+            Self::EditProfile(EditProfile { around, .. })
+            | Self::ResetPassword(ResetPassword { around, .. })
+            | Self::ChangePassword(ChangePassword { around })
+            | Self::UnlockAccount(UnlockAccount { around })
+            | Self::EnableAccount(EnableAccount { around })
+            | Self::SubscribeToNotifications(SubscribeToNotifications { around, .. })
+            | Self::RegisterPrivateAddress(RegisterPrivateAddress { around, .. }) => Some(around),
+            _ => None,
+        }
+    }
+
+    /// The node command that the activity runs.
+    #[must_use]
+    pub fn command(&self) -> Option<&Identifier> {
+        match self {
+            Self::Custom(own) => own.command.as_ref(),
+            built_in => built_in.around()?.command.as_ref(),
+        }
+    }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn parameters_are_replaced_once_and_whatever_else_has_a_hash_stays() {
-        let text = "#USER_ACCOUNT_NAME# of #ORGANISATION_NAME# (#1, #USER_X#, ##USER_DISPLAY_NAME##)";
-        let agreement = AcceptAgreement::new(text);
-        let filled = agreement.filled(None, |parameter| match parameter {
-            AgreementParameter::AccountName => "#USER_DISPLAY_NAME#".into(),
-            other => format!("{other:?}"),
-        });
-        assert_eq!(filled, "#USER_DISPLAY_NAME# of OrganisationName (#1, #USER_X#, #DisplayName#)");
+impl AuthenticationMethod {
+    /// The activity for it.
+    #[must_use]
+    pub fn activity(&self) -> Activity {
+        match self {
+            Self::Questions(settings) => Activity::AuthenticateWithQuestions(settings.clone()),
+            Self::Password(settings) => Activity::AuthenticateWithPassword(*settings),
+            Self::MailCode(settings) => Activity::AuthenticateWithMailCode(*settings),
+            Self::Factor(factor) => {
+                Activity::AuthenticateWithFactor(FactorAuthentication { factor: factor.clone() })
+            }
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! The settings of activities in which users prove their identity, or that they are human.
 
-use super::{Activity, Factor, FactorAuthentication, Privileged, Requirement, Strength};
+use super::{Factor, Privileged, Requirement, Strength};
 use crate::types::document;
 use crate::types::ids::QuestionId;
 use crate::types::time::Span;
@@ -173,19 +173,6 @@ pub enum AuthenticationMethod {
 }
 
 impl AuthenticationMethod {
-    /// The activity for it.
-    #[must_use]
-    pub fn activity(&self) -> Activity {
-        match self {
-            Self::Questions(settings) => Activity::AuthenticateWithQuestions(settings.clone()),
-            Self::Password(settings) => Activity::AuthenticateWithPassword(*settings),
-            Self::MailCode(settings) => Activity::AuthenticateWithMailCode(*settings),
-            Self::Factor(factor) => {
-                Activity::AuthenticateWithFactor(FactorAuthentication { factor: factor.clone() })
-            }
-        }
-    }
-
     #[must_use]
     pub fn factor(&self) -> Option<&Factor> {
         if let Self::Factor(factor) = self { Some(factor) } else { None }
@@ -199,7 +186,7 @@ impl AuthenticationMethod {
 
 impl AuthenticationMethods {
     /// The most methods. A run remembers those that were passed in 16 bits.
-    pub const MOST: usize = 16;
+    pub const MAX_METHODS: usize = 16;
 
     /// These methods, of which any one is enough.
     #[must_use]
@@ -226,7 +213,7 @@ impl AuthenticationMethods {
     pub(super) fn is_attainable(&self) -> bool {
         let strengths: Vec<_> = self.offered.iter().map(AuthenticationMethod::strength).collect();
         let most = self.privileged.as_ref().map_or(self.needs, |privileged| privileged.needs.and(self.needs));
-        self.needs.methods > 0 && strengths.len() <= Self::MOST && most.missing(&strengths) == 0
+        self.needs.methods > 0 && strengths.len() <= Self::MAX_METHODS && most.missing(&strengths) == 0
     }
 
     /// The security questions among them.

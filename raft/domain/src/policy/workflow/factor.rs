@@ -25,6 +25,34 @@ pub enum Factor {
     Identity(Identifier),
 }
 
+/// What checks and forms need to know about a factor.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FactorTraits {
+    pub strength: Strength,
+    /// Whether it works only in the user's own browser, at a known address of the sites. It then cannot verify a caller.
+    pub needs_browser: bool,
+    /// Whether a service outside the realm takes part.
+    pub is_outside: bool,
+}
+
+impl Factor {
+    /// The factors that a realm has once, in the order in which forms list them.
+    pub const UNNAMED: [Self; 4] = [Self::Passkey, Self::App, Self::RecoveryCode, Self::Radius];
+
+    #[must_use]
+    pub fn traits(&self) -> FactorTraits {
+        let code = FactorTraits { strength: Strength::Strong, needs_browser: false, is_outside: false };
+        match self {
+            Self::App | Self::RecoveryCode => code,
+            Self::Passkey => {
+                FactorTraits { strength: Strength::PhishingResistant, needs_browser: true, ..code }
+            }
+            Self::Radius | Self::Provider(_) => FactorTraits { is_outside: true, ..code },
+            Self::Identity(_) => FactorTraits { needs_browser: true, is_outside: true, ..code },
+        }
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use app, passkey, recovery-code, radius, provider:NAME or identity:NAME")]
 pub struct NotAFactor;
@@ -38,10 +66,7 @@ impl FromStr for Factor {
         match text.split_once(':') {
             Some(("provider", rest)) => name(rest).map(Self::Provider),
             Some(("identity", rest)) => name(rest).map(Self::Identity),
-            _ => [Self::App, Self::Passkey, Self::RecoveryCode, Self::Radius]
-                .into_iter()
-                .find(|factor| factor.to_string() == text)
-                .ok_or(NotAFactor),
+            _ => Self::UNNAMED.into_iter().find(|factor| factor.to_string() == text).ok_or(NotAFactor),
         }
     }
 }
@@ -94,7 +119,7 @@ pub enum Strength {
 impl Strength {
     #[must_use]
     pub fn of(factor: &Factor) -> Self {
-        if *factor == Factor::Passkey { Self::PhishingResistant } else { Self::Strong }
+        factor.traits().strength
     }
 
     #[must_use]

@@ -59,8 +59,8 @@ fn an_administrators_own_step_is_for_who_is_proved_and_proves_nothing() {
     assert_eq!(unnamed, [WorkflowProblem::Custom(2, CustomProblem::Name)]);
 }
 
-fn around(script: &str) -> Option<Box<Around>> {
-    Some(Box::new(Around { script: script.to_owned(), ..Around::default() }))
+fn around(script: &str) -> Option<Box<Hooks>> {
+    Some(Box::new(Hooks { script: script.to_owned(), ..Hooks::default() }))
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_script_stands_around_what_does_something_for_somebody_who_is_proved() {
     let before = problems(vec![unlock(around("fn pre_load(run) {}")), asks()]);
     assert_eq!(before, [WorkflowProblem::ActsUnauthenticated(1)]);
     let command = Some("ask".parse().unwrap());
-    let alone = Some(Box::new(Around { command, ..Around::default() }));
+    let alone = Some(Box::new(Hooks { command, ..Hooks::default() }));
     assert_eq!(problems(vec![asks(), unlock(alone)]), []);
     for wrong in ["", " \n", &"x".repeat(CustomActivity::LONGEST_SCRIPT + 1)] {
         assert_eq!(problems(vec![asks(), unlock(around(wrong))]), [WorkflowProblem::Around(2)]);

@@ -11,19 +11,19 @@ impl State {
     pub(super) fn end_as_of(&mut self, now: Timestamp) -> Vec<CellKey> {
         let mut touched = Vec::new();
         for (target, counter) in &self.counters.clone() {
-            if let Some(counter) = counter.brought_back_to(now) {
+            if let Some(counter) = counter.clamped_to(now) {
                 self.counters.insert(*target, counter);
                 touched.push(CellKey::Counter(*target));
             }
         }
         for (subject, code) in &self.mail_codes.clone() {
-            if let Some(code) = code.brought_back_to(now) {
+            if let Some(code) = code.clamped_to(now) {
                 self.mail_codes.insert(*subject, code);
                 touched.push(CellKey::MailCode(*subject));
             }
         }
         for (&(subject, id), exchange) in &self.exchanges.clone() {
-            if let Some(exchange) = exchange.brought_back_to(now) {
+            if let Some(exchange) = exchange.clamped_to(now) {
                 self.exchanges.insert((subject, id), exchange);
                 touched.push(CellKey::Exchange(subject, id));
             }

@@ -145,7 +145,7 @@ impl Change<'_> {
     }
 
     fn have_room_for(&self, mails: &[TaskMail]) -> Result<(), Rejection> {
-        if mails.len() > TaskAdvance::MOST {
+        if mails.len() > TaskAdvance::MAX_MAILS {
             return Err(Rejection::TooLarge);
         }
         mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;

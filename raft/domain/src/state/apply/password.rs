@@ -38,7 +38,8 @@ impl Change<'_> {
         let earlier = self.state.password_records.remove(&subject).unwrap_or_default().latest;
         let mut latest = Vec::new();
         for password in newest.into_iter().chain(earlier) {
-            if latest.len() < keep.min(PasswordRecord::MOST) as usize && !latest.contains(&password) {
+            if latest.len() < keep.min(PasswordRecord::MAX_PASSWORDS) as usize && !latest.contains(&password)
+            {
                 latest.push(password);
             }
         }

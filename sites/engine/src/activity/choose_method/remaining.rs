@@ -3,24 +3,24 @@
 
 use crate::activity::handler;
 use crate::failure::Failure;
-use crate::people::methods::{credential_of, credentials};
-use crate::people::sign_in;
+use crate::methods::{credential_of, credentials};
 use crate::run::Context;
+use crate::users::roles;
 use passquorum_domain::config::factors::Channel;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor, Strength};
 
 /// A method with its place among the offered ones.
-pub(super) type Offer<'m> = (u8, &'m AuthenticationMethod);
+pub(super) type OfferedMethod<'m> = (u8, &'m AuthenticationMethod);
 
 pub(super) enum Remaining<'m> {
     Nothing,
     /// Each of these brings the user nearer to the end.
-    OneOf(Vec<Offer<'m>>),
+    OneOf(Vec<OfferedMethod<'m>>),
     /// The user has not registered enough methods.
     TooFew,
 }
 
-pub(super) fn all(offered: &[AuthenticationMethod]) -> Vec<Offer<'_>> {
+pub(super) fn all(offered: &[AuthenticationMethod]) -> Vec<OfferedMethod<'_>> {
     (0..=u8::MAX).zip(offered).collect()
 }
 
@@ -36,15 +36,15 @@ impl<'m> Remaining<'m> {
         passed: u16,
     ) -> Result<Self, Failure> {
         let needs =
-            sign_in::requirement(&context.app.ports, context.config(), context.known_user()?, methods)
-                .await?;
+            roles::requirement(&context.app.ports, context.config(), context.known_user()?, methods).await?;
         let mut counting = all(&methods.offered);
         if methods.questions_fade && has_factor(context, methods).await? {
             counting.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
         }
         let (passed, others): (Vec<_>, Vec<_>) =
             counting.into_iter().partition(|(place, _)| passed & bit(*place) != 0);
-        let missing_with = |more: &[Offer<'_>]| needs.missing(&strengths(context, passed.iter().chain(more)));
+        let missing_with =
+            |more: &[OfferedMethod<'_>]| needs.missing(&strengths(context, passed.iter().chain(more)));
         let missing = missing_with(&[]);
         if missing == 0 {
             return Ok(Self::Nothing);
@@ -66,7 +66,7 @@ impl<'m> Remaining<'m> {
 /// The strengths of methods. Text messages and calls count once, since they reach the same telephone.
 fn strengths<'o, 'm: 'o>(
     context: &Context<'_>,
-    offers: impl Iterator<Item = &'o Offer<'m>>,
+    offers: impl Iterator<Item = &'o OfferedMethod<'m>>,
 ) -> Vec<Strength> {
     let factors = &context.config().general.factors;
     let is_by_phone = |method: &&AuthenticationMethod| match method.factor() {

@@ -3,32 +3,32 @@
 use crate::activity::confirm;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::people::methods::REGISTRATION;
-use crate::people::methods::credentials::{self, Listed};
+use crate::methods::credentials::CredentialSummary;
+use crate::methods::{REGISTRATION, credentials};
 use crate::profiles::profile_store;
 use crate::run::Context;
 use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Group, Legend, Paragraph, StepForm, Takes};
+use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragraph, StepForm};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{Factor, RegisterMethods, Registrable};
 
-pub(super) struct Overview<'s> {
+pub(super) struct MethodOverview<'s> {
     settings: &'s RegisterMethods,
-    credentials: Vec<Listed>,
+    credentials: Vec<CredentialSummary>,
     profile: QaProfile,
 }
 
 pub(super) enum Pressed<'o> {
     Add(Registrable),
-    Remove(&'o Listed),
+    Remove(&'o CredentialSummary),
     /// A button that the page no longer has.
     Gone,
     Continue,
 }
 
-impl<'s> Overview<'s> {
+impl<'s> MethodOverview<'s> {
     pub(super) fn empty(settings: &'s RegisterMethods) -> Self {
         Self { settings, credentials: Vec::new(), profile: QaProfile::default() }
     }
@@ -55,7 +55,7 @@ impl<'s> Overview<'s> {
         }
     }
 
-    fn of(&self, what: Registrable) -> impl Iterator<Item = &Listed> {
+    fn of(&self, what: Registrable) -> impl Iterator<Item = &CredentialSummary> {
         self.credentials.iter().filter(move |listed| Some(listed.kind) == what.credential())
     }
 
@@ -89,12 +89,12 @@ impl<'s> Overview<'s> {
     }
 
     fn group(&self, what: Registrable, may_change: bool, texts: &Texts) -> Group {
-        let row = |listed: &Listed| {
+        let row = |listed: &CredentialSummary| {
             let (called, history) = (texts.say(&listed.called()), texts.say(&listed.history()));
             let row = if may_change {
                 Field::button(remove(listed), texts.text("methods-remove"), called)
             } else {
-                Field::new("", called, Takes::Note)
+                Field::new("", called, InputKind::Note)
             };
             Field { hints: vec![history], ..row }
         };
@@ -105,7 +105,7 @@ impl<'s> Overview<'s> {
                 _ if self.has(what) => texts.text("methods-registered"),
                 _ => texts.text("methods-none"),
             };
-            fields.push(Field::new("", state, Takes::Note));
+            fields.push(Field::new("", state, InputKind::Note));
         }
         let (title, Key(button)) = words(what, self.has(what));
         if may_change && self.has_room(what) {
@@ -140,6 +140,6 @@ fn add(what: Registrable) -> String {
     format!("add-{}", name.as_ref().and_then(serde_json::Value::as_str).unwrap_or_default())
 }
 
-fn remove(listed: &Listed) -> String {
+fn remove(listed: &CredentialSummary) -> String {
     format!("remove-{}", listed.id)
 }

@@ -3,27 +3,22 @@
 use super::{Entry, Named, Setting, named, setting};
 use passquorum_domain::config::ReportKind;
 
-const fn report(kind: ReportKind) -> Named {
-    named(kind.name(), kind.title())
-}
+const REPORTS: [Named; ReportKind::ALL.len()] = {
+    let mut all = [named("", ""); ReportKind::ALL.len()];
+    let (mut kinds, mut rest) = (ReportKind::ALL.as_slice(), all.as_mut_slice());
+    while let ([kind, more_kinds @ ..], [entry, more @ ..]) = (kinds, rest) {
+        *entry = named(kind.name(), kind.title());
+        (kinds, rest) = (more_kinds, more);
+    }
+    all
+};
 
 pub const MAILED: &[Setting] = &[
     setting(
         "mailed",
         "Reports to mail",
         "A mail has the first 50 rows of its report at most, and a link to the rest.",
-        Entry::Several(&[
-            report(ReportKind::Policies),
-            report(ReportKind::ServedUsers),
-            report(ReportKind::MustRegister),
-            report(ReportKind::Registrations),
-            report(ReportKind::UserActions),
-            report(ReportKind::HelpdeskActions),
-            report(ReportKind::Operators),
-            report(ReportKind::MostLocked),
-            report(ReportKind::MostHelped),
-            report(ReportKind::ExpiringPasswords),
-        ]),
+        Entry::Several(&REPORTS),
     ),
     setting(
         "recipients",

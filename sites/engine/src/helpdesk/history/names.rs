@@ -1,7 +1,8 @@
 //! The names of the people in audit records, which have only keyed hashes. No directory is asked, so the names are there when it is down.
 
-use super::PATIENCE;
-use crate::locale::{Key, Message, audit_text};
+use super::HISTORY_TIMEOUT;
+use crate::audit::audit_text;
+use crate::locale::{Key, Message};
 use crate::ports::Ports;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::Entry;
@@ -10,9 +11,9 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub struct Names(BTreeMap<KeyedHash, String>);
+pub struct OperatorNames(BTreeMap<KeyedHash, String>);
 
-impl Names {
+impl OperatorNames {
     /// Finds names for the actors and subjects of these entries: an operator's display name in the notes of their tasks, or else the
     /// logon name in the census, or else the name with which the person last proved who they are.
     pub async fn of(ports: &Ports, state: &State, entries: &[&Entry], shown: PersonalData) -> Self {
@@ -25,7 +26,7 @@ impl Names {
             unnamed.extend(Self::person(&entry.actor).into_iter().chain(entry.subject));
         }
         unnamed.retain(|person| !names.contains_key(person));
-        let deadline = tokio::time::Instant::now() + PATIENCE;
+        let deadline = tokio::time::Instant::now() + HISTORY_TIMEOUT;
         for person in unnamed.clone() {
             let Ok(Ok(counted)) = tokio::time::timeout_at(deadline, ports.history.user(person)).await else {
                 break;

@@ -1,8 +1,8 @@
 //! One sentence for an audit record. Events that concern users are translated; those of the cluster and the configuration are not.
 
-use super::names::{Names, role};
+use super::names::{OperatorNames, role};
 use crate::locale::{Key, Message};
-use crate::people::methods::credentials;
+use crate::methods::credentials;
 use passquorum_domain::ports::history::Entry;
 use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome, FlatRecord, Site};
 use passquorum_domain::state::ticket::TicketResult;
@@ -23,7 +23,7 @@ pub struct Sentence {
 pub fn sentence(
     entry: &Entry,
     flat: Option<&FlatRecord<'_>>,
-    names: &Names,
+    names: &OperatorNames,
     threshold: Option<u32>,
 ) -> Sentence {
     let event = flat.map(|flat| &flat.record.event);

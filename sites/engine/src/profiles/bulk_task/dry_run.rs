@@ -2,8 +2,8 @@
 
 use super::CONCURRENT_USERS;
 use crate::failure::Failure;
-use crate::people;
 use crate::ports::Ports;
+use crate::users;
 use crate::visitor::session::Staff;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
@@ -15,7 +15,7 @@ use passquorum_domain::types::sealed::Purpose;
 use std::collections::BTreeMap;
 
 /// The users whom an administrator means, in one domain.
-pub struct Selection {
+pub struct BulkSelection {
     pub names: Vec<String>,
     /// Their direct, nested and primary members.
     pub groups: Vec<DistinguishedName>,
@@ -40,7 +40,7 @@ pub struct DryRun {
     pub left_out: Vec<(String, &'static str)>,
 }
 
-impl Selection {
+impl BulkSelection {
     /// The most names. Each costs a search.
     pub const MOST_NAMES: usize = 1_000;
     /// The most groups, and the most OUs.
@@ -68,7 +68,7 @@ pub async fn dry_run(
     ports: &Ports,
     staff: &Staff,
     connection: &DomainConnection,
-    (selection, measures): (&Selection, Measures),
+    (selection, measures): (&BulkSelection, Measures),
 ) -> Result<DryRun, Failure> {
     let (state, config) = (ports.current().await?, ports.current_config().await?);
     let directory = ports.directories.open(connection.id).await?;
@@ -102,7 +102,7 @@ pub async fn dry_run(
     left_out.extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
     let mut users = Vec::new();
     for (guid, ListedUser { account, .. }) in listed {
-        let methods = state.credentials(people::subject(ports, guid)?).count();
+        let methods = state.credentials(users::subject(ports, guid)?).count();
         users.push(FoundUser { guid, account, methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());

@@ -5,10 +5,10 @@
 
 use super::{CONCURRENT_USERS, user_in, users};
 use crate::failure::Failure;
-use crate::people;
-use crate::people::guard::ChangePermit;
+use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
+use crate::users;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
@@ -52,13 +52,13 @@ struct Work<'a> {
 }
 
 /// Why a change in the directory was not made.
-enum Setback {
+enum DirectoryFailure {
     Directory(DirectoryError),
     /// The change would do harm.
     Spared(ErrorCode, &'static str),
 }
 
-impl From<DirectoryError> for Setback {
+impl From<DirectoryError> for DirectoryFailure {
     fn from(error: DirectoryError) -> Self {
         Self::Directory(error)
     }
@@ -78,7 +78,7 @@ impl Work<'_> {
         let all = users(self.ports, self.state, self.id)?;
         let next: Vec<ObjectGuid> = all.into_iter().skip(from as usize).take(STEP).collect();
         if taken < plan.users {
-            let subjects = next.iter().map(|guid| people::subject(self.ports, *guid));
+            let subjects = next.iter().map(|guid| users::subject(self.ports, *guid));
             let subjects = subjects.collect::<Result<_, _>>()?;
             return self.commit(BulkStep::Take { from, subjects }).await;
         }
@@ -96,24 +96,24 @@ impl Work<'_> {
         let removed = if measures.unregister { self.unregister(&permit, &user).await } else { Ok(false) };
         let unregistered = result("Security questions", removed, &mut problems)?;
         let problem = (!problems.is_empty()).then(|| problems.join(" "));
-        Ok(UserResult { subject: people::subject(self.ports, guid)?, forced_change, unregistered, problem })
+        Ok(UserResult { subject: users::subject(self.ports, guid)?, forced_change, unregistered, problem })
     }
 
-    async fn force_change(&self, user: &UserRef) -> Result<bool, Setback> {
+    async fn force_change(&self, user: &UserRef) -> Result<bool, DirectoryFailure> {
         let directory = self.ports.directories.open(user.connection).await?;
         let record = directory.read(user).await?;
         let connections = self.state.config().map_or(&[][..], |config| &config.connections);
         if connections.iter().any(|connection| connection.signs_in_as(&record)) {
             let why =
                 "this is an access account, without which the service stops; change its password by hand";
-            return Err(Setback::Spared(ErrorCode::Forbidden, why));
+            return Err(DirectoryFailure::Spared(ErrorCode::Forbidden, why));
         }
         directory.set_must_change(&record.user).await?;
         Ok(true)
     }
 
     /// Returns whether the user had a profile.
-    async fn unregister(&self, permit: &ChangePermit, user: &UserRef) -> Result<bool, Setback> {
+    async fn unregister(&self, permit: &ChangePermit, user: &UserRef) -> Result<bool, DirectoryFailure> {
         let directory = self.ports.directories.open(user.connection).await?;
         let held = directory.read_profile(user).await?;
         if held.value.is_none() {
@@ -121,7 +121,7 @@ impl Work<'_> {
         }
         if matches!(profile_store::open(self.ports, user.guid, &held), Stored::Foreign) {
             let why = "they cannot be decrypted and may belong to another realm";
-            return Err(Setback::Spared(ErrorCode::ForeignValue, why));
+            return Err(DirectoryFailure::Spared(ErrorCode::ForeignValue, why));
         }
         profile_store::write(permit, &*directory, user, &held, None).await?;
         Ok(true)
@@ -138,14 +138,14 @@ fn is_passing(error: &DirectoryError) -> bool {
 /// The result of a change for the audit. Adds what went wrong to `problems`.
 fn result(
     what: &str,
-    changed: Result<bool, Setback>,
+    changed: Result<bool, DirectoryFailure>,
     problems: &mut Vec<String>,
 ) -> Result<Option<TicketResult>, Failure> {
     let (code, why) = match changed {
         Ok(is_changed) => return Ok(is_changed.then_some(TicketResult::Done)),
-        Err(Setback::Spared(code, why)) => (code, why.to_owned()),
-        Err(Setback::Directory(error)) if is_passing(&error) => return Err(error.into()),
-        Err(Setback::Directory(error)) => {
+        Err(DirectoryFailure::Spared(code, why)) => (code, why.to_owned()),
+        Err(DirectoryFailure::Directory(error)) if is_passing(&error) => return Err(error.into()),
+        Err(DirectoryFailure::Directory(error)) => {
             let reason = if error.retry == Retry::Unknown { DirectoryReason::NoAnswer } else { error.reason };
             (reason.code(), reason.to_string())
         }

@@ -1,11 +1,12 @@
 //! Imports profiles: an administrator supplies users' answers, and they count as if the users had registered them.
 
-use super::{Desk, Listener, Outcome, Plan, Stopped, UserProblem, Write, about, steps};
+use super::{Listener, Outcome, Plan, Stopped, TaskContext, UserProblem, Write, about, steps};
 use crate::failure::Failure;
-use crate::people::{self, Person};
-use crate::ports::hashing::Hasher;
+use crate::hashing::Hasher;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered};
+use crate::users;
+use crate::users::UserMatch;
 use passquorum_domain::authentication::secret::{Answer, SecretError};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
@@ -49,15 +50,15 @@ impl From<String> for GivenAnswer {
 }
 
 #[derive(Clone)]
-pub struct Hashing {
+pub struct AnswerHashing {
     pub hasher: Hasher,
     pub cost: HashCost,
 }
 
 /// Imports profiles. Users who have one keep it, unless `replace` is set.
 pub async fn import(
-    desk: &Desk,
-    hashing: &Hashing,
+    context: &TaskContext,
+    hashing: &AnswerHashing,
     config: &RealmConfig,
     people: Vec<Brought>,
     replace: bool,
@@ -65,15 +66,15 @@ pub async fn import(
 ) -> Result<(), Stopped> {
     listener.progress.of = Some(people.len() as u64);
     for people in steps(people) {
-        let plan = |brought| one(desk, hashing, config, brought, replace);
-        desk.step(ProfileTask::Import, people, &mut listener, plan).await?;
+        let plan = |brought| one(context, hashing, config, brought, replace);
+        context.step(ProfileTask::Import, people, &mut listener, plan).await?;
     }
     listener.end().await
 }
 
 async fn one(
-    desk: &Desk,
-    hashing: &Hashing,
+    context: &TaskContext,
+    hashing: &AnswerHashing,
     config: &RealmConfig,
     brought: Brought,
     replace: bool,
@@ -83,12 +84,12 @@ async fn one(
     let Ok(name) = LoginName::parse(&typed) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or mail address".to_owned());
     };
-    let matches = match people::find(&desk.ports, config, &name).await? {
-        Person::One(matches) => matches,
-        Person::Nobody => return failed(ErrorCode::NotFound, "no user has this name".to_owned()),
-        Person::Several => return failed(ErrorCode::NotFound, "several users have this name".to_owned()),
+    let matches = match users::find(&context.ports, config, &name).await? {
+        UserMatch::One(matches) => matches,
+        UserMatch::Nobody => return failed(ErrorCode::NotFound, "no user has this name".to_owned()),
+        UserMatch::Several => return failed(ErrorCode::NotFound, "several users have this name".to_owned()),
     };
-    let Some((policy, matched)) = people::serving(config, &matches).await? else {
+    let Some((policy, matched)) = users::serving(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
     };
     let (user, directory) = (matched.record.user.clone(), Arc::clone(&matched.directory));
@@ -107,23 +108,23 @@ async fn one(
         Ok(held) => held,
         Err(error) => return about(&typed, error).map(Plan::Settled),
     };
-    let before = profile_store::open(&desk.ports, user.guid, &held).profile();
+    let before = profile_store::open(&context.ports, user.guid, &held).profile();
     // A profile with only a private address does not count as a registration.
     let has_answers = held.value.is_some() && before.as_ref().is_none_or(|before| !before.entries.is_empty());
     if has_answers && !replace {
         return Ok(Plan::Settled(Outcome::Unchanged));
     }
-    if desk.dry_run {
+    if context.dry_run {
         return Ok(Plan::Settled(Outcome::Changed));
     }
     let made_under = RequirementsDigest::of(&policy.qa);
     let kept =
-        kept_answers::of(&*desk.ports.vault, user.guid, &policy.qa, &answers).map_err(Failure::from)?;
+        kept_answers::of(&*context.ports.vault, user.guid, &policy.qa, &answers).map_err(Failure::from)?;
     let private_address = before.and_then(|before| before.private_address);
-    let profile = kept_answers::put(registered(desk, hashing, answers).await?, kept);
+    let profile = kept_answers::put(registered(context, hashing, answers).await?, kept);
     let profile = QaProfile { private_address, ..profile };
     let registered = Registered { profile, made_under };
-    let next = Some(desk.seal(user.guid, registered, &held)?);
+    let next = Some(context.seal(user.guid, registered, &held)?);
     Ok(Plan::Write(Write { directory, user, name: typed, held, next }))
 }
 
@@ -170,13 +171,13 @@ fn meant<'a>(qa: &'a QaPolicy, text: &str) -> Option<&'a Question> {
 }
 
 async fn registered(
-    desk: &Desk,
-    Hashing { hasher, cost }: &Hashing,
+    context: &TaskContext,
+    AnswerHashing { hasher, cost }: &AnswerHashing,
     answers: Vec<NewAnswer>,
 ) -> Result<QaProfile, Failure> {
     let mut salts = vec![[0; 16]; answers.len()];
-    salts.iter_mut().for_each(|salt| desk.ports.entropy.fill(salt));
-    let (mut salts, cost, level) = (salts.into_iter(), *cost, desk.ports.consensus.local().level());
+    salts.iter_mut().for_each(|salt| context.ports.entropy.fill(salt));
+    let (mut salts, cost, level) = (salts.into_iter(), *cost, context.ports.consensus.local().level());
     let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
     Ok(hasher.run(register).await??)
 }

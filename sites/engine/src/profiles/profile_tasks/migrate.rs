@@ -1,7 +1,7 @@
 //! Moves profiles to the present attribute and seals them under the present data key.
 //! Readers find every profile at every moment: they look in both attributes and open what older keys seal.
 
-use super::{Desk, Listener, Outcome, Stopped, UserProblem, about, count, name_of};
+use super::{Listener, Outcome, Stopped, TaskContext, UserProblem, about, count, name_of};
 use crate::failure::Failure;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered, Stored};
@@ -34,30 +34,30 @@ impl Rewritten {
 
 /// Migrates the profiles of one connection.
 pub async fn migrate(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
     rewritten: Rewritten,
     mut listener: Listener,
 ) -> Result<(), Stopped> {
-    let directory = desk.ports.directories.open(connection.id).await?;
+    let directory = context.ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
     let everyone = Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
     let unmoved = Listing { profile: HavingProfile::InFormerAttribute, ..Listing::default() };
-    desk.begin(rewritten.task(), &format!("domain {}", connection.alias)).await?;
+    context.begin(rewritten.task(), &format!("domain {}", connection.alias)).await?;
     let all =
         count(directory, &unmoved, &mut listener).await? + count(directory, &everyone, &mut listener).await?;
     listener.progress.of = Some(all);
     listener.report().await?;
     // Profiles in the former attribute are always written again, since that moves them.
     for (listing, always) in [(&unmoved, true), (&everyone, false)] {
-        let act = |user| one(desk, connection, directory, user, always, rewritten);
-        desk.go_over(directory, listing, &mut listener, act).await?;
+        let act = |user| one(context, connection, directory, user, always, rewritten);
+        context.go_over(directory, listing, &mut listener, act).await?;
     }
-    desk.finish(rewritten.task(), listener).await
+    context.finish(rewritten.task(), listener).await
 }
 
 async fn one(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
     directory: &dyn Directory,
     listed: ListedUser,
@@ -66,7 +66,7 @@ async fn one(
 ) -> Result<Outcome, Stopped> {
     let (user, name) = (&listed.user, name_of(connection, &listed.account));
     let failed = |code, why: &str| Ok(Outcome::Failed(UserProblem::new(&name, code, why)));
-    let state = desk.ports.consensus.local();
+    let state = context.ports.consensus.local();
     let sealing = state.keys().map(|keys| keys.sealing);
     for _ in 0..TRIES {
         let held = match directory.read_profile(user).await {
@@ -75,7 +75,7 @@ async fn one(
         };
         let Some(value) = &held.value else { return Ok(Outcome::Unchanged) };
         let is_due = always || profile_store::is_older(value, sealing);
-        let (registered, is_accepted) = match profile_store::open(&desk.ports, user.guid, &held) {
+        let (registered, is_accepted) = match profile_store::open(&context.ports, user.guid, &held) {
             Stored::Rewritten(registered) if rewritten == Rewritten::Accepted => (registered, true),
             Stored::Rewritten(_) => {
                 let why = "it is not the profile that this realm wrote last; it was not changed";
@@ -88,17 +88,17 @@ async fn one(
                 return failed(ErrorCode::ForeignValue, why);
             }
         };
-        if desk.dry_run {
+        if context.dry_run {
             return Ok(Outcome::Changed);
         }
         let Registered { profile, made_under } = registered;
         let profile =
-            kept_answers::sealed_anew(&*desk.ports.vault, user.guid, profile).map_err(Failure::from)?;
-        let sealed = desk.seal(user.guid, Registered { profile, made_under }, &held)?;
+            kept_answers::sealed_anew(&*context.ports.vault, user.guid, profile).map_err(Failure::from)?;
+        let sealed = context.seal(user.guid, Registered { profile, made_under }, &held)?;
         if is_accepted {
-            desk.note(rewritten.task(), &[user.guid]).await?;
+            context.note(rewritten.task(), &[user.guid]).await?;
         }
-        match profile_store::write(&desk.permit()?, directory, user, &held, Some(&sealed)).await {
+        match profile_store::write(&context.permit()?, directory, user, &held, Some(&sealed)).await {
             Ok(()) => return Ok(Outcome::Changed),
             Err(error) if error.reason == DirectoryReason::Changed => {}
             Err(error) => return about(&name, error),

@@ -4,9 +4,9 @@
 //! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.
 
 use super::{CONCURRENT_USERS, LISTENER_TIMEOUT, Outcome, Stopped, UserProblem, about, name_of, steps};
-use crate::people;
 use crate::ports::Ports;
 use crate::profiles::{profile_store, user_methods};
+use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{ListedUser, ObjectGuid};
@@ -102,7 +102,7 @@ async fn of_domain(
             for listed in people {
                 if report.known.insert(listed.user.guid) {
                     report.line.seen += 1;
-                    if !user_methods::has_any(&state, people::subject(ports, listed.user.guid)?) {
+                    if !user_methods::has_any(&state, users::subject(ports, listed.user.guid)?) {
                         unsure.push(listed);
                     }
                 }

@@ -1,11 +1,13 @@
 //! Removes the profiles and credentials of named users, of the members of a group, of all users below an object, or of users who have
 //! left. It sends no mail.
 
-use super::{Desk, Listener, Outcome, Plan, Stopped, UserProblem, Write, about, count, name_of, steps};
-use crate::people;
-use crate::people::methods::credentials;
+use super::{
+    Listener, Outcome, Plan, Stopped, TaskContext, UserProblem, Write, about, count, name_of, steps,
+};
+use crate::methods::credential_changes;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
+use crate::users;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, UserRecord};
 use passquorum_domain::policy::scope::UserScope;
@@ -21,7 +23,7 @@ use std::sync::Arc;
 /// The users whose profiles are removed.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Selection {
+pub enum RemovalSelection {
     Users(Vec<String>),
     /// The members of a group: direct, nested and primary.
     Group(DistinguishedName),
@@ -37,7 +39,7 @@ pub enum Selection {
     },
 }
 
-impl Selection {
+impl RemovalSelection {
     fn described(&self) -> String {
         match self {
             // The audit keeps its records for long, so a long list is shortened.
@@ -77,19 +79,19 @@ const NAMED: usize = 20;
 /// Removes the profiles. A profile that cannot be decrypted may belong to another realm, so it stays unless `unreadable` is set. A
 /// selection without users leaves no audit record.
 pub async fn unregister(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
-    selection: &Selection,
+    selection: &RemovalSelection,
     unreadable: bool,
     mut listener: Listener,
 ) -> Result<(), Stopped> {
-    let directory = desk.ports.directories.open(connection.id).await?;
+    let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential that was registered before the task.
-    let has_credentials = desk.ports.current().await?.all_credentials().next().is_some();
+    let has_credentials = context.ports.current().await?.all_credentials().next().is_some();
     let (mut listings, mut others, mut of) = (Vec::new(), Vec::new(), 0);
     for listing in selection.listings() {
         // Continue with the groups and OUs that exist: their users have left in any case.
-        if matches!(selection, Selection::Leavers { .. }) && !is_there(&*directory, &listing).await? {
+        if matches!(selection, RemovalSelection::Leavers { .. }) && !is_there(&*directory, &listing).await? {
             let name = listing.member_of.or(listing.below).map(|name| name.to_string());
             let domain = &connection.alias;
             tracing::warn!(domain, name, "a group or OU that marks users who have left does not exist");
@@ -98,12 +100,12 @@ pub async fn unregister(
         }
         of += count(&*directory, &listing, &mut listener).await?;
         if has_credentials {
-            others.extend(without_profile(desk, &*directory, &listing, &mut listener).await?);
+            others.extend(without_profile(context, &*directory, &listing, &mut listener).await?);
         }
         listings.push(listing);
     }
     of += others.len() as u64;
-    if let Selection::Users(users) = selection {
+    if let RemovalSelection::Users(users) = selection {
         of = users.len() as u64;
     }
     listener.progress.of = Some(of);
@@ -111,42 +113,42 @@ pub async fn unregister(
         return listener.end().await;
     }
     let note = format!("domain {}: {}", connection.alias, selection.described());
-    desk.begin(ProfileTask::Unregister, &note).await?;
-    if let Selection::Users(users) = selection {
+    context.begin(ProfileTask::Unregister, &note).await?;
+    if let RemovalSelection::Users(users) = selection {
         for users in steps(users.clone()) {
-            let plan = |user| named(desk, connection, &directory, user, unreadable);
-            desk.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
+            let plan = |user| named(context, connection, &directory, user, unreadable);
+            context.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
         }
     }
     for listing in &listings {
         let mut pages = directory.list(listing).await?;
         while let Some(page) = pages.next().await? {
             for people in steps(page) {
-                let plan = |user| listed(desk, connection, &directory, user, (selection, unreadable));
-                desk.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+                let plan = |user| listed(context, connection, &directory, user, (selection, unreadable));
+                context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
             }
         }
     }
     for people in steps(others) {
-        let plan = |user| listed(desk, connection, &directory, user, (selection, unreadable));
-        desk.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+        let plan = |user| listed(context, connection, &directory, user, (selection, unreadable));
+        context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
     }
     listener.report().await?;
-    desk.finish(ProfileTask::Unregister, listener).await
+    context.finish(ProfileTask::Unregister, listener).await
 }
 
 /// The users who have credentials, and whom the list would show if they had a profile.
 async fn without_profile(
-    desk: &Desk,
+    context: &TaskContext,
     directory: &dyn Directory,
     listing: &Listing,
     listener: &mut Listener,
 ) -> Result<Vec<ListedUser>, Stopped> {
-    let (state, mut found) = (desk.ports.consensus.local(), BTreeMap::new());
+    let (state, mut found) = (context.ports.consensus.local(), BTreeMap::new());
     let mut pages = directory.list(&Listing { profile: HavingProfile::OrNot, ..listing.clone() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
-            if state.credentials(people::subject(&desk.ports, listed.user.guid)?).next().is_some() {
+            if state.credentials(users::subject(&context.ports, listed.user.guid)?).next().is_some() {
                 found.insert(listed.user.guid, listed);
             }
         }
@@ -164,13 +166,13 @@ async fn without_profile(
 }
 
 /// Removes a user's credentials, each with its own audit record. Returns whether they had any.
-async fn remove_credentials(desk: &Desk, listed: &ListedUser, name: &str) -> Result<bool, Stopped> {
-    let subject = people::subject(&desk.ports, listed.user.guid)?;
+async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &str) -> Result<bool, Stopped> {
+    let subject = users::subject(&context.ports, listed.user.guid)?;
     let ids: Vec<_> =
-        desk.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
-    if !desk.dry_run {
+        context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
+    if !context.dry_run {
         for id in &ids {
-            credentials::remove(&desk.ports, &desk.permit()?, (subject, *id), name).await?;
+            credential_changes::remove(&context.ports, &context.permit()?, (subject, *id), name).await?;
         }
     }
     Ok(!ids.is_empty())
@@ -186,20 +188,20 @@ async fn is_there(directory: &dyn Directory, listing: &Listing) -> Result<bool, 
 }
 
 async fn listed(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: ListedUser,
-    (selection, unreadable): (&Selection, bool),
+    (selection, unreadable): (&RemovalSelection, bool),
 ) -> Result<Plan, Stopped> {
-    if let Selection::Leavers { scope, config } = selection {
+    if let RemovalSelection::Leavers { scope, config } = selection {
         let name = name_of(connection, &listed.account);
         let has_left = async {
             let record = directory.read(&listed.user).await?;
             if is_spared(&**directory, &record, scope).await? {
                 return Ok(Some(Outcome::Unchanged));
             }
-            let is_served = is_served(&desk.ports, config, &record).await?;
+            let is_served = is_served(&context.ports, config, &record).await?;
             let why = "a policy serves this user, and the account is active";
             Ok(is_served.then(|| Outcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, why))))
         };
@@ -209,7 +211,7 @@ async fn listed(
             Err(error) => return about(&name, error).map(Plan::Settled),
         }
     }
-    one(desk, connection, directory, listed, unreadable).await
+    one(context, connection, directory, listed, unreadable).await
 }
 
 /// Whether the user has an active account that a policy serves. Such a user has not left, and a mistake in the scope must not cost
@@ -218,8 +220,8 @@ async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> 
     if record.status.disabled || record.status.expired {
         return Ok(false);
     }
-    match people::matches_of(ports, config, &record.user).await? {
-        Some(matches) => Ok(people::serving(config, &matches).await?.is_some()),
+    match users::matches_of(ports, config, &record.user).await? {
+        Some(matches) => Ok(users::serving(config, &matches).await?.is_some()),
         None => Ok(false),
     }
 }
@@ -252,7 +254,7 @@ async fn is_spared(
 }
 
 async fn named(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     typed: String,
@@ -270,12 +272,14 @@ async fn named(
     match directory.find(&name).await? {
         Found::Nobody => failed(ErrorCode::NotFound, "no user has this name"),
         Found::Several => failed(ErrorCode::NotFound, "several users have this name"),
-        Found::One(record) => one(desk, connection, directory, ListedUser::from(*record), unreadable).await,
+        Found::One(record) => {
+            one(context, connection, directory, ListedUser::from(*record), unreadable).await
+        }
     }
 }
 
 async fn one(
-    desk: &Desk,
+    context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: ListedUser,
@@ -283,14 +287,14 @@ async fn one(
 ) -> Result<Plan, Stopped> {
     let (user, name) = (&listed.user, name_of(connection, &listed.account));
     // Credentials belong to this realm, whatever the attribute holds.
-    let had_credentials = remove_credentials(desk, &listed, &name).await?;
+    let had_credentials = remove_credentials(context, &listed, &name).await?;
     let held = match directory.read_profile(user).await {
         Ok(held) if held.value.is_none() && had_credentials => return Ok(Plan::Settled(Outcome::Changed)),
         Ok(held) if held.value.is_none() => return Ok(Plan::Settled(Outcome::Unchanged)),
         Ok(held) => held,
         Err(error) => return about(&name, error).map(Plan::Settled),
     };
-    if !unreadable && matches!(profile_store::open(&desk.ports, user.guid, &held), Stored::Foreign) {
+    if !unreadable && matches!(profile_store::open(&context.ports, user.guid, &held), Stored::Foreign) {
         let why = "it cannot be decrypted and may belong to another realm; it was not changed";
         let problem = UserProblem::new(&name, ErrorCode::ForeignValue, why);
         return Ok(Plan::Settled(Outcome::Failed(problem)));

@@ -51,7 +51,7 @@ pub struct Staff {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct SignInProof {
     pub at: Timestamp,
-    pub way: Way,
+    pub way: SignInMethod,
     pub second_factor: Option<Factor>,
     /// The groups that the issuer claimed, if it decides about roles.
     pub claimed: Option<Vec<GroupMark>>,
@@ -59,7 +59,7 @@ pub struct SignInProof {
 
 /// What identified a member of staff.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Way {
+pub enum SignInMethod {
     Password,
     /// A password, although the realm demands single sign-on.
     Emergency,
@@ -72,11 +72,11 @@ pub enum Way {
 impl fmt::Display for SignInProof {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.way {
-            Way::Password => f.write_str("by password"),
-            Way::Emergency => f.write_str("by password as an EMERGENCY sign-in"),
-            Way::Kerberos => f.write_str("by Kerberos"),
-            Way::Passkey => f.write_str("by passkey"),
-            Way::Issuer(name) => write!(f, "by the issuer {}", name.as_str()),
+            SignInMethod::Password => f.write_str("by password"),
+            SignInMethod::Emergency => f.write_str("by password as an EMERGENCY sign-in"),
+            SignInMethod::Kerberos => f.write_str("by Kerberos"),
+            SignInMethod::Passkey => f.write_str("by passkey"),
+            SignInMethod::Issuer(name) => write!(f, "by the issuer {}", name.as_str()),
         }?;
         self.second_factor.as_ref().map_or(Ok(()), |factor| write!(f, " and {factor}"))
     }
@@ -88,7 +88,7 @@ pub struct GroupMark(u64);
 
 impl GroupMark {
     /// The most groups in a cookie.
-    pub const MOST: usize = 40;
+    pub const MAX_PER_COOKIE: usize = 40;
 
     /// The marks of these groups, each once.
     pub fn all(ports: &Ports, groups: &[RoleScope]) -> Result<Vec<Self>, VaultError> {
@@ -119,14 +119,19 @@ impl Staff {
     /// The issuer at which the user signed in, if any.
     pub fn issuer(&self) -> Option<&Identifier> {
         match &self.proof.as_ref()?.way {
-            Way::Issuer(name) => Some(name),
-            Way::Password | Way::Emergency | Way::Kerberos | Way::Passkey => None,
+            SignInMethod::Issuer(name) => Some(name),
+            SignInMethod::Password
+            | SignInMethod::Emergency
+            | SignInMethod::Kerberos
+            | SignInMethod::Passkey => None,
         }
     }
 
     /// A passkey counts as two factors, since its device has verified the user.
     pub fn has_second_factor(&self) -> bool {
-        self.proof.as_ref().is_some_and(|proof| proof.second_factor.is_some() || proof.way == Way::Passkey)
+        self.proof
+            .as_ref()
+            .is_some_and(|proof| proof.second_factor.is_some() || proof.way == SignInMethod::Passkey)
     }
 
     /// Whether the user has proved who they are within this span. Always true before feature level 7, since nodes of the previous release

@@ -1,9 +1,8 @@
 //! Tests of the checks of a provider.
 
 use super::*;
-use crate::config::Fault;
-use crate::config::checker::Checker;
 use crate::config::factors::FactorFault;
+use crate::config::{Checker, Fault};
 use proptest::prelude::*;
 
 /// The faults of a template with an account, after a change. No test here seals a password.

@@ -4,9 +4,8 @@ use super::Parameter::{
     self, Account, Code, Message, Number, Pass, Reference, RequestId, SenderId, To, User,
 };
 use super::{HttpMethod, Piece, Provider, ProviderRequest};
-use crate::config::checker::Checker;
 use crate::config::factors::FactorFault;
-use crate::config::{Fault, Things};
+use crate::config::{Checker, Fault, Unit};
 use crate::types::time::Span;
 use crate::webhook::WebhookUrl;
 use serde::{Deserialize, Serialize};
@@ -164,7 +163,7 @@ impl Checker {
         self.require(is_url(&request.url), at, "url", ProviderFault::Url);
         self.template(at, "url", &request.url, known);
         if request.headers.len() > MOST_HEADERS {
-            self.add(format!("{at}.headers"), Fault::AtMost { most: MOST_HEADERS, of: Things::Entries });
+            self.add(format!("{at}.headers"), Fault::AtMost { most: MOST_HEADERS, of: Unit::Entries });
         }
         for header in request.headers.iter().take(MOST_HEADERS) {
             self.text(&format!("{at}.headers"), header, 1..=1000);
@@ -172,7 +171,7 @@ impl Checker {
             self.template(at, "headers", header, known);
         }
         if request.body.chars().count() > LONGEST_BODY {
-            self.add(format!("{at}.body"), Fault::AtMost { most: LONGEST_BODY, of: Things::Characters });
+            self.add(format!("{at}.body"), Fault::AtMost { most: LONGEST_BODY, of: Unit::Characters });
         }
         self.template(at, "body", &request.body, known);
         let may_have_body = request.method != HttpMethod::Get;

@@ -48,18 +48,18 @@ pub enum ControlKind {
 #[serde(deny_unknown_fields)]
 pub struct TextBounds {
     pub least: u16,
-    /// At most [`TextBounds::MOST`].
+    /// At most [`TextBounds::MAX_LENGTH`].
     pub most: u16,
 }
 
 impl TextBounds {
     /// The longest text that any field accepts.
-    pub const MOST: u16 = 256;
+    pub const MAX_LENGTH: u16 = 256;
 }
 
 impl Default for TextBounds {
     fn default() -> Self {
-        Self { least: 1, most: Self::MOST }
+        Self { least: 1, most: Self::MAX_LENGTH }
     }
 }
 
@@ -67,7 +67,7 @@ impl Default for TextBounds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ControlProblem {
     /// The bounds are reversed or out of range.
-    #[error("takes 1 to {} characters, and no more at least than at most", TextBounds::MOST)]
+    #[error("takes 1 to {} characters, and no more at least than at most", TextBounds::MAX_LENGTH)]
     Length,
     /// The options are too few, too many, repeated or malformed.
     #[error("needs 2 to 50 different things to choose from, each of 1 to 100 characters")]
@@ -95,7 +95,7 @@ impl ControlKind {
         match self {
             Self::Text(bounds) | Self::Secret(bounds) => {
                 let fits =
-                    1 <= bounds.least && bounds.least <= bounds.most && bounds.most <= TextBounds::MOST;
+                    1 <= bounds.least && bounds.least <= bounds.most && bounds.most <= TextBounds::MAX_LENGTH;
                 (!fits).then_some(ControlProblem::Length)
             }
             Self::Choice(options) => (!can_be_told_apart(options)).then_some(ControlProblem::Options),

@@ -1,0 +1,80 @@
+//! Fuzz targets for the files that people bring. Built for tests and under `cfg(fuzzing)` only; each function takes any bytes, and a
+//! finding is a panic.
+
+#![expect(clippy::expect_used, reason = "a finding is a panic")]
+
+use crate::certificates::{Certificates, authorities, holds_key, plain_pem};
+use crate::decode::{BYTE_ORDER_MARK, Decoded, Encoding, NotText, decode};
+use crate::der;
+use crate::lines::{LONGEST, LineError, Lines};
+use std::io::BufReader;
+
+/// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
+pub fn texts(data: &[u8]) {
+    let lines = lines(data);
+    let Ok(Decoded { text, encoding }) = decode(data) else { return };
+    match decode(text.as_bytes()) {
+        Ok(again) => assert!(again.text == text && again.encoding == Encoding::Utf8, "{text:?}"),
+        // The encoding or a byte order mark has hidden that the text begins as an archive does.
+        Err(why) => assert!(matches!(why, NotText::Packed(_)), "{why}"),
+    }
+    let lines = lines.expect("a text has lines");
+    // A single line may be UTF-8 where the whole file is not, and of a very long one only the beginning is kept.
+    if encoding != Encoding::Windows1252 && data.len() <= LONGEST {
+        let whole: Vec<&str> = text.split('\n').filter(|line| !line.is_empty()).collect();
+        assert_eq!(lines, whole);
+    }
+}
+
+/// The lines that are not empty, read through a buffer that is too small for most.
+fn lines(data: &[u8]) -> Result<Vec<String>, LineError> {
+    let mut lines = Lines::new(BufReader::with_capacity(64, data));
+    let mut read = Vec::new();
+    while let Some(line) = lines.next_line()? {
+        read.push(line.text().unwrap_or_default().replace(BYTE_ORDER_MARK, ""));
+    }
+    assert_eq!(lines.bytes(), data.len() as u64);
+    read.retain(|line| !line.is_empty());
+    Ok(read)
+}
+
+/// A file of certificates. Those that come out of it can be read again, none is lost when they are put in order, and a private key
+/// never comes along.
+pub fn certificate_files(data: &[u8]) {
+    drop(plain_pem(data));
+    if let Some(kept) = std::str::from_utf8(data).ok().and_then(|text| authorities(text).ok()) {
+        assert!(!holds_key(&kept), "{kept}");
+        assert_eq!(authorities(&kept).as_ref(), Ok(&kept));
+    }
+    let Ok(found) = Certificates::read(data) else { return };
+    let mut all = Certificates { der: found.der.clone(), had_key: false };
+    assert_eq!(Certificates::read(found.to_pem().as_bytes()).as_ref(), Ok(&all));
+
+    let first = found.der.first().expect("a file without certificates is refused").clone();
+    let own = der::parts(&first).expect("a certificate has a public key").public_key;
+    let mut chain = found.chain_of(own);
+    assert_eq!(chain.first(), Some(&first));
+    chain.sort();
+    all.der.sort();
+    assert_eq!(chain, all.der);
+}
+
+#[cfg(test)]
+#[path = "../../../tests/fuzz/replay.rs"]
+mod replay;
+
+#[cfg(test)]
+mod tests {
+    use super::replay::replay;
+    use super::*;
+
+    #[test]
+    fn every_input_of_texts_passes() {
+        replay("texts", texts, Vec::new());
+    }
+
+    #[test]
+    fn every_input_of_certificate_files_passes() {
+        replay("certificate_files", certificate_files, Vec::new());
+    }
+}

@@ -1,0 +1,196 @@
+//! Fills an empty embedded store with plausible entries of 390 days, copies it to PostgreSQL, and times reading both, and
+//! reports from both. Each line ends with the most memory that the process held meanwhile.
+//!
+//! `fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]`, with the password in `PGPASSWORD`. Without an authority
+//! it connects without TLS, which only a loopback address allows. The stores have a key of their own: no realm reads them.
+#![expect(
+    clippy::print_stdout,
+    clippy::unwrap_used,
+    reason = "it prints its measurements, and its samples are fixed"
+)]
+
+#[path = "../tests/history/samples.rs"]
+mod samples;
+
+use async_trait::async_trait;
+use passquorum_domain::config::{HistoryDatabase, PersonalData, RealmConfig, ReportKind};
+use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::sealed::Sealed;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, copy_users, verify};
+use passquorum_reports::{Calendar, Query, Rows, Table};
+use rustls::RootCertStore;
+use rustls::pki_types::CertificateDer;
+use rustls::pki_types::pem::PemObject as _;
+use samples::{FixedVault, entry, subject, user};
+use std::sync::Arc;
+use std::time::Instant;
+
+type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+const END: Timestamp = Timestamp(1_800_000_000_000);
+const PERIOD: Span = Span::days(390);
+const BATCH: u64 = 1_000;
+
+async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()> {
+    // Resets the peak of the resident memory: proc_pid_clear_refs(5).
+    std::fs::write("/proc/self/clear_refs", "5")?;
+    let begun = Instant::now();
+    let count = work.await?;
+    let seconds = begun.elapsed().as_secs_f64();
+    let status = std::fs::read_to_string("/proc/self/status")?;
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"));
+    let megabytes = peak.unwrap_or_default().trim().parse::<u64>()? / 1024;
+    println!("  {what:<44} {count:>9} in {seconds:>8.3} s, {megabytes:>4} MB");
+    Ok(())
+}
+
+/// A store as the reports read it.
+struct Reader<'s>(&'s dyn Store);
+
+type Read<T> = std::result::Result<T, HistoryError>;
+
+fn readable<T>(result: std::result::Result<T, impl ToString>) -> Read<T> {
+    result.map_err(|error| HistoryError(error.to_string()))
+}
+
+#[async_trait]
+impl History for Reader<'_> {
+    async fn read(
+        &self,
+        selection: &Selection,
+        before: Option<Offset>,
+        most: usize,
+    ) -> Read<Vec<(Offset, Entry)>> {
+        readable(self.0.read(selection, before, most).await)
+    }
+
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Read<()> {
+        readable(self.0.keep_users(users).await)
+    }
+
+    async fn users(&self) -> Read<Vec<CountedUser>> {
+        readable(self.0.users(None, usize::MAX).await)
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Read<Option<CountedUser>> {
+        readable(self.0.user(subject).await)
+    }
+
+    async fn counted_at(&self) -> Read<Option<Timestamp>> {
+        readable(self.0.counted_at().await)
+    }
+}
+
+async fn make(store: &dyn Store, kind: ReportKind, days: u16, rows: Rows) -> Result<Table> {
+    let config = RealmConfig::empty();
+    let query = Query::around(kind, Calendar::of(&config).day(END), days);
+    Ok(passquorum_reports::report((&Reader(store), &|_| Vec::new()), &config, &query, rows).await?)
+}
+
+async fn reports(store: &dyn Store) -> Result<()> {
+    const PAGE: Rows = Rows { skip: 0, most: 200 };
+    for (kind, days) in [
+        (ReportKind::UserActions, 391),
+        (ReportKind::MostHelped, 30),
+        (ReportKind::MostHelped, 391),
+        (ReportKind::Operators, 391),
+    ] {
+        let rows = async { Ok(make(store, kind, days, PAGE).await?.rows.len() as u64) };
+        timed(&format!("{}, {days} days", kind.name()), rows).await?;
+    }
+    Ok(())
+}
+
+/// Files come last, since the process keeps their memory.
+async fn files(stores: &[&dyn Store]) -> Result<()> {
+    for form in ["CSV", "XLSX"] {
+        for store in stores {
+            let file = async {
+                let table = make(*store, ReportKind::UserActions, 391, Rows::FILE).await?;
+                drop(if form == "CSV" { table.to_csv() } else { table.to_xlsx()? });
+                Ok(table.rows.len() as u64)
+            };
+            timed(&format!("{form} from {}", store.location()), file).await?;
+        }
+    }
+    Ok(())
+}
+
+async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
+    let (users, mut taken) = (count / 10 + 1, 0);
+    let at = |seq| END.minus(PERIOD).plus(Span(PERIOD.0 / count * seq));
+    for batch in 0..count.div_ceil(BATCH) {
+        let numbers = batch * BATCH + 1..=count.min((batch + 1) * BATCH);
+        let rows = numbers.map(|seq| keys.row(entry(seq, at(seq), 1 + seq * 7919 % users)));
+        taken += store.append(store.head().await?, rows.collect::<std::result::Result<_, _>>()?).await?;
+    }
+    store.keep_users((0..=users).map(|number| user(number, END)).collect()).await?;
+    Ok(taken)
+}
+
+async fn copy(source: &dyn Store, target: &dyn Store) -> Result<u64> {
+    let mut copied = 0;
+    while let Some(taken) = copy_entries(source, target, Gaps::Cross).await? {
+        copied += taken;
+    }
+    copy_users(source, target).await?;
+    Ok(copied)
+}
+
+async fn read(store: &dyn Store, selection: Selection) -> Result<u64> {
+    let (mut count, mut before) = (0, None);
+    loop {
+        let page = store.read(&selection, before, 10_000).await?;
+        let Some((place, _)) = page.last() else { return Ok(count) };
+        (count, before) = (count + page.len() as u64, Some(*place));
+    }
+}
+
+async fn measure(store: &dyn Store, keys: &Keys) -> Result<()> {
+    let all =
+        || Selection { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None };
+    timed("read all", read(store, all())).await?;
+    timed("read the last 30 days", read(store, Selection { from: END.minus(Span::days(30)), ..all() }))
+        .await?;
+    timed("read all resets", read(store, Selection { events: vec!["password.reset"], ..all() })).await?;
+    timed("read one user", read(store, Selection { person: Some(subject(1)), ..all() })).await?;
+    timed("read the operator", read(store, Selection { person: Some(subject(0)), ..all() })).await?;
+    timed("list the users", async { Ok(store.users(None, usize::MAX).await?.len() as u64) }).await?;
+    timed("verify", async { Ok(verify(store, keys).await?.entries) }).await?;
+    reports(store).await
+}
+
+#[tokio::main]
+async fn main() -> Result<()> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [file, count, rest @ ..] = arguments.as_slice() else {
+        return Err("use: fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]".into());
+    };
+    let vault = Arc::new(FixedVault(1));
+    let keys = Keys::new(Arc::clone(&vault) as _);
+    let embedded = Embedded::at(file.into(), keys.clone());
+    println!("{file}");
+    timed("fill", fill(&embedded, &keys, count.parse()?)).await?;
+    measure(&embedded, &keys).await?;
+
+    let [address, name, user, authorities @ ..] = rest else { return files(&[&embedded]).await };
+    let mut trusted = RootCertStore::empty();
+    for authority in authorities {
+        trusted.add(CertificateDer::from_pem_file(authority)?)?;
+    }
+    let database = HistoryDatabase {
+        address: address.parse()?,
+        name: name.clone(),
+        user: user.clone(),
+        password: Sealed(std::env::var("PGPASSWORD")?.into_bytes().into()),
+        authorities: String::new(),
+        clear_text: authorities.is_empty(),
+    };
+    let postgres = Postgres::new(Server { database, trusted, vault }, PersonalData::Shown);
+    println!("{}", postgres.location());
+    timed("copy", copy(&embedded, &postgres)).await?;
+    measure(&postgres, &keys).await?;
+    files(&[&embedded, &postgres]).await
+}

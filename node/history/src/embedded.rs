@@ -1,0 +1,158 @@
+//! The embedded store: one SQLite file of one node. Notes and users are encrypted in it.
+
+mod file;
+mod tables;
+
+use crate::keys::Keys;
+use crate::row::{Head, Row, hex, millis, signed};
+use crate::store::{Result, Store};
+use async_trait::async_trait;
+use file::SqliteError;
+use passquorum_domain::ports::history::{CountedUser, Entry, HistoryError, Offset, Selection};
+use passquorum_domain::ports::history_admin::Extent;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Timestamp;
+use rusqlite::{Connection, params};
+use std::path::PathBuf;
+use std::sync::Arc;
+use tables::Tables;
+use tokio::sync::Mutex;
+
+pub struct Embedded {
+    /// None for a store in memory.
+    path: Option<PathBuf>,
+    keys: Keys,
+    /// Callers wait for it without a thread, so a slow disk takes only one.
+    connection: Arc<Mutex<Option<Connection>>>,
+}
+
+impl Embedded {
+    /// The first use creates or opens the file.
+    #[must_use]
+    pub fn at(path: PathBuf, keys: Keys) -> Self {
+        Self { path: Some(path), keys, connection: Arc::default() }
+    }
+
+    /// A store without a file. It uses no thread, so that a simulated run can be repeated exactly.
+    #[must_use]
+    pub fn in_memory(keys: Keys) -> Self {
+        Self { path: None, keys, connection: Arc::default() }
+    }
+
+    /// Like [`Store::append`], for rows that take long to make. Returns how many there were, and how many it appended.
+    ///
+    /// # Errors
+    /// The rows cannot be made, or the store cannot be written.
+    pub async fn append_made<M>(&self, after: Option<Head>, make: M) -> Result<(usize, u64)>
+    where
+        M: FnOnce(&Keys) -> Result<Vec<Row>> + Send + 'static,
+    {
+        self.run(move |tables| {
+            let rows = make(tables.keys)?;
+            Ok((rows.len(), tables.append(after.as_ref(), &rows)?))
+        })
+        .await
+    }
+
+    /// Runs blocking work on its own thread. A damaged file is set aside, and the next call finds an empty store.
+    async fn run<T, W>(&self, work: W) -> Result<T>
+    where
+        T: Send + 'static,
+        W: FnOnce(&Tables<'_>) -> std::result::Result<T, SqliteError> + Send + 'static,
+    {
+        let mut held = Arc::clone(&self.connection).lock_owned().await;
+        let (path, keys) = (self.path.clone(), self.keys.clone());
+        let job = move || {
+            let path = path.as_deref();
+            let open = || path.map_or_else(|| file::in_memory(&keys), |path| file::open(path, &keys));
+            let done = held.take().map_or_else(open, Ok).and_then(|connection| {
+                let result = work(&Tables { connection: &connection, keys: &keys, path })?;
+                *held = Some(connection);
+                Ok(result)
+            });
+            done.map_err(|trouble| match (trouble, path) {
+                (SqliteError::Damaged(why), Some(path)) => match file::set_aside(path) {
+                    Ok(aside) => {
+                        format!("{why}; it was renamed to {}, and the node fills a new one", aside.display())
+                    }
+                    Err(error) => format!("{why}; it cannot be renamed: {error}"),
+                },
+                (SqliteError::Damaged(why) | SqliteError::Other(why), _) => why,
+            })
+        };
+        let done = match self.path {
+            Some(_) => tokio::task::spawn_blocking(job).await.unwrap_or_else(|error| Err(error.to_string())),
+            None => job(),
+        };
+        done.map_err(|why| HistoryError(format!("{}: {why}", self.location())))
+    }
+}
+
+#[async_trait]
+impl Store for Embedded {
+    fn location(&self) -> String {
+        self.path.as_ref().map_or_else(|| "memory".to_owned(), |path| path.display().to_string())
+    }
+
+    async fn head(&self) -> Result<Option<Head>> {
+        self.run(|tables| Ok(tables.last()?.as_ref().map(Row::head))).await
+    }
+
+    async fn append(&self, after: Option<Head>, rows: Vec<Row>) -> Result<u64> {
+        self.run(move |tables| tables.append(after.as_ref(), &rows)).await
+    }
+
+    async fn following(&self, head: Option<Head>, most: usize) -> Result<Vec<Row>> {
+        self.run(move |tables| tables.following(head.as_ref(), most)).await
+    }
+
+    async fn rows(&self, after: i64, most: usize) -> Result<Vec<Row>> {
+        self.run(move |tables| tables.rows(after, most)).await
+    }
+
+    async fn start_mark(&self) -> Result<Option<Vec<u8>>> {
+        self.run(|tables| tables.start_mark()).await
+    }
+
+    async fn read(
+        &self,
+        selection: &Selection,
+        before: Option<Offset>,
+        most: usize,
+    ) -> Result<Vec<(Offset, Entry)>> {
+        let (selection, before) = (selection.clone(), before.map_or(i64::MAX, |place| signed(place.0)));
+        self.run(move |tables| {
+            let entries = tables.read(&selection, before, most)?.into_iter().map(Row::into_entry);
+            Ok(entries.collect::<Result<_>>()?)
+        })
+        .await
+    }
+
+    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()> {
+        self.run(move |tables| tables.keep_users(&users)).await
+    }
+
+    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>> {
+        let after = after.map(hex).unwrap_or_default();
+        self.run(move |tables| {
+            tables.users("WHERE subject > ?1 ORDER BY subject LIMIT ?2", params![after, signed(most)])
+        })
+        .await
+    }
+
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
+        self.run(move |tables| Ok(tables.users("WHERE subject = ?1", [hex(subject)])?.pop())).await
+    }
+
+    async fn counted_at(&self) -> Result<Option<Timestamp>> {
+        self.run(|tables| tables.counted_at()).await
+    }
+
+    async fn expire(&self, before: Timestamp) -> Result<u64> {
+        self.run(move |tables| tables.expire(millis(before))).await
+    }
+
+    async fn extent(&self) -> Result<Extent> {
+        self.run(|tables| tables.extent()).await
+    }
+}

@@ -1,0 +1,116 @@
+//! The file of the embedded store: opening it, and setting it aside when it is damaged.
+
+use crate::keys::Keys;
+use crate::row::unsigned;
+use crate::store::{FORMAT, other_format};
+use passquorum_domain::ports::history::HistoryError;
+use rusqlite::{Connection, ErrorCode};
+use std::fs::{self, DirBuilder, OpenOptions};
+use std::io;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
+
+/// A commit does not wait for the disk, so that it does not delay Raft's writes. What a power cut takes is filled again.
+/// The file shrinks when entries expire; SQLite takes that setting only before all others.
+const SETTINGS: &str = "PRAGMA auto_vacuum = FULL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON;
+    PRAGMA cache_size = -2048; PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 8388608";
+
+pub(super) enum SqliteError {
+    /// The file can never be used again.
+    Damaged(String),
+    Other(String),
+}
+
+impl From<rusqlite::Error> for SqliteError {
+    fn from(error: rusqlite::Error) -> Self {
+        match error.sqlite_error_code() {
+            Some(ErrorCode::DatabaseCorrupt | ErrorCode::NotADatabase) => Self::Damaged(error.to_string()),
+            _ => Self::Other(error.to_string()),
+        }
+    }
+}
+
+impl From<io::Error> for SqliteError {
+    fn from(error: io::Error) -> Self {
+        Self::Other(error.to_string())
+    }
+}
+
+impl From<HistoryError> for SqliteError {
+    fn from(HistoryError(text): HistoryError) -> Self {
+        Self::Other(text)
+    }
+}
+
+pub(super) fn open(path: &Path, keys: &Keys) -> Result<Connection, SqliteError> {
+    let realm = keys.realm_mark()?;
+    if let Some(folder) = path.parent() {
+        DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
+    }
+    if !path.try_exists()? {
+        // SQLite gives its other files the mode of this one.
+        OpenOptions::new().write(true).create_new(true).mode(0o600).open(path)?;
+    }
+    prepare(Connection::open(path)?, &realm)
+}
+
+pub(super) fn in_memory(keys: &Keys) -> Result<Connection, SqliteError> {
+    prepare(Connection::open_in_memory()?, &keys.realm_mark()?)
+}
+
+fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, SqliteError> {
+    connection.execute_batch(SETTINGS)?;
+    match connection.query_row("PRAGMA user_version", [], |row| row.get(0))? {
+        0 => {
+            let change = connection.transaction()?;
+            change.execute_batch(include_str!("schema.sql"))?;
+            change.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
+            change.pragma_update(None, "user_version", FORMAT)?;
+            change.commit()?;
+            return Ok(connection);
+        }
+        FORMAT => {}
+        other => return Err(SqliteError::Other(other_format(other))),
+    }
+    if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
+        return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
+    }
+    // The node may have ended between an erasure and its checkpoint.
+    checkpoint(&connection)?;
+    Ok(connection)
+}
+
+/// Writes the changed pages into the file and empties the journal, so that neither keeps an erased note.
+pub(super) fn checkpoint(connection: &Connection) -> Result<(), SqliteError> {
+    Ok(connection.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |_| Ok(()))?)
+}
+
+fn beside(path: &Path, ending: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(ending);
+    name.into()
+}
+
+fn remove(path: &Path) -> io::Result<()> {
+    fs::remove_file(path)
+        .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+}
+
+/// Renames the closed file. It replaces one that was set aside before.
+pub(super) fn set_aside(path: &Path) -> io::Result<PathBuf> {
+    let aside = beside(path, ".damaged");
+    remove(&beside(path, "-wal"))?;
+    remove(&beside(path, "-shm"))?;
+    fs::rename(path, &aside).map(|()| aside)
+}
+
+/// Deletes a file that was set aside before an erasure, since it still has the notes.
+pub(super) fn remove_aside(path: &Path, erased_at: i64) -> io::Result<()> {
+    let aside = beside(path, ".damaged");
+    let erased = UNIX_EPOCH + Duration::from_millis(unsigned(erased_at));
+    match aside.metadata().and_then(|found| found.modified()) {
+        Ok(written) if written <= erased => remove(&aside),
+        _ => Ok(()),
+    }
+}

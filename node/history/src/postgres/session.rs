@@ -1,0 +1,125 @@
+//! One connection to a PostgreSQL server. It creates the tables if they are missing.
+
+use crate::keys::Keys;
+use crate::store::{FORMAT, other_format};
+use passquorum_domain::config::HistoryDatabase;
+use passquorum_domain::ports::Vault;
+use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::types::sealed::Purpose;
+use rustls::{ClientConfig, RootCertStore};
+use std::error::Error as _;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::task::JoinHandle;
+use tokio_postgres::config::SslMode;
+use tokio_postgres::{Client, Config};
+use tokio_postgres_rustls::MakeRustlsConnect;
+
+const CONNECT: Duration = Duration::from_secs(5);
+/// The server ends the transaction of a node that has died, so that the next leader can write.
+const SETTINGS: &str = "SET statement_timeout = '40s'; SET idle_in_transaction_session_timeout = '15s';
+    SET default_transaction_isolation = 'read committed'";
+
+/// A database, and what it takes to connect to it.
+pub struct Server {
+    pub database: HistoryDatabase,
+    /// The authorities that may sign the server's certificate.
+    pub trusted: RootCertStore,
+    /// It opens the password for each new connection.
+    pub vault: Arc<dyn Vault>,
+}
+
+/// The reason for a failure, without the server's name.
+pub(super) struct PostgresError(pub(super) String);
+
+impl From<tokio_postgres::Error> for PostgresError {
+    fn from(error: tokio_postgres::Error) -> Self {
+        // The detail of a server's error may quote a row, so only its message is used.
+        Self(match (error.as_db_error(), error.source()) {
+            (Some(refusal), _) => refusal.message().to_owned(),
+            (None, Some(cause)) => format!("{error}: {cause}"),
+            (None, None) => error.to_string(),
+        })
+    }
+}
+
+impl From<HistoryError> for PostgresError {
+    fn from(HistoryError(text): HistoryError) -> Self {
+        Self(text)
+    }
+}
+
+fn trouble(why: impl ToString) -> PostgresError {
+    PostgresError(why.to_string())
+}
+
+/// Dropping it closes the connection, and the server rolls back.
+pub(super) struct Session {
+    pub(super) client: Client,
+    traffic: JoinHandle<()>,
+}
+
+impl Drop for Session {
+    fn drop(&mut self) {
+        self.traffic.abort();
+    }
+}
+
+impl Server {
+    fn config(&self) -> Result<Config, PostgresError> {
+        let database = &self.database;
+        if database.clear_text && !database.is_on_loopback() {
+            return Err(trouble("only a server at a loopback address may be used without TLS"));
+        }
+        let (host, port) = database.address.as_str().rsplit_once(':').unwrap_or_default();
+        let password = self.vault.open(Purpose::ServiceSecret, &database.context(), &database.password);
+        let mut config = Config::new();
+        config
+            .host(host.trim_matches(['[', ']']))
+            .port(port.parse().map_err(trouble)?)
+            .dbname(&database.name)
+            .user(&database.user)
+            .password(password.map_err(trouble)?.as_slice())
+            .application_name("passquorum")
+            .ssl_mode(if database.clear_text { SslMode::Disable } else { SslMode::Require })
+            .keepalives_idle(Duration::from_secs(60));
+        Ok(config)
+    }
+
+    pub(super) async fn connect(&self, keys: &Keys) -> Result<Session, PostgresError> {
+        let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+            .with_safe_default_protocol_versions()
+            .map_err(trouble)?
+            .with_root_certificates(self.trusted.clone())
+            .with_no_client_auth();
+        let config = self.config()?;
+        let connected = tokio::time::timeout(CONNECT, config.connect(MakeRustlsConnect::new(tls))).await;
+        let (client, connection) = connected
+            .map_err(|_| PostgresError(format!("no connection within {} seconds", CONNECT.as_secs())))??;
+        // The client's next call reports a broken connection.
+        let session = Session { client, traffic: tokio::spawn(async move { drop(connection.await) }) };
+        session.client.batch_execute(SETTINGS).await?;
+        prepare(&session.client, &keys.realm_mark()?).await?;
+        Ok(session)
+    }
+}
+
+async fn prepare(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
+    const EXISTS: &str =
+        "SELECT 1 FROM pg_tables WHERE tablename = 'passquorum_store' AND schemaname = current_schema()";
+    // The lock keeps two nodes from creating the tables at once.
+    client.batch_execute("BEGIN; SELECT pg_advisory_xact_lock(hashtext('passquorum_store'))").await?;
+    if client.query_opt(EXISTS, &[]).await?.is_none() {
+        client.batch_execute(include_str!("schema.sql")).await?;
+        client
+            .execute("INSERT INTO passquorum_store (format, realm) VALUES ($1, $2)", &[&FORMAT, &realm])
+            .await?;
+    }
+    client.batch_execute("COMMIT").await?;
+    let store = client.query_one("SELECT format, realm FROM passquorum_store", &[]).await?;
+    match (store.try_get(0)?, store.try_get::<_, &[u8]>(1)? == realm) {
+        (FORMAT, true) => Ok(()),
+        (FORMAT, false) => Err(trouble("it holds the history of another realm; use an empty database")),
+        (other, _) => Err(PostgresError(other_format(other))),
+    }
+}

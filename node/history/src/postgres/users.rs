@@ -1,0 +1,91 @@
+//! The SQL for the users in PostgreSQL.
+
+use super::entries::{BEGIN, PostgresResult, Values, column, instant, since_1970};
+use super::session::PostgresError;
+use crate::row::{hex, millis, storable, unhex, unsigned};
+use passquorum_domain::config::PersonalData;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::history::{CountedUser, Registration};
+use passquorum_domain::types::time::Timestamp;
+use std::time::SystemTime;
+use tokio_postgres::Client;
+
+const REGISTRATIONS: [Registration; 3] =
+    [Registration::Missing, Registration::Outdated, Registration::Current];
+
+fn name_of(registration: Registration) -> &'static str {
+    match registration {
+        Registration::Missing => "missing",
+        Registration::Outdated => "outdated",
+        Registration::Current => "current",
+    }
+}
+
+fn timestamp(instant: SystemTime) -> Timestamp {
+    Timestamp(unsigned(since_1970(instant)))
+}
+
+pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: PersonalData) -> PostgresResult<()> {
+    let insert = "INSERT INTO passquorum_users AS kept
+        SELECT DISTINCT ON (subject) subject, connection::uuid, name, unit, policy::uuid, registration, expires, seen
+        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::timestamptz[],
+            $8::timestamptz[]) AS counted (subject, connection, name, unit, policy, registration, expires, seen)
+        WHERE NOT EXISTS (SELECT 1 FROM passquorum_entries AS entry
+            WHERE entry.event = 'history.erase' AND entry.subject = counted.subject AND entry.time >= counted.seen)
+        ON CONFLICT (subject) DO UPDATE SET connection = excluded.connection, name = excluded.name, unit = excluded.unit,
+            policy = excluded.policy, registration = excluded.registration,
+            password_expires = excluded.password_expires, seen = excluded.seen
+        WHERE kept.seen <= excluded.seen";
+    let values: Values<'_> = &[
+        &column(users, |user| hex(user.subject)),
+        &column(users, |user| user.connection.to_string()),
+        &column(users, |user| storable(&shown.account(&user.name))),
+        &column(users, |user| user.unit.as_ref().map(|unit| storable(unit.as_str()))),
+        &column(users, |user| user.policy.map(|policy| policy.to_string())),
+        &column(users, |user| name_of(user.registration)),
+        &column(users, |user| user.password_expires.map(|at| instant(millis(at)))),
+        &column(users, |user| instant(millis(user.seen))),
+    ];
+    client.batch_execute(BEGIN).await?;
+    client.execute(insert, values).await?;
+    Ok(client.batch_execute("COMMIT").await?)
+}
+
+pub(super) async fn select(
+    client: &Client,
+    rest: &str,
+    values: Values<'_>,
+) -> PostgresResult<Vec<CountedUser>> {
+    let query = format!(
+        "SELECT subject, connection::text, name, unit, policy::text, registration, password_expires, seen
+         FROM passquorum_users {rest}"
+    );
+    client.query(&query, values).await?.iter().map(user).collect()
+}
+
+fn user(row: &tokio_postgres::Row) -> PostgresResult<CountedUser> {
+    let changed = || {
+        PostgresError(
+            "a row of passquorum_users was changed; delete it, and the next census adds it".to_owned(),
+        )
+    };
+    let registration: &str = row.try_get(5)?;
+    Ok(CountedUser {
+        subject: unhex(row.try_get(0)?).ok_or_else(changed)?,
+        connection: row.try_get::<_, &str>(1)?.parse().map_err(|_| changed())?,
+        name: row.try_get(2)?,
+        unit: row.try_get::<_, Option<&str>>(3)?.and_then(|unit| DistinguishedName::parse(unit).ok()),
+        policy: row.try_get::<_, Option<&str>>(4)?.and_then(|policy| policy.parse().ok()),
+        registration: REGISTRATIONS
+            .into_iter()
+            .find(|one| name_of(*one) == registration)
+            .ok_or_else(changed)?,
+        password_expires: row.try_get::<_, Option<SystemTime>>(6)?.map(timestamp),
+        seen: timestamp(row.try_get(7)?),
+    })
+}
+
+pub(super) async fn counted_at(client: &Client) -> PostgresResult<Option<Timestamp>> {
+    let found = client.query_one("SELECT max(seen) FROM passquorum_users", &[]).await?;
+    Ok(found.try_get::<_, Option<SystemTime>>(0)?.map(timestamp))
+}

@@ -1,0 +1,175 @@
+//! An entry as the stores hold it: plain columns that SQL can read.
+
+use passquorum_domain::ports::history::{Entry, HistoryError, Offset};
+use passquorum_domain::ports::history_admin::RecordMark;
+use passquorum_domain::state::audit::{Actor, EventOutcome};
+use passquorum_domain::types::ids::{KeyedHash, NodeId};
+use passquorum_domain::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
+
+/// The event that erases its subject's personal data.
+pub(crate) const ERASE: &str = "history.erase";
+/// The events with which a realm goes on from an earlier record.
+pub(crate) const FORKS: [&str; 2] = ["realm.restore", "realm.recover"];
+/// A day in milliseconds.
+pub(crate) const DAY: i64 = 86_400_000;
+/// The end of the year 9999. Both databases can hold it.
+const LATEST: i64 = 253_402_300_799_999;
+
+/// The fields are unchecked, since somebody may have changed them in the store.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Row {
+    /// Its place in the store that it was read from.
+    pub(crate) place: i64,
+    pub(crate) seq: i64,
+    pub(crate) at: i64,
+    pub(crate) event: String,
+    pub(crate) outcome: String,
+    pub(crate) actor: String,
+    pub(crate) actor_id: Option<String>,
+    pub(crate) subject: Option<String>,
+    pub(crate) text: String,
+    pub(crate) note: Option<String>,
+    pub(crate) previous: Vec<u8>,
+    pub(crate) hash: Vec<u8>,
+    /// The keyed hash of the note. It stays when the note is erased.
+    pub(crate) note_digest: Option<Vec<u8>>,
+    /// The keyed hash of all fields but place and note.
+    pub(crate) seal: Vec<u8>,
+}
+
+/// The last entry of a store.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Head {
+    pub seq: u64,
+    pub at: Timestamp,
+    pub hash: Vec<u8>,
+}
+
+impl Head {
+    /// The earliest time of a record that came later. The clocks of nodes differ by less than two minutes.
+    pub(crate) fn earliest_successor(&self) -> i64 {
+        millis(self.at) - 120_000
+    }
+}
+
+impl Row {
+    /// The row of an entry, without its keyed hashes.
+    pub(crate) fn unsealed(entry: Entry) -> Self {
+        let (actor, actor_id) = match &entry.actor {
+            Actor::Realm => ("realm", None),
+            Actor::Anonymous => ("anonymous", None),
+            Actor::LocalOperator(node) => ("local-operator", Some(node.to_string())),
+            Actor::ApiToken(id) => ("api-token", Some(id.to_string())),
+            Actor::JoinToken(id) => ("join-token", Some(id.to_string())),
+            Actor::User(subject) => ("user", Some(hex(*subject))),
+            Actor::Helpdesk(subject) => ("helpdesk", Some(hex(*subject))),
+            Actor::Administrator(subject) => ("administrator", Some(hex(*subject))),
+        };
+        Self {
+            place: 0,
+            seq: signed(entry.seq),
+            at: millis(entry.at),
+            event: entry.event,
+            outcome: entry.outcome.name().to_owned(),
+            actor: actor.to_owned(),
+            actor_id,
+            subject: entry.subject.map(hex),
+            text: storable(&entry.text),
+            note: entry.note.as_deref().map(storable),
+            previous: entry.previous.to_vec(),
+            hash: entry.hash.to_vec(),
+            note_digest: None,
+            seal: Vec::new(),
+        }
+    }
+
+    pub(crate) fn into_entry(self) -> Result<(Offset, Entry), HistoryError> {
+        let (place, seq) = (Offset(unsigned(self.place)), self.seq);
+        let changed = || HistoryError(format!("entry {seq} was changed; run passquorum history verify"));
+        Ok((place, self.parsed().ok_or_else(changed)?))
+    }
+
+    fn parsed(self) -> Option<Entry> {
+        let actor = match (self.actor.as_str(), self.actor_id.as_deref()) {
+            ("realm", None) => Actor::Realm,
+            ("anonymous", None) => Actor::Anonymous,
+            ("local-operator", Some(id)) => Actor::LocalOperator(NodeId(id.parse().ok()?)),
+            ("api-token", Some(id)) => Actor::ApiToken(id.parse().ok()?),
+            ("join-token", Some(id)) => Actor::JoinToken(id.parse().ok()?),
+            ("user", Some(id)) => Actor::User(unhex(id)?),
+            ("helpdesk", Some(id)) => Actor::Helpdesk(unhex(id)?),
+            ("administrator", Some(id)) => Actor::Administrator(unhex(id)?),
+            _ => return None,
+        };
+        let subject = match &self.subject {
+            Some(subject) => Some(unhex(subject)?),
+            None => None,
+        };
+        Some(Entry {
+            seq: unsigned(self.seq),
+            at: Timestamp(unsigned(self.at)),
+            event: self.event,
+            outcome: EventOutcome::ALL.into_iter().find(|outcome| outcome.name() == self.outcome)?,
+            actor,
+            subject,
+            text: self.text,
+            note: self.note,
+            previous: self.previous.try_into().ok()?,
+            hash: self.hash.try_into().ok()?,
+        })
+    }
+
+    #[must_use]
+    pub fn mark(&self) -> RecordMark {
+        RecordMark { seq: unsigned(self.seq), at: Timestamp(unsigned(self.at)) }
+    }
+
+    #[must_use]
+    pub fn head(&self) -> Head {
+        let RecordMark { seq, at } = self.mark();
+        Head { seq, at, hash: self.hash.clone() }
+    }
+
+    /// Whether it comes directly after the head. Without a head, whether it is the realm's first record.
+    #[must_use]
+    pub fn follows(&self, head: Option<&Head>) -> bool {
+        head.map_or(self.seq == 1, |head| self.previous == head.hash)
+    }
+
+    /// The user whose personal data it erases.
+    #[must_use]
+    pub fn erases(&self) -> Option<&str> {
+        self.subject.as_deref().filter(|_| self.event == ERASE)
+    }
+}
+
+/// PostgreSQL refuses a text with the character 0, and a visitor can type one.
+pub(crate) fn storable(text: &str) -> String {
+    text.replace('\0', "\u{fffd}")
+}
+
+pub(crate) fn signed(number: impl TryInto<i64>) -> i64 {
+    number.try_into().unwrap_or(i64::MAX)
+}
+
+pub(crate) fn unsigned(number: i64) -> u64 {
+    number.try_into().unwrap_or_default()
+}
+
+pub(crate) fn millis(at: Timestamp) -> i64 {
+    signed(at.0).min(LATEST)
+}
+
+pub(crate) fn hex(subject: KeyedHash) -> String {
+    let digits = subject.0.into_iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
+}
+
+pub(crate) fn unhex(text: &str) -> Option<KeyedHash> {
+    let (mut bytes, mut digits) = ([0; 32], text.chars());
+    for byte in &mut bytes {
+        *byte = u8::try_from(digits.next()?.to_digit(16)? * 16 + digits.next()?.to_digit(16)?).ok()?;
+    }
+    digits.next().is_none().then_some(KeyedHash(bytes))
+}

@@ -1,0 +1,215 @@
+//! What each store must do. `embedded` and `postgres` run all of it.
+
+use crate::samples::{self, FixedVault, subject, user};
+use passquorum_domain::ports::history::{Entry, Selection};
+use passquorum_domain::ports::history_admin::ChainFindingKind;
+use passquorum_domain::ports::history_admin::ChainFindingKind::{Begun, Changed, Expired, Fork, Gap};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_history::{Embedded, Gaps, Keys, Store, copy_entries, copy_users, peer, verify};
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+
+/// A kind of store under test.
+pub(crate) trait Bench {
+    /// An empty store. It takes the place of the one before.
+    fn empty(&self) -> Box<dyn Store>;
+    /// Runs SQL behind the store's back. `ENTRIES` stands for the table.
+    fn tamper(&self, sql: &str);
+}
+
+pub(crate) fn keys() -> Keys {
+    Keys::new(Arc::new(FixedVault(1)))
+}
+
+/// There are four records a day.
+pub(crate) fn at(seq: u64) -> Timestamp {
+    Timestamp(1_800_000_000_123).plus(Span::hours(6 * seq))
+}
+
+fn entry(seq: u64) -> Entry {
+    samples::entry(seq, at(seq), 1 + seq % 3)
+}
+
+pub(crate) fn entries(numbers: RangeInclusive<u64>) -> Vec<Entry> {
+    numbers.map(entry).collect()
+}
+
+pub(crate) fn erasure(seq: u64, user: u64) -> Entry {
+    let (event, subject) = ("history.erase".to_owned(), Some(subject(user)));
+    Entry { event, subject, actor: Actor::Realm, note: None, ..entry(seq) }
+}
+
+/// The first record of a realm that was restored from a backup with five records.
+fn restore() -> Entry {
+    Entry { event: "realm.restore".to_owned(), at: at(50), hash: [6; 32], ..entry(6) }
+}
+
+pub(crate) async fn append(store: &dyn Store, entries: Vec<Entry>) -> u64 {
+    let rows = entries.into_iter().map(|entry| keys().row(entry).unwrap()).collect();
+    store.append(store.head().await.unwrap(), rows).await.unwrap()
+}
+
+fn everything() -> Selection {
+    Selection { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None }
+}
+
+/// Oldest first, read in pages of four.
+async fn selected(store: &dyn Store, selection: &Selection) -> Vec<Entry> {
+    let (mut all, mut before) = (Vec::new(), None);
+    loop {
+        let page = store.read(selection, before, 4).await.unwrap();
+        let Some((place, _)) = page.last() else { return all.into_iter().rev().collect() };
+        before = Some(*place);
+        all.extend(page.into_iter().map(|(_, entry)| entry));
+    }
+}
+
+pub(crate) async fn all(store: &dyn Store) -> Vec<Entry> {
+    selected(store, &everything()).await
+}
+
+pub(crate) async fn findings(store: &dyn Store) -> Vec<(ChainFindingKind, u64)> {
+    let found = verify(store, &keys()).await.unwrap();
+    found.findings.into_iter().map(|finding| (finding.kind, finding.seq)).collect()
+}
+
+async fn filled(bench: &impl Bench, entries: Vec<Entry>) -> Box<dyn Store> {
+    let store = bench.empty();
+    append(&*store, entries).await;
+    store
+}
+
+async fn copy(source: &dyn Store, target: &dyn Store, gaps: Gaps) {
+    while copy_entries(source, target, gaps).await.unwrap().is_some() {}
+}
+
+pub(crate) async fn run(bench: &impl Bench) {
+    entries_come_back_by_period_event_and_person(bench).await;
+    two_writers_double_nothing(bench).await;
+    a_check_finds_what_was_changed_added_or_removed(bench).await;
+    an_erasure_destroys_earlier_notes_and_the_user_for_good(bench).await;
+    expired_entries_are_no_gap_and_hide_none(bench).await;
+    a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench).await;
+    a_peer_gets_entries_and_users(bench).await;
+}
+
+async fn entries_come_back_by_period_event_and_person(bench: &impl Bench) {
+    let store = filled(bench, entries(1..=30)).await;
+    assert_eq!(all(&*store).await, entries(1..=30));
+    let period = Selection { from: at(6), until: at(19), ..everything() };
+    assert_eq!(selected(&*store, &period).await, entries(6..=18));
+    let resets = Selection { events: vec!["password.reset", "other"], ..period };
+    assert_eq!(selected(&*store, &resets).await, [8, 12, 16].map(entry));
+    let of = |user| Selection { person: Some(subject(user)), until: at(16), ..everything() };
+    assert_eq!(selected(&*store, &of(1)).await, [3, 6, 9, 12, 15].map(entry));
+    assert_eq!(selected(&*store, &of(0)).await, [5, 10, 15].map(entry), "the operator is only an actor");
+
+    // A node's clock may be behind, and a visitor may type anything.
+    append(&*store, vec![Entry { at: at(7), note: Some("'\0".to_owned()), ..entry(31) }]).await;
+    let late = selected(&*store, &Selection { from: at(7), until: at(8), ..everything() }).await;
+    assert_eq!(late.iter().map(|entry| entry.seq).collect::<Vec<_>>(), [7, 31]);
+    assert_eq!(findings(&*store).await, []);
+}
+
+async fn two_writers_double_nothing(bench: &impl Bench) {
+    let store = filled(bench, entries(1..=3)).await;
+    let head = store.head().await.unwrap();
+    let rows = |numbers| entries(numbers).into_iter().map(|entry| keys().row(entry).unwrap()).collect();
+    let (one, other) =
+        tokio::join!(store.append(head.clone(), rows(4..=6)), store.append(head.clone(), rows(4..=6)));
+    assert_eq!(one.unwrap() + other.unwrap(), 3);
+    assert_eq!(store.append(head, rows(8..=9)).await.unwrap(), 0, "this writer has not seen the end");
+    assert_eq!(append(&*store, entries(5..=8)).await, 2);
+    assert_eq!(all(&*store).await, entries(1..=8));
+}
+
+async fn a_check_finds_what_was_changed_added_or_removed(bench: &impl Bench) {
+    let store = filled(bench, entries(3..=20)).await;
+    assert_eq!(findings(&*store).await, [(Begun, 3)]);
+    bench.tamper(
+        "DELETE FROM ENTRIES WHERE seq IN (3, 8);
+         UPDATE ENTRIES SET outcome = 'unknown' WHERE seq = 5;
+         UPDATE ENTRIES SET note = (SELECT note FROM ENTRIES WHERE seq = 11) WHERE seq = 12;
+         UPDATE ENTRIES SET actor = 'nobody' WHERE seq = 14;
+         INSERT INTO ENTRIES SELECT 99, 21, time, event, outcome, actor, actor_id, subject, text, note, hash, seal,
+             note_digest, seal FROM ENTRIES WHERE seq = 20",
+    );
+    let expected = [(Gap, 4), (Changed, 5), (Gap, 9), (Changed, 12), (Changed, 14), (Changed, 21)];
+    assert_eq!(findings(&*store).await, expected);
+}
+
+async fn an_erasure_destroys_earlier_notes_and_the_user_for_good(bench: &impl Bench) {
+    let store = filled(bench, entries(1..=7)).await;
+    let census = |seq| (0..3).map(|number| user(number, at(seq))).collect::<Vec<_>>();
+    store.keep_users(census(7)).await.unwrap();
+    append(&*store, [entries(8..=9), vec![erasure(10, 1), erasure(11, 0)], entries(12..=12)].concat()).await;
+    append(&*store, entries(1..=9)).await;
+    store.keep_users(census(6)).await.unwrap();
+    let without_note = all(&*store).await.into_iter().filter(|entry| entry.note.is_none());
+    assert_eq!(without_note.map(|entry| entry.seq).collect::<Vec<_>>(), [3, 5, 6, 9, 10, 11]);
+    assert_eq!(store.users(None, 9).await.unwrap(), [user(2, at(7))]);
+    assert_eq!(findings(&*store).await, []);
+    store.keep_users(census(12)).await.unwrap();
+    assert_eq!(
+        store.user(subject(1)).await.unwrap(),
+        Some(user(1, at(12))),
+        "the directory still has the user"
+    );
+    assert_eq!(store.counted_at().await.unwrap(), Some(at(12)));
+}
+
+async fn expired_entries_are_no_gap_and_hide_none(bench: &impl Bench) {
+    let store = filled(bench, entries(1..=20)).await;
+    store.keep_users(vec![user(1, at(5)), user(2, at(6))]).await.unwrap();
+    assert_eq!(store.expire(at(6)).await.unwrap(), 5);
+    assert_eq!(store.expire(at(6)).await.unwrap(), 0);
+    assert_eq!(all(&*store).await, entries(6..=20));
+    assert_eq!(store.users(None, 9).await.unwrap(), [user(2, at(6))]);
+    assert_eq!(findings(&*store).await, [(Expired, 6)]);
+    bench.tamper("DELETE FROM ENTRIES WHERE seq = 7");
+    store.expire(at(7)).await.unwrap();
+    assert_eq!(findings(&*store).await, [(Gap, 8)]);
+    store.expire(at(99)).await.unwrap();
+    assert_eq!(all(&*store).await, entries(20..=20), "the last entry stays");
+}
+
+async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench: &impl Bench) {
+    let folder = tempfile::tempdir().unwrap();
+    let other = |name| Embedded::at(folder.path().join(name), keys());
+    let (lost, behind) = (other("lost"), other("behind"));
+    append(&lost, entries(1..=9)).await;
+    let store = filled(bench, entries(3..=5)).await;
+    copy(&*store, &lost, Gaps::Cross).await;
+    assert_eq!(all(&lost).await, entries(1..=9), "a source that is behind adds nothing");
+    append(&*store, vec![restore()]).await;
+    copy(&*store, &lost, Gaps::Cross).await;
+    assert_eq!(all(&lost).await, [entries(1..=9), vec![restore()]].concat());
+
+    append(&behind, entries(1..=1)).await;
+    copy(&*store, &behind, Gaps::Stop).await;
+    assert_eq!(all(&behind).await.len(), 1);
+    copy(&*store, &behind, Gaps::Cross).await;
+    assert_eq!(findings(&behind).await, [(Gap, 3)]);
+
+    drop(store);
+    let store = bench.empty();
+    lost.keep_users(vec![user(1, at(1))]).await.unwrap();
+    copy(&lost, &*store, Gaps::Cross).await;
+    copy_users(&lost, &*store).await.unwrap();
+    assert_eq!(findings(&*store).await, [(Fork, 6)]);
+    let extent = store.extent().await.unwrap();
+    assert_eq!((extent.entries, extent.users, extent.last.unwrap().at), (10, 1, at(50)));
+}
+
+async fn a_peer_gets_entries_and_users(bench: &impl Bench) {
+    let store = filled(bench, entries(1..=3)).await;
+    store.keep_users(vec![user(1, at(1))]).await.unwrap();
+    let store = &*store;
+    let ask = |question: Vec<u8>| async move { peer::answer(store, &question).await };
+    let rows = peer::entries(Some(keys().row(entry(1)).unwrap().head()), ask).await.unwrap();
+    assert_eq!(rows.iter().map(|row| row.mark().seq).collect::<Vec<_>>(), [2, 3]);
+    assert_eq!(peer::users(None, ask).await.unwrap(), [user(1, at(1))]);
+    assert_eq!(peer::users(Some(subject(1)), ask).await.unwrap(), []);
+    assert_eq!(ask(b"{".to_vec()).await, None);
+}

@@ -1,0 +1,129 @@
+//! What operators ask of a node's history: its status, a check, and a move to another database.
+
+use super::{NodeHistory, Result};
+use async_trait::async_trait;
+use passquorum_domain::config::{HistoryDatabase, RealmConfig};
+use passquorum_domain::ports::Consensus as _;
+use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::ports::history_admin::{
+    HistoryAdmin, HistoryStatus, MoveStep, PresentDatabase, StoreStatus, StoreVerification,
+};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_history::{Gaps, Postgres, Store, copy_entries, copy_users, verify};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+
+/// How long one step of a move copies entries.
+const STEP: Duration = Duration::from_secs(15);
+
+async fn status_of(store: &dyn Store, filled: Result<()>) -> StoreStatus {
+    let extent = store.extent().await;
+    let problem = filled.err().or_else(|| extent.clone().err()).map(|error| error.0);
+    StoreStatus { location: store.location(), extent: extent.ok(), problem }
+}
+
+fn or_abandon(HistoryError(why): HistoryError) -> HistoryError {
+    HistoryError(format!(
+        "{why}; to go on without the entries that only the present database has, add --abandon"
+    ))
+}
+
+impl NodeHistory {
+    fn config(&self) -> Result<Arc<RealmConfig>> {
+        self.cluster.local().config().cloned().ok_or_else(|| HistoryError("there is no realm yet".to_owned()))
+    }
+
+    /// An embedded store only appends, so it cannot take the older entries of a database.
+    async fn check_embedded_has_all_of(&self, database: &Postgres) -> Result<()> {
+        self.expire(database).await?;
+        match (database.extent().await?.first, self.embedded.extent().await?.first) {
+            (Some(there), Some(here)) if there.seq < here.seq => Err(HistoryError(format!(
+                "the database begins with record {}, and this node's embedded store with record {}",
+                there.seq, here.seq
+            ))),
+            _ => Ok(()),
+        }
+    }
+}
+
+#[async_trait]
+impl HistoryAdmin for NodeHistory {
+    async fn status(&self) -> Result<HistoryStatus> {
+        let (config, last_record) = (self.config()?, self.cluster.local().totals().audit_seq);
+        let embedded = status_of(&*self.embedded, self.catch_up().await).await;
+        let database = match self.database() {
+            Ok(Some(database)) => Some(status_of(&*database, self.catch_up_database(&database).await).await),
+            Ok(None) => None,
+            Err(HistoryError(why)) => config.general.history.database.as_ref().map(|database| StoreStatus {
+                location: database.label(),
+                extent: None,
+                problem: Some(why),
+            }),
+        };
+        let (retention_days, copied) = (config.general.history.retention_days, self.filler.copied());
+        Ok(HistoryStatus { retention_days, last_record, copied, embedded, database })
+    }
+
+    async fn verify(&self) -> Result<Vec<StoreVerification>> {
+        let busy = |_| HistoryError("this node is checking its history already".to_owned());
+        let _alone = self.verifying.try_lock().map_err(busy)?;
+        self.catch_up().await?;
+        let mut stores = vec![verify(&*self.embedded, &self.keys).await?];
+        if let Some(database) = self.database()? {
+            self.catch_up_database(&database).await?;
+            stores.push(verify(&*database, &self.keys).await?);
+        }
+        Ok(stores)
+    }
+
+    async fn subjects_named(&self, name: &str) -> Result<Vec<KeyedHash>> {
+        let is_meant = |known: &str| {
+            let account = known.split_once('\\').map_or(known, |(_, account)| account);
+            passquorum_text::same(known, name) || passquorum_text::same(account, name)
+        };
+        let users = self.embedded.users(None, usize::MAX).await?;
+        Ok(users.into_iter().filter(|user| is_meant(&user.name)).map(|user| user.subject).collect())
+    }
+
+    async fn copy_to(&self, target: Option<&HistoryDatabase>, present: PresentDatabase) -> Result<MoveStep> {
+        self.catch_up().await?;
+        let needs_all = matches!(present, PresentDatabase::Needed);
+        let present = match present {
+            PresentDatabase::Needed => self.database().map_err(or_abandon)?,
+            PresentDatabase::Abandoned => None,
+        };
+        let Some(target) = target else {
+            if let Some(present) = present {
+                self.check_embedded_has_all_of(&present).await.map_err(or_abandon)?;
+            }
+            return Ok(MoveStep { copied: 0, done: true });
+        };
+        if needs_all && present.is_none() {
+            self.filler.check_reach().await.map_err(or_abandon)?;
+        }
+        // A new password for the same database is a move too, and the old password may not work any more.
+        let present = present.filter(|present| present.location() != target.label());
+        let target = self.open(target, self.config()?.general.personal_data)?;
+        let mut sources: Vec<&dyn Store> = Vec::new();
+        if let Some(present) = &present {
+            // After a restore it has older entries than the embedded stores, so it comes first.
+            present.head().await.map_err(or_abandon)?;
+            sources.push(&**present);
+        }
+        sources.push(&*self.embedded);
+        let (begun, mut copied) = (Instant::now(), 0);
+        for source in &sources {
+            while let Some(taken) = copy_entries(*source, &target, Gaps::Cross).await? {
+                copied += taken;
+                if begun.elapsed() > STEP {
+                    return Ok(MoveStep { copied, done: false });
+                }
+            }
+        }
+        for source in sources {
+            copy_users(source, &target).await?;
+        }
+        Ok(MoveStep { copied, done: true })
+    }
+}

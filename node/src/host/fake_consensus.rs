@@ -1,0 +1,72 @@
+//! A cluster of one that cannot fail, for tests of code that uses [`Consensus`].
+
+use crate::host::env::{SystemClock, SystemEntropy};
+use async_trait::async_trait;
+use passquorum_domain::ports::{
+    Clock as _, ClusterStatus, Consensus, Consistency, LogPositions, ProposeError, ReadError, fresh_uuid,
+};
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{NodeId, RequestId};
+use std::sync::{Arc, Mutex};
+
+/// Applies each proposal at once.
+#[derive(Default)]
+pub(crate) struct FakeConsensus(Mutex<State>);
+
+impl FakeConsensus {
+    pub(crate) fn with(state: State) -> Self {
+        Self(Mutex::new(state))
+    }
+
+    /// Raises the feature level to the current one.
+    pub(crate) async fn upgrade(&self) {
+        while self.local().level() < FeatureLevel::CURRENT {
+            let from = self.local().level();
+            let action = Action::RaiseLevel { from, to: from.next(), asked: vec![self.node()] };
+            let at = SystemClock.now();
+            let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
+            let command = Command { request, at, actor: Actor::Realm, detail: None, action };
+            self.propose(command).await.unwrap().unwrap();
+        }
+    }
+}
+
+#[async_trait]
+impl Consensus for FakeConsensus {
+    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+        Ok(self.0.lock().unwrap().apply(command).outcome)
+    }
+
+    async fn read(&self, _: Consistency) -> Result<Arc<State>, ReadError> {
+        Ok(self.local())
+    }
+
+    fn local(&self) -> Arc<State> {
+        Arc::new(self.0.lock().unwrap().clone())
+    }
+
+    fn node(&self) -> NodeId {
+        NodeId(1)
+    }
+
+    fn status(&self) -> ClusterStatus {
+        ClusterStatus {
+            node: NodeId(1),
+            leader: Some(NodeId(1)),
+            term: 1,
+            revision: 0,
+            quorum: true,
+            checked: None,
+            clock_ahead_ms: None,
+            clock_fit: true,
+            takes_part: true,
+            level: FeatureLevel::CURRENT,
+            log: LogPositions::default(),
+            members: Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,33 @@
+//! The operators' commands for a node's certificate and the realm's keys: implements [`KeyAdmin`].
+
+use crate::keys::renewal::Renewal;
+use crate::keys::rotation::KeyRotation;
+use async_trait::async_trait;
+use passquorum_domain::ports::{Entropy, KeyAdmin, KeyCareError};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::time::Timestamp;
+use std::sync::Arc;
+
+/// Passes each command to the component that carries it out.
+pub struct NodeKeyAdmin {
+    /// Renews this node's certificate.
+    pub renewal: Arc<Renewal>,
+    /// Manages the realm's keys.
+    pub keys: Arc<KeyRotation>,
+    pub entropy: Arc<dyn Entropy>,
+}
+
+#[async_trait]
+impl KeyAdmin for NodeKeyAdmin {
+    async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyCareError> {
+        Ok(self.renewal.renew(self.entropy.as_ref(), actor).await?)
+    }
+
+    async fn rotate(&self, actor: Actor) -> Result<u32, KeyCareError> {
+        Ok(self.keys.rotate(actor).await?)
+    }
+
+    async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyCareError> {
+        Ok(self.keys.retire(generation, actor).await?)
+    }
+}

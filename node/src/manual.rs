@@ -1,0 +1,40 @@
+//! The pages of the manual that the Admin site shows. They belong to the binary, so that an edit of a page rebuilds no library.
+
+use passquorum_sites::ManualPage;
+
+macro_rules! page {
+    ($name:literal $(, $part:literal)*) => {
+        ManualPage { name: $name, text: include_str!(concat!("../../docs/", $name, ".md")), parts: &[$($part),*] }
+    };
+}
+
+pub(crate) const PAGES: &[ManualPage] = &[
+    page!("admin-site"),
+    page!("active-directory", "/admin/connections"),
+    page!("after-a-breach", "/admin/breach"),
+    page!("api"),
+    page!("backup"),
+    page!("configuration", "/admin/policies", "/admin/general", "/admin/history"),
+    page!("controllers"),
+    page!("factors", "/admin/factors"),
+    page!("helpdesk"),
+    page!("history"),
+    page!("keys"),
+    page!("languages"),
+    page!("legacy-clients", "/admin/directory"),
+    page!("mail", "/admin/mail"),
+    page!("nodes", "/admin/nodes", "/admin/instances"),
+    page!("offline-reset"),
+    page!("openid"),
+    page!("operations", "/admin/tasks", "/admin/audit"),
+    page!("passwords", "/admin/passwords"),
+    page!("profiles"),
+    page!("proofs"),
+    page!("providers"),
+    page!("radius"),
+    page!("reports", "/admin/", "/admin/reports"),
+    page!("roles", "/admin/roles", "/admin/tokens"),
+    page!("siem", "/admin/webhooks"),
+    page!("staff-sign-in"),
+    page!("workflows", "/admin/scripts"),
+];

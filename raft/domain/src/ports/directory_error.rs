@@ -1,0 +1,146 @@
+//! Why the directory refused a request or did not answer, and whether the request may be repeated.
+
+use crate::types::error_code::ErrorCode;
+use serde::{Deserialize, Serialize};
+
+/// Whether a failed directory call may be tried again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Retry {
+    /// The request did not reach a domain controller; another try is safe.
+    Safe,
+    /// It was refused; the same request will be refused again.
+    Pointless,
+    /// It was sent and no answer came: it may have happened.
+    Unknown,
+}
+
+/// A directory call that failed.
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{operation} on {dc}: {reason}")]
+pub struct DirectoryError {
+    /// The domain controller, if one was chosen.
+    pub dc: String,
+    /// The operation, such as `reset password`.
+    pub operation: &'static str,
+    pub reason: DirectoryReason,
+    /// The directory's own code: the Win32 error of the message (`0x52D`), or the LDAP result code.
+    pub ad_code: Option<u32>,
+    /// Whether to try again.
+    pub retry: Retry,
+}
+
+/// Why a directory call failed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum DirectoryReason {
+    /// No connection, or it broke.
+    #[error("it cannot be reached")]
+    Unreachable,
+    /// The controller accepts connections, but shares no TLS version or cipher suite with us.
+    #[error(
+        "it answers, but no encrypted connection (TLS) comes about: Windows Server 2012 R2 and older have no cipher suite in common \
+         with this product unless their certificate is ECDSA"
+    )]
+    NoTls,
+    /// Its certificate is not signed by a configured authority.
+    #[error("its certificate is not trusted: none of the connection's authorities has signed it")]
+    UntrustedCertificate,
+    /// Its certificate names another host.
+    #[error("its certificate is not trusted: it is for another name than the one that the connection uses")]
+    CertificateOfOther,
+    /// Its certificate has expired or is not valid yet.
+    #[error("its certificate is not trusted: it has ended, or begins later than now by this host's clock")]
+    CertificateOutdated,
+    /// It accepts no changes and names another controller instead (LDAP 10).
+    #[error("it is read-only")]
+    ReadOnly,
+    /// The access account's name or password is wrong.
+    #[error("it does not accept the access account")]
+    BindRefused,
+    /// The access account lacks the right (LDAP 50).
+    #[error("the access account may not do that")]
+    AccessDenied,
+    /// The password does not meet the domain's rules (0x52D): length, complexity or history.
+    #[error("the password does not meet the domain's rules")]
+    PasswordPolicy,
+    /// The old password is wrong (0x56).
+    #[error("the old password is wrong")]
+    WrongPassword,
+    /// The user's account is locked (775).
+    #[error("the account is locked")]
+    AccountLocked,
+    /// The user's account is disabled (533).
+    #[error("the account is disabled")]
+    AccountDisabled,
+    /// The user's account has expired (701).
+    #[error("the account has expired")]
+    AccountExpired,
+    /// The domain never forces this account to change its password (MS-SAMR 3.1.5.14.4).
+    #[error(
+        "the domain demands no change of this password: it never expires, or the account needs a smart card"
+    )]
+    NeverDemanded,
+    /// The account has *User cannot change password*. A demanded change would shut its user out.
+    #[error("the account may not change its password (User cannot change password)")]
+    CannotChange,
+    /// The object is not there any more.
+    #[error("the object is not there")]
+    NotFound,
+    /// More than one user has this name.
+    #[error("more than one user has this name")]
+    Ambiguous,
+    /// The value in the attribute changed meanwhile (compare-and-swap failed).
+    #[error("the attribute was changed meanwhile")]
+    Changed,
+    /// The attribute holds a value that this product did not write; it is never overwritten.
+    #[error("the attribute holds a value that does not belong to this realm")]
+    ForeignValue,
+    /// The value is larger than the attribute allows.
+    #[error("the value is too large for the attribute")]
+    TooLarge,
+    /// Anything else; the code says what.
+    #[error("it refused the request")]
+    Refused,
+    /// It was sent and no answer came.
+    #[error("no answer came; it may have happened")]
+    NoAnswer,
+}
+
+impl DirectoryReason {
+    /// Whether the controller's certificate was rejected.
+    #[must_use]
+    pub fn is_untrusted(self) -> bool {
+        matches!(self, Self::UntrustedCertificate | Self::CertificateOfOther | Self::CertificateOutdated)
+    }
+
+    #[must_use]
+    pub fn code(self) -> ErrorCode {
+        match self {
+            Self::Unreachable
+            | Self::NoTls
+            | Self::UntrustedCertificate
+            | Self::CertificateOfOther
+            | Self::CertificateOutdated
+            | Self::ReadOnly
+            | Self::BindRefused => ErrorCode::DirectoryUnreachable,
+            Self::PasswordPolicy => ErrorCode::PasswordPolicy,
+            Self::WrongPassword => ErrorCode::WrongCredentials,
+            Self::NoAnswer => ErrorCode::UnknownOutcome,
+            Self::NotFound => ErrorCode::NotFound,
+            Self::CannotChange => ErrorCode::Forbidden,
+            Self::ForeignValue => ErrorCode::ForeignValue,
+            _ => ErrorCode::DirectoryRefused,
+        }
+    }
+
+    /// Advice for the administrator. It is more specific than the error code's if that code has several causes.
+    #[must_use]
+    pub fn remedy(self) -> &'static str {
+        match self {
+            Self::BindRefused => {
+                "Enter the access account's password again: passquorum directory set-account --alias ALIAS. If it is right, see in \
+                 the domain whether the account is locked, disabled or expired."
+            }
+            reason => reason.code().remedy(),
+        }
+    }
+}

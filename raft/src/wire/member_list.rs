@@ -1,0 +1,84 @@
+//! The members of the realm as of one log entry. A member receives this list when it is welcomed, so that it does not
+//! wait for voters that were removed while it was away.
+
+use crate::types::NodeInfo;
+use openraft::{EffectiveMembership, LogId};
+use passquorum_domain::types::ids::NodeId;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(crate) struct MemberList {
+    as_of: Option<LogId<u64>>,
+    /// The cluster addresses.
+    addresses: BTreeMap<NodeId, String>,
+    voters: BTreeSet<NodeId>,
+}
+
+impl MemberList {
+    pub(crate) fn of(membership: &EffectiveMembership<u64, NodeInfo>) -> Self {
+        let addresses = membership.nodes().map(|(id, info)| (NodeId(*id), info.cluster_address.clone()));
+        Self {
+            as_of: *membership.log_id(),
+            addresses: addresses.collect(),
+            voters: membership.voter_ids().map(NodeId).collect(),
+        }
+    }
+
+    /// Accepts a received list if it is of a later entry. Returns whether it is.
+    pub(crate) fn learn(&mut self, told: Self) -> bool {
+        let is_later = told.as_of > self.as_of;
+        if is_later {
+            *self = told;
+        }
+        is_later
+    }
+
+    pub(crate) fn address(&self, node: NodeId) -> String {
+        self.addresses.get(&node).cloned().unwrap_or_default()
+    }
+
+    /// The voters that are not in this set.
+    pub(crate) fn voters_without(&self, some: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
+        self.voters.difference(some).copied().collect()
+    }
+
+    /// Whether this set contains a majority of the voters. If there are no voters, the answer is yes.
+    pub(crate) fn is_majority(&self, some: &BTreeSet<NodeId>) -> bool {
+        self.voters.is_empty() || self.voters.intersection(some).count() * 2 > self.voters.len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use openraft::CommittedLeaderId;
+
+    fn roster(index: u64, voters: impl IntoIterator<Item = u64>) -> MemberList {
+        MemberList {
+            as_of: Some(LogId::new(CommittedLeaderId::new(1, 1), index)),
+            addresses: BTreeMap::new(),
+            voters: voters.into_iter().map(NodeId).collect(),
+        }
+    }
+
+    #[test]
+    fn a_later_roster_replaces_an_earlier_one_and_not_the_other_way() {
+        let mut known = roster(5, [1, 2]);
+        assert!(!known.learn(roster(4, [9])));
+        assert_eq!(known, roster(5, [1, 2]));
+        assert!(known.learn(roster(6, [2, 3])));
+        assert_eq!(known, roster(6, [2, 3]));
+    }
+
+    #[test]
+    fn a_majority_is_of_the_voters_there_are() {
+        let welcomed = BTreeSet::from([NodeId(2), NodeId(3), NodeId(9)]);
+        assert!(!roster(1, [1, 2]).is_majority(&welcomed));
+        assert!(roster(1, [2]).is_majority(&welcomed));
+        assert!(roster(1, [1, 2, 3]).is_majority(&welcomed));
+        assert!(!roster(1, [1, 2, 3, 4]).is_majority(&welcomed));
+        assert!(roster(1, []).is_majority(&BTreeSet::new()));
+        assert_eq!(roster(1, [1, 2, 3]).voters_without(&welcomed), BTreeSet::from([NodeId(1)]));
+    }
+}

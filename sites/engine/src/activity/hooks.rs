@@ -1,0 +1,124 @@
+//! The script and command that administrators may put around a built-in activity. The script runs before the page is
+//! shown. Script and command run before the activity does its work.
+//!
+//! Invariants: the activity does nothing until script and command have answered and neither has refused. The one
+//! exception is a code that it mails along the way: that only needs the script's consent to the page. If script or
+//! command fails, the step ends. Once the command has started, the step runs to its end even if the browser goes away.
+//! Neither receives the input of a built-in form.
+//!
+//! A refusal is no oracle. Only activities after a proof of identity may have a script, and a page that itself takes
+//! the proof has none. If *Change password* has a script, an earlier page asks for the current password ([`plan`]). So
+//! a refused user exists and has passed a proof, whose attempts were counted as usual. The form is validated first, and
+//! the user sees its errors whatever the script would answer.
+//!
+//! [`plan`]: crate::run::plan
+
+use super::script::{FormInput, Script, refusal, refused};
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::run::{Context, Ending, StepView, TicketEnd, Ticketed, Values, Verdict, ask_first};
+use futures::future::BoxFuture;
+use passquorum_domain::policy::workflow::{Activity, Hooks};
+use passquorum_domain::ports::ExtensionError;
+use passquorum_domain::types::error_code::ErrorCode;
+
+/// The result of submitting a form to a built-in activity.
+pub(crate) enum SubmitOutcome {
+    /// The form has errors.
+    Wrong(Problems),
+    /// A verdict that applies without script or command, such as a move to the activity's next page.
+    Aside(Verdict),
+    /// The form is valid. This future does the requested work, and nothing happens until it is polled.
+    Right(Work),
+}
+
+impl From<Verdict> for SubmitOutcome {
+    /// The verdict of an activity that cannot have a script or command around it.
+    fn from(verdict: Verdict) -> Self {
+        Self::Aside(verdict)
+    }
+}
+
+type Work = BoxFuture<'static, Result<Verdict, Failure>>;
+
+impl SubmitOutcome {
+    /// A valid form whose work is one change under a ticket.
+    pub(super) fn right(work: Ticketed, verdict: impl FnOnce(TicketEnd) -> Verdict + Send + 'static) -> Self {
+        Self::Right(Box::pin(async move { work.await.map(verdict) }))
+    }
+}
+
+async fn script<'a>(context: &'a Context<'_>, around: &'a Hooks) -> Result<Script<'a>, Failure> {
+    Script::of(context, &around.script, &around.reads).await
+}
+
+/// The texts that the script adds to the page. Fails if the script refuses the user.
+pub(super) async fn before_page(context: &Context<'_>, around: &Hooks) -> Result<Vec<String>, Failure> {
+    script(context, around).await?.before_page().await
+}
+
+/// Adds the script's texts to a page.
+pub(super) fn saying(said: Vec<String>, view: StepView) -> StepView {
+    if said.is_empty() { view } else { StepView::Said(said, Box::new(view)) }
+}
+
+/// Adds a placeholder for the script's texts to a preview.
+pub(super) fn example(activity: &Activity, view: StepView) -> StepView {
+    let has_script = activity.around().is_some_and(|around| !around.script.trim().is_empty());
+    let said = has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
+    saying(said.into_iter().collect(), view)
+}
+
+/// Runs the script but not the command, and returns the values that the run would store.
+pub(super) async fn rehearse(context: &Context<'_>, around: &Hooks) -> Result<Values, Failure> {
+    script(context, around).await?.before_deed(&FormInput::new()).await?.map_err(refusal)
+}
+
+/// Does the work of a valid form, if the script and command around the activity allow it.
+pub(super) async fn carry_out(
+    context: &Context<'_>,
+    around: Option<&Hooks>,
+    taken: SubmitOutcome,
+) -> Result<Verdict, Failure> {
+    let work = match taken {
+        SubmitOutcome::Wrong(problems) => return Ok(Verdict::Again(problems)),
+        SubmitOutcome::Aside(verdict) => return Ok(verdict),
+        SubmitOutcome::Right(work) => work,
+    };
+    let Some(around) = around else { return work.await };
+    let script = script(context, around).await?;
+    let values = match script.before_deed(&FormInput::new()).await? {
+        Ok(values) => values,
+        Err(why) => return Ok(Verdict::Again(refused(why))),
+    };
+    let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
+    let command = ask_first(context, script.command(command, FormInput::new(), values))?;
+    // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
+    // already taken.
+    tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {
+        tracing::error!(%error, "an activity that runs a command first panicked");
+        Ok(Verdict::Finished(Ending::Unknown))
+    })
+}
+
+async fn after_command(
+    command: Ticketed<(Option<String>, Values), ExtensionError>,
+    work: Work,
+) -> Result<Verdict, Failure> {
+    Ok(match command.await? {
+        // The command's ticket is used, so the progress must change even if the work fails.
+        TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(Verdict::Failed)),
+        TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
+        TicketEnd::Refused(error) => Verdict::Failed(error.into()),
+        // The command's outcome is unknown, but the activity itself has done nothing.
+        TicketEnd::Unknown => Verdict::Failed(Failure::new(ErrorCode::CommandFailed)),
+        TicketEnd::NotOpened(failure) => Verdict::Failed(failure),
+    })
+}
+
+fn keeping(values: Values, verdict: Verdict) -> Verdict {
+    match verdict {
+        Verdict::Acted | Verdict::Needless => Verdict::Kept(values),
+        other => other,
+    }
+}

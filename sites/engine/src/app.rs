@@ -1,0 +1,109 @@
+//! The state that all handlers of a node's sites share. It is cheap to clone.
+
+pub mod address_book;
+pub mod issuers;
+pub mod script_runs;
+pub mod server_health;
+
+use crate::attempt::source_limits::SourceLimits;
+use crate::hashing::Hasher;
+use crate::locale::Texts;
+use crate::ports::{Ports, SiteSettings};
+use address_book::AddressBooks;
+use issuers::Discoveries;
+use passquorum_domain::types::language::Language;
+use script_runs::ScriptRuns;
+use server_health::ServerHealth;
+use std::ops::Deref;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::Instant;
+
+/// The router clones this a dozen times for each request, so it has a single reference count.
+#[derive(Clone)]
+pub struct App(Arc<Shared>);
+
+#[derive(Clone)]
+pub struct Shared {
+    pub ports: Ports,
+    pub settings: Arc<SiteSettings>,
+    pub sources: SourceLimits,
+    pub hasher: Hasher,
+    pub discoveries: Discoveries,
+    pub script_runs: ScriptRuns,
+    pub radius_health: ServerHealth,
+    pub address_books: AddressBooks,
+    /// Held while this node takes a census for a page.
+    pub census: Arc<tokio::sync::Mutex<()>>,
+}
+
+impl Deref for App {
+    type Target = Shared;
+
+    fn deref(&self) -> &Shared {
+        &self.0
+    }
+}
+
+impl App {
+    pub fn new(ports: Ports, sources: SourceLimits) -> Self {
+        let settings = Arc::clone(sources.settings());
+        let hasher = Hasher::new(settings.hashing);
+        let (discoveries, script_runs, radius_health, address_books, census) = Default::default();
+        Self(Arc::new(Shared {
+            ports,
+            settings,
+            sources,
+            hasher,
+            discoveries,
+            script_runs,
+            radius_health,
+            address_books,
+            census,
+        }))
+    }
+
+    /// The same, but with an empty list of script runs.
+    pub fn with_own_runs(&self) -> Self {
+        Self(Arc::new(Shared { script_runs: ScriptRuns::default(), ..Shared::clone(self) }))
+    }
+
+    /// The texts for a user who talks to a program: in this language, or else in the realm's own.
+    pub fn texts_in(&self, language: Option<&Language>) -> Texts {
+        let config = self.ports.local_config();
+        let mail = config.as_ref().and_then(|config| config.general.mail.as_ref());
+        self.settings.locales.first_of(language.into_iter().chain(mail.map(|mail| &mail.language)))
+    }
+}
+
+impl App {
+    /// Runs a step and returns at the next multiple of the time grid, so that its real duration stays hidden.
+    pub async fn with_fixed_timing<T>(&self, step: impl Future<Output = T>) -> T {
+        let grid = self.settings.answer_grid;
+        let began = Instant::now();
+        let result = step.await;
+        if let Some(end) = grid_line(began.elapsed(), grid) {
+            tokio::time::sleep_until(began + end).await;
+        }
+        result
+    }
+}
+
+/// The first multiple of `grid` that is not before `elapsed`.
+fn grid_line(elapsed: Duration, grid: Duration) -> Option<Duration> {
+    let lines = elapsed.as_millis().checked_div(grid.as_millis())?.saturating_add(1);
+    u32::try_from(lines).ok().and_then(|lines| grid.checked_mul(lines))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_answer_waits_for_the_next_line_of_the_grid() {
+        let ms = Duration::from_millis;
+        assert_eq!(grid_line(ms(3), ms(250)), Some(ms(250)));
+        assert_eq!(grid_line(ms(251), ms(250)), Some(ms(500)));
+        assert_eq!(grid_line(ms(3), ms(0)), None);
+    }
+}

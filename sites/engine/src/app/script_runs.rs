@@ -1,0 +1,155 @@
+//! The latest runs of administrators' scripts and commands on this node, in memory. The error page of a user shows only the error code
+//! and the id of the request. With that id the author of the script finds here what happened.
+//!
+//! Invariants: the list contains no personal data except what a script or command prints itself: no name, no attribute, no input, and
+//! no text of a refusal. If a run received a user's input, only administrators with the full role see more than its outcome: otherwise
+//! a policy administrator could ask users for their password and read it here. The same goes for commands, which run as the node's
+//! user and may print any file that this user can read.
+
+use passquorum_domain::ports::{Phase, Printed, ScriptInput};
+use passquorum_domain::types::ids::{PolicyId, WorkflowId};
+use passquorum_domain::types::time::{Span, Timestamp};
+use serde::Serialize;
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use uuid::Uuid;
+
+/// The number of runs in the list. Each run has a limited size, so the list has too.
+const MAX_RUNS: usize = 200;
+
+/// The place where a script or command runs, and for which request.
+#[derive(Debug, Clone, Serialize)]
+pub struct ScriptLocation {
+    /// The id that the user's error page and the log show.
+    pub request: Uuid,
+    pub policy: PolicyId,
+    /// None for a draft.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub workflow: Option<WorkflowId>,
+    /// The name of the activity in the designer.
+    pub activity: String,
+    pub phase: Phase,
+    /// Whether it is a command, or a script that received the user's input or stored values that may come from it.
+    #[serde(skip)]
+    pub is_private: bool,
+}
+
+impl ScriptLocation {
+    /// The place of a run with this input.
+    pub fn told(&self, told: &ScriptInput) -> Self {
+        let is_private = told.phase == Phase::Executing || !(told.form.is_empty() && told.values.is_empty());
+        Self { phase: told.phase, is_private, ..self.clone() }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "outcome", content = "why", rename_all = "kebab-case")]
+pub enum ScriptOutcome {
+    /// The user could continue.
+    WentOn,
+    /// The user was refused and read the reason.
+    Refused,
+    /// It failed, was stopped or found no free place. The text says where and why.
+    Failed(String),
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub struct ScriptRun {
+    #[serde(flatten)]
+    pub place: ScriptLocation,
+    pub at: Timestamp,
+    pub took: Span,
+    #[serde(flatten)]
+    pub outcome: ScriptOutcome,
+    pub printed: Printed,
+}
+
+impl ScriptRun {
+    pub fn has_failed(&self) -> bool {
+        matches!(self.outcome, ScriptOutcome::Failed(_))
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct ScriptRuns(Arc<Mutex<VecDeque<ScriptRun>>>);
+
+impl ScriptRuns {
+    /// Adds a run. If the list is full, it drops the oldest run of the larger group, failed or not failed. So a failure can still be
+    /// found after a busy hour.
+    pub fn keep(&self, run: ScriptRun) {
+        let mut runs = self.runs();
+        runs.push_back(run);
+        if runs.len() > MAX_RUNS {
+            let failed = runs.iter().filter(|run| run.has_failed()).count();
+            let are_more = failed > runs.len() - failed;
+            let oldest = runs.iter().position(|run| run.has_failed() == are_more);
+            if let Some(oldest) = oldest {
+                runs.remove(oldest);
+            }
+        }
+    }
+
+    /// The matching runs, the latest first.
+    pub fn latest(&self, wanted: impl Fn(&ScriptRun) -> bool) -> Vec<ScriptRun> {
+        self.runs().iter().rev().filter(|run| wanted(run)).cloned().collect()
+    }
+
+    /// Removes and returns all runs, the oldest first.
+    pub fn take(&self) -> VecDeque<ScriptRun> {
+        std::mem::take(&mut self.runs())
+    }
+
+    /// A panic while the lock is held leaves no half-done change, so a poisoned lock is usable.
+    fn runs(&self) -> MutexGuard<'_, VecDeque<ScriptRun>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn run(at: u64, outcome: ScriptOutcome) -> ScriptRun {
+        let place = ScriptLocation {
+            request: Uuid::nil(),
+            policy: PolicyId(Uuid::nil()),
+            workflow: None,
+            activity: "Badge".to_owned(),
+            phase: Phase::PreLoad,
+            is_private: false,
+        };
+        ScriptRun { place, at: Timestamp(at), took: Span(7), outcome, printed: Printed::default() }
+    }
+
+    #[test]
+    fn a_failure_outlasts_what_goes_well_and_is_not_kept_for_ever() {
+        let runs = ScriptRuns::default();
+        let failed = || ScriptOutcome::Failed("busy".to_owned());
+        runs.keep(run(0, failed()));
+        for at in 1..1000 {
+            runs.keep(run(at, ScriptOutcome::WentOn));
+        }
+        let times = |runs: &ScriptRuns| runs.latest(|_| true).iter().map(|run| run.at.0).collect::<Vec<_>>();
+        let kept = times(&runs);
+        assert_eq!((kept.len(), kept[0], kept[MAX_RUNS - 2], kept[MAX_RUNS - 1]), (MAX_RUNS, 999, 801, 0));
+        for at in 1000..2000 {
+            runs.keep(run(at, failed()));
+        }
+        assert_eq!(runs.latest(ScriptRun::has_failed).len(), MAX_RUNS / 2, "the others are kept too");
+        assert_eq!((times(&runs)[0], runs.take().len(), times(&runs).len()), (1999, MAX_RUNS, 0));
+    }
+
+    #[test]
+    fn a_run_is_told_in_one_object() {
+        let id = Uuid::nil();
+        let told = |outcome| serde_json::to_value(run(5, outcome)).unwrap();
+        let mut expected = serde_json::json!({
+            "request": id, "policy": id, "activity": "Badge", "phase": "pre_load", "at": 5, "took": 7,
+            "outcome": "went-on", "printed": [],
+        });
+        assert_eq!(told(ScriptOutcome::WentOn), expected);
+        expected["outcome"] = "failed".into();
+        expected["why"] = "line 3".into();
+        assert_eq!(told(ScriptOutcome::Failed("line 3".to_owned())), expected);
+    }
+}

@@ -1,0 +1,102 @@
+//! Limits what one network source may use of a node's sites and API: concurrent requests, wrong API tokens, and started tasks.
+//!
+//! The source is the client's address, which a trusted proxy may report. Otherwise all clients behind a proxy are one source, so the
+//! limits are generous. A right API token is accepted, however many wrong ones its source sent. The node's own operator, at the local
+//! socket, has no limit.
+
+use super::limits::{Intermediary, Origin};
+use crate::failure::Failure;
+use crate::ports::SiteSettings;
+use passquorum_domain::rate_limit::{Permit, Source, SourceSemaphore, Window};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::time::{Span, Timestamp};
+use std::net::IpAddr;
+use std::sync::Arc;
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+
+/// How many wrong tokens a source may send within [`WRONG_TOKENS_WITHIN`]. After that further wrong tokens get
+/// [`ErrorCode::TooManyRequests`].
+const WRONG_TOKENS: u32 = 30;
+const WRONG_TOKENS_WITHIN: Span = Span::minutes(1);
+
+/// The time within which the started tasks of a source are counted.
+const BEGUN_WITHIN: Span = Span::minutes(5);
+
+/// How many counts of a policy's users a node runs at the same time. Each reads whole domains.
+const COUNTS: usize = 2;
+
+#[derive(Clone)]
+pub struct SourceLimits(Arc<Sources>);
+
+struct Sources {
+    settings: Arc<SiteSettings>,
+    requests: Arc<SourceSemaphore>,
+    wrong_tokens: Window,
+    begun: Window<(Source, Option<Intermediary>)>,
+    counts: Arc<Semaphore>,
+}
+
+/// The source has reached its limit of concurrent requests.
+pub struct Full;
+
+/// A request in progress. Dropping it frees its place.
+pub struct RequestPermit {
+    source: Option<Source>,
+    _place: Option<Permit>,
+}
+
+impl SourceLimits {
+    #[must_use]
+    pub fn new(settings: Arc<SiteSettings>) -> Self {
+        let requests = SourceSemaphore::of_each_source(settings.requests_per_source);
+        Self(Arc::new(Sources {
+            settings,
+            requests,
+            wrong_tokens: Window::new(WRONG_TOKENS, WRONG_TOKENS_WITHIN),
+            begun: Window::new(u32::MAX, BEGUN_WITHIN),
+            counts: Arc::new(Semaphore::new(COUNTS)),
+        }))
+    }
+
+    pub fn settings(&self) -> &Arc<SiteSettings> {
+        &self.0.settings
+    }
+
+    /// Admits a request until the returned value is dropped. The node's own operator has no address.
+    pub fn enter(&self, address: Option<IpAddr>) -> Result<RequestPermit, Full> {
+        let Some(address) = address else { return Ok(RequestPermit { source: None, _place: None }) };
+        let source = Source::from(address);
+        let place = self.0.requests.take(source).ok_or(Full)?;
+        Ok(RequestPermit { source: Some(source), _place: Some(place) })
+    }
+
+    /// Reserves one of the places for counts of users. Fails if all are taken.
+    pub fn count_users(&self) -> Result<OwnedSemaphorePermit, Failure> {
+        let busy =
+            || Failure::new(ErrorCode::Busy).because(format!("{COUNTS} counts run on this node already"));
+        Arc::clone(&self.0.counts).try_acquire_owned().map_err(|_| busy())
+    }
+
+    /// Counts a started task, whatever name was typed: otherwise the limit would reveal which names belong to users. An origin may
+    /// start `most` tasks within five minutes. After that this fails with the time to wait.
+    pub fn begin(&self, origin: Origin, most: u32, now: Timestamp) -> Result<(), Span> {
+        let source = (Source::from(origin.address), origin.by_way_of);
+        match self.0.begun.refuses_over(most, source, now) {
+            Some(wait) => Err(wait),
+            None => {
+                self.0.begun.count(source, now);
+                Ok(())
+            }
+        }
+    }
+
+    pub fn count_wrong_token(&self, entered: &RequestPermit, now: Timestamp) {
+        if let Some(source) = entered.source {
+            self.0.wrong_tokens.count(source, now);
+        }
+    }
+
+    pub fn sent_too_many(&self, entered: &RequestPermit, now: Timestamp) -> bool {
+        entered.source.is_some_and(|source| self.0.wrong_tokens.refuses(source, now).is_some())
+    }
+}

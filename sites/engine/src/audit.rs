@@ -1,0 +1,4 @@
+//! Audit records in words for people, and in the formats of other systems.
+
+pub mod audit_text;
+pub mod siem;

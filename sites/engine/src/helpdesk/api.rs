@@ -1,0 +1,347 @@
+//! The helpdesk for programs, such as a service desk, through which operators work. They use the same code as the pages, so permissions,
+//! counted attempts, audit records and mails are the same.
+//!
+//! Invariants: a token alone allows nothing: the operator signs in as at the site, and the program keeps the session. Session and proofs
+//! about callers are sealed, expire, and are worthless with another token. No cookies are used here, so forms need no CSRF token.
+
+pub use super::person_json::{OutcomeJson, PersonJson};
+
+use super::lookup::NOT_SERVED;
+use super::operator::OperatorContext;
+use super::outcome::HelpdeskOutcome;
+use super::{another_way, by_method, passcode, prepared_task, verify, workflow};
+use crate::app::App;
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Texts, text};
+use crate::offline::{CHALLENGE, COMPUTER};
+use crate::self_service::refusal::ApiRefusal;
+use crate::staff::sign_in;
+use crate::visitor::session::{KeptRun, STAFF_SESSION, SealedCookie, Staff};
+use crate::visitor::{Form, Visitor};
+use passquorum_domain::authentication::passcode::PasscodeText;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{CredentialId, WorkflowId};
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SignIn {
+    name: String,
+    password: String,
+    /// The language of the texts for the operator.
+    #[serde(default)]
+    language: Option<Language>,
+}
+
+/// A session, which the program has to keep.
+#[derive(Serialize)]
+pub struct SignedIn {
+    session: String,
+    until: Timestamp,
+    display_name: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SignOut {
+    session: String,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Session {
+    staff: Staff,
+    language: Option<Language>,
+}
+
+/// A search for a user.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SearchRequest {
+    session: String,
+    name: String,
+    /// The proof from the answer to a verification.
+    #[serde(default)]
+    proof: Option<String>,
+}
+
+/// The user whom the operator saw.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Seen {
+    name: String,
+    guid: String,
+    #[serde(default)]
+    proof: Option<String>,
+}
+
+/// A request about a user that needs no further input.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PersonRequest {
+    session: String,
+    person: Seen,
+}
+
+/// One step in the verification of a caller: their answers, whether they knew the answers that the operator saw, the choice of a
+/// method, a page of that method, or the reason for another way.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CallerSaid {
+    session: String,
+    person: Seen,
+    #[serde(default)]
+    day: Option<u64>,
+    #[serde(default)]
+    answers: BTreeMap<String, String>,
+    #[serde(default)]
+    knows: Option<bool>,
+    #[serde(default)]
+    method: Option<String>,
+    #[serde(default)]
+    run: Option<String>,
+    #[serde(default)]
+    fields: BTreeMap<String, String>,
+    #[serde(default)]
+    reason: Option<String>,
+}
+
+/// A single task.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct TaskRequest {
+    session: String,
+    person: Seen,
+    pub task: HelpdeskTask,
+    #[serde(default)]
+    fields: Fields,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Workflow {
+    session: String,
+    person: Seen,
+    pub workflow: WorkflowId,
+    /// The values of the form that the workflow begins with, by field name.
+    #[serde(default)]
+    first: BTreeMap<String, String>,
+    #[serde(default)]
+    fields: Fields,
+}
+
+/// The input of tasks. Missing values are those that the pages preselect.
+#[derive(Default, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+struct Fields {
+    /// The new password. Without it one is generated.
+    new: Option<String>,
+    must_change: Option<bool>,
+    computer: Option<String>,
+    challenge: Option<String>,
+    length: Option<usize>,
+    hours: Option<u64>,
+    credential: Option<CredentialId>,
+}
+
+impl Fields {
+    /// Adds these values to the form.
+    fn onto(self, form: Form) -> Form {
+        let Self { new, must_change, computer, challenge, length, hours, credential } = self;
+        let how = if new.is_some() { "typed" } else { "made" };
+        let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
+        let length = length.unwrap_or(PasscodeText::USUAL);
+        let hours = hours.unwrap_or(passcode::USUAL_HOURS);
+        form.with("how", Some(how.to_owned()))
+            // A program need not type the password twice.
+            .with("confirm", new.clone())
+            .with("new", new)
+            .with("must-change", must_change)
+            .with(COMPUTER, computer)
+            .with(CHALLENGE, challenge)
+            .with("length", Some(length.to_string()))
+            .with("hours", Some(hours.to_string()))
+            .with("credential", credential.map(|id| id.to_string()))
+    }
+}
+
+pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<SignedIn, ApiRefusal> {
+    let SignIn { name, password, language } = typed;
+    let (ports, texts) = (&app.ports, app.texts_in(language.as_ref()));
+    let form = Form::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
+    let mut problems = Problems::default();
+    let Some((name, password)) = sign_in::credentials(&form, &mut problems) else {
+        return Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, &texts));
+    };
+    let signing_in = async {
+        let attempt = sign_in::sign_in_from(ports, Site::Helpdesk, &name, &password, visitor.origin());
+        let admission = app.with_fixed_timing(attempt).await.map_err(|failure| match failure.code {
+            ErrorCode::WrongCredentials if failure.message.is_none() => failure.saying(text::WRONG_PASSWORD),
+            _ => failure,
+        })?;
+        let staff = match admission {
+            sign_in::Admission::Session(staff) => *staff,
+            sign_in::Admission::Pending(pending) => {
+                return Err(pending.refuse(ports, visitor, needs_second_factor()).await);
+            }
+        };
+        let (until, display_name) = (ports.now().plus(STAFF_SESSION), staff.display_name.clone());
+        let session =
+            SealedCookie::Operator.seal(ports, visitor.browser(), until, &Session { staff, language })?;
+        Ok::<_, Failure>(SignedIn { session, until, display_name })
+    };
+    signing_in.await.map_err(|failure| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now()))
+}
+
+/// Ends an operator's session on every node.
+pub async fn sign_out(app: &App, visitor: &Visitor, over: SignOut) -> Result<(), ApiRefusal> {
+    let context = context(app, visitor, &over.session, None)?;
+    let ended = if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
+        Err(Failure::new(ErrorCode::UpgradeUnfinished))
+    } else {
+        context.staff.end(&app.ports, &over.session, "signed out").await
+    };
+    ended.map_err(|failure| refusal(&context, &failure))
+}
+
+/// Returns the status of a user.
+pub async fn find(app: &App, visitor: &Visitor, asked: SearchRequest) -> Result<PersonJson, ApiRefusal> {
+    let SearchRequest { session, name, proof } = asked;
+    let context = context(app, visitor, &session, proof)?;
+    let texts = &context.texts;
+    let form = Form::from(vec![("name".to_owned(), name)]);
+    match context.search(&form).await.map_err(|failure| refusal(&context, &failure))? {
+        Ok(user) => Ok(PersonJson::of(&context, &user)),
+        Err(NOT_SERVED) => Err(refusal(&context, &Failure::new(ErrorCode::NotFound).saying(NOT_SERVED))),
+        Err(why) => {
+            let mut problems = Problems::default();
+            problems.add("name", why);
+            Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, texts))
+        }
+    }
+}
+
+/// Returns the answers that a caller should know.
+pub async fn show_answers(
+    app: &App,
+    visitor: &Visitor,
+    asked: PersonRequest,
+) -> Result<OutcomeJson, ApiRefusal> {
+    let PersonRequest { session, person } = asked;
+    let (context, form) = about(app, visitor, &session, person, Form::default())?;
+    outcome_json(&context, verify::show_answers(&context, &form).await)
+}
+
+pub async fn withdraw_passcode(
+    app: &App,
+    visitor: &Visitor,
+    asked: PersonRequest,
+) -> Result<OutcomeJson, ApiRefusal> {
+    let (context, form) = about(app, visitor, &asked.session, asked.person, Form::default())?;
+    outcome_json(&context, passcode::withdraw(&context, &form).await)
+}
+
+/// Checks what a caller said.
+pub async fn verify(app: &App, visitor: &Visitor, said: CallerSaid) -> Result<OutcomeJson, ApiRefusal> {
+    let CallerSaid { session, person, day, answers, knows, method, run, fields, reason } = said;
+    let form = Form::from(answers.into_iter().chain(fields).collect::<Vec<_>>())
+        .with(by_method::METHOD, method)
+        .with(by_method::RUN, run)
+        .with(another_way::REASON, reason)
+        .with("day", day.map(|day| day.to_string()))
+        .with("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
+    let (context, form) = about(app, visitor, &session, person, form)?;
+    outcome_json(&context, verify::verify(&context, &form).await)
+}
+
+/// Does a task. A repeated request with the same `once` does not do it again.
+pub async fn act(
+    app: &App,
+    visitor: &Visitor,
+    task: TaskRequest,
+    once: String,
+) -> Result<OutcomeJson, ApiRefusal> {
+    let TaskRequest { session, person, task, fields } = task;
+    let (context, form) =
+        about(app, visitor, &session, person, fields.onto(Form::default()).with("once", Some(once)))?;
+    outcome_json(&context, prepared_task::act(&context, &form, task).await)
+}
+
+/// Runs a workflow. A repeated request with the same `once` does not run it again.
+pub async fn run(
+    app: &App,
+    visitor: &Visitor,
+    asked: Workflow,
+    once: String,
+) -> Result<OutcomeJson, ApiRefusal> {
+    let Workflow { session, person, workflow, first, fields } = asked;
+    let form = fields.onto(Form::from(first.into_iter().collect::<Vec<_>>()));
+    let form = form.with("once", Some(once)).with("workflow", Some(workflow.to_string()));
+    let (context, form) = about(app, visitor, &session, person, form)?;
+    outcome_json(&context, workflow::run(&context, &Arc::new(form)).await)
+}
+
+/// Opens the session of an operator.
+fn context(
+    app: &App,
+    visitor: &Visitor,
+    session: &str,
+    proof: Option<String>,
+) -> Result<OperatorContext, ApiRefusal> {
+    let opened: Option<Session> = SealedCookie::Operator.open(&app.ports, visitor.browser(), session);
+    let Some(Session { staff, language }) =
+        opened.filter(|opened| !opened.staff.has_ended(&app.ports, session))
+    else {
+        let over = "The session has ended or belongs to another token. Sign in again.";
+        let failure = Failure::new(ErrorCode::SessionExpired).saying(over);
+        return Err(ApiRefusal::of(&failure, visitor.request(), &Texts::english(), app.ports.now()));
+    };
+    if app.ports.local_config().is_some_and(|config| sign_in::lacks_helpdesk_factor(&config, &staff)) {
+        return Err(ApiRefusal::of(
+            &needs_second_factor(),
+            visitor.request(),
+            &Texts::english(),
+            app.ports.now(),
+        ));
+    }
+    let (texts, proofs) = (app.texts_in(language.as_ref()), proof.into_iter().collect());
+    Ok(OperatorContext { app: app.clone(), visitor: visitor.clone(), texts, staff, proofs })
+}
+
+fn needs_second_factor() -> Failure {
+    let why = "Operators need a second factor, which the API cannot ask for. Sign in on the Helpdesk site.";
+    Failure::new(ErrorCode::Forbidden).saying(why)
+}
+
+/// Opens the session, and adds the user to the form.
+fn about(
+    app: &App,
+    visitor: &Visitor,
+    session: &str,
+    Seen { name, guid, proof }: Seen,
+    form: Form,
+) -> Result<(OperatorContext, Form), ApiRefusal> {
+    Ok((context(app, visitor, session, proof)?, form.with("name", Some(name)).with("guid", Some(guid))))
+}
+
+fn outcome_json(context: &OperatorContext, outcome: HelpdeskOutcome) -> Result<OutcomeJson, ApiRefusal> {
+    let (user, said) = outcome.map_err(|failure| refusal(context, &failure))?;
+    match said.code {
+        Some(code) if !said.problems.is_empty() => {
+            let run = said.asking.map(|asking| KeptRun(asking.run));
+            Err(ApiRefusal { run, ..ApiRefusal::to_mend(code, &said.problems, &context.texts) })
+        }
+        _ => Ok(OutcomeJson::of(context, &user, said)),
+    }
+}
+
+fn refusal(context: &OperatorContext, failure: &Failure) -> ApiRefusal {
+    ApiRefusal::of(failure, context.visitor.request(), &context.texts, context.app.ports.now())
+}

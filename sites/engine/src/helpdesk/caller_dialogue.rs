@@ -1,0 +1,88 @@
+//! The dialogue of a factor with a caller, and the factors that are available for one.
+
+use super::caller::Pair;
+use super::operator::OperatorContext;
+use super::person_status::{Offered, PersonStatus, pair};
+use crate::failure::Failure;
+use crate::methods;
+use crate::methods::{Claim, Position};
+use crate::visitor::session::SealedCookie;
+use crate::visitor::step_form::StepForm;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+/// How long operator and caller may take.
+const ASKING: Span = Span::minutes(10);
+
+/// The page of a method that the operator fills in next.
+pub struct Asking {
+    pub form: StepForm,
+    /// The sealed dialogue, which the form sends back.
+    pub run: String,
+}
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct CallerRun {
+    pub(super) pair: Pair,
+    pub(super) factor: Factor,
+    pub(super) id: Uuid,
+    pub(super) expires: Timestamp,
+    pub(super) position: Position,
+}
+
+impl CallerRun {
+    pub(super) fn new(context: &OperatorContext, user: &PersonStatus, factor: &Factor) -> Self {
+        let ports = &context.app.ports;
+        let (id, expires) = (fresh_uuid(&*ports.entropy), ports.now().plus(ASKING));
+        Self { pair: pair(context, user), factor: factor.clone(), id, expires, position: Position::default() }
+    }
+
+    pub(super) fn claim<'a>(&self, context: &'a OperatorContext, user: &'a PersonStatus) -> Claim<'a> {
+        Claim {
+            app: &context.app,
+            config: &user.config,
+            user: Some(&user.record.user),
+            subject: user.subject,
+            is_stranger: false,
+            session: format!("caller {} {}", self.id, self.factor),
+            expires: self.expires,
+            position: self.position,
+            counter: (user.subject, Some(user.policy.id)),
+            operator: Some(context.staff.actor()),
+            origin: context.visitor.origin(),
+            request: context.visitor.request(),
+            note: format!("{}: {}", context.note(user), self.factor),
+            texts: context.texts.clone(),
+        }
+    }
+
+    pub(super) async fn page(
+        &self,
+        context: &OperatorContext,
+        user: &PersonStatus,
+    ) -> Result<Asking, Failure> {
+        let method = methods::method(&self.factor, &user.config.general.factors)?;
+        let form = method.form(&self.claim(context, user)).await?;
+        let run =
+            SealedCookie::Asking.seal(&context.app.ports, context.visitor.browser(), self.expires, self)?;
+        Ok(Asking { form, run })
+    }
+}
+
+/// The methods that can verify the caller now, in the policy's order.
+pub(super) async fn offered(context: &OperatorContext, user: &PersonStatus) -> Result<Vec<Offered>, Failure> {
+    let mut offered = Vec::new();
+    if user.caller.may_be_helped() || user.locked.is_some() {
+        return Ok(offered);
+    }
+    for factor in &user.policy.helpdesk.caller_factors {
+        let method = methods::method(factor, &user.config.general.factors)?;
+        if method.is_registered(&CallerRun::new(context, user, factor).claim(context, user)).await? {
+            offered.push(Offered { method: factor.clone(), label: method.label(&context.texts) });
+        }
+    }
+    Ok(offered)
+}

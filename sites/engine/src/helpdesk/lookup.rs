@@ -1,0 +1,198 @@
+//! Finds a user for an operator, and checks before every task that the operator may do it.
+
+use super::caller::CallerProfile;
+use super::operator::OperatorContext;
+use super::person_status::{LATEST, PersonStatus, Registration, logon_name};
+use super::{caller, caller_dialogue};
+use crate::audit::audit_text;
+use crate::failure::Failure;
+use crate::locale::{Key, text};
+use crate::methods::{credentials, passcodes};
+use crate::passwords::UserRules;
+use crate::profiles::profile_store::Stored;
+use crate::profiles::{profile_store, user_methods};
+use crate::staff::sign_in;
+use crate::users;
+use crate::users::roles::Member;
+use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch, roles};
+use crate::visitor::Form;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::revocation::PasswordDate;
+use passquorum_domain::directory::{LoginName, UserRef};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::state::State;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::WorkflowId;
+use std::sync::Arc;
+
+/// The user that an operator asks for.
+pub enum UserQuery<'a> {
+    Named(&'a LoginName),
+    /// A user that the operator found before.
+    Known(&'a UserRef),
+}
+
+pub enum UserSearch {
+    /// One user whom this operator may help.
+    Served(Box<PersonStatus>),
+    /// No user with this name whom this operator may help.
+    NotServed,
+    Several,
+}
+
+/// Looks a user up for an operator in the linearizable state. A user whom the operator may not help looks like an unknown name.
+pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result<UserSearch, Failure> {
+    let ports = &context.app.ports;
+    let state = ports.current().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    // The operator is looked up each time: one who is disabled or leaves the group loses access at once.
+    let Some(operator) = sign_in::in_use(ports, config, &context.staff).await? else {
+        return Ok(UserSearch::NotServed);
+    };
+    let helps_all = operator.is_in(&config.helpdesk).await?;
+    let person = match wanted {
+        UserQuery::Named(name) => users::find(ports, config, name).await?,
+        UserQuery::Known(user) => {
+            users::matches_of(ports, config, user).await?.map_or(UserMatch::Nobody, UserMatch::One)
+        }
+    };
+    let matches = match person {
+        UserMatch::One(matches) => matches,
+        // An operator of some policies must not learn about other users.
+        UserMatch::Several if helps_all => return Ok(UserSearch::Several),
+        UserMatch::Several | UserMatch::Nobody => return Ok(UserSearch::NotServed),
+    };
+    let Some((policy, matched)) = users::serving(config, &matches).await? else {
+        return Ok(UserSearch::NotServed);
+    };
+    if !may_help(&operator, helps_all, policy).await? {
+        return Ok(UserSearch::NotServed);
+    }
+    let status =
+        status_of(context, &state, policy, (matched, &matches), (&operator.matches, helps_all)).await?;
+    Ok(UserSearch::Served(Box::new(status)))
+}
+
+/// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
+pub(super) async fn may_help(
+    operator: &Member,
+    helps_all: bool,
+    policy: &ManagementPolicy,
+) -> Result<bool, DirectoryError> {
+    let is_named = helps_all || operator.is_in(&policy.helpdesk.groups).await?;
+    Ok(is_named && !operator.is_kept_out(&policy.helpdesk.denied).await?)
+}
+
+async fn status_of(
+    context: &OperatorContext,
+    state: &State,
+    policy: &ManagementPolicy,
+    (matched, matches): (&DirectoryMatch, &DirectoryMatches),
+    (operator, helps_all): (&DirectoryMatches, bool),
+) -> Result<PersonStatus, Failure> {
+    let (ports, now) = (&context.app.ports, context.app.ports.now());
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let DirectoryMatch { record, directory } = matched;
+    let subject = users::subject(ports, record.user.guid)?;
+    let guid = record.user.guid;
+    let held = directory.read_profile(&record.user).await?;
+    let stored = profile_store::open(ports, guid, &held);
+    // An issuer's claim may make an operator of a user whom the directory does not show as staff.
+    let is_own = subject == context.staff.subject;
+    let is_staff = is_own || roles::is_staff(config, matches).await?;
+    let target = AttemptTarget::User(subject);
+    let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
+    let history = state
+        .audit_of(subject)
+        .take(LATEST)
+        .map(|record| (record.at, audit_text::actor(&record.actor), audit_text::event(&record.event)))
+        .collect();
+    let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
+    let asked = |stored: Stored| stored.profile().map(|profile| CallerProfile { subject, guid, profile });
+    let mut status = PersonStatus {
+        config: Arc::clone(config),
+        policy: policy.clone(),
+        subject,
+        name: logon_name(config, record),
+        guid: record.user.guid.to_string(),
+        registration: Registration::of(policy, &stored, has_other_methods),
+        may_be_outdated: matches!(
+            &stored,
+            Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
+        ),
+        locked,
+        is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
+        failures: state.counter(target).map_or(0, |counter| counter.failures),
+        passcode: passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now)
+            .map(|passcode| passcode.until),
+        is_staff,
+        is_own,
+        operator: logon_name(config, &operator.first.record),
+        helps_all,
+        caller: caller::caller(context, policy, subject, is_staff, asked(stored))?,
+        caller_methods: Vec::new(),
+        credentials: credentials::list(ports, state, subject),
+        rules: None,
+        history,
+        record: (**record).clone(),
+    };
+    status.caller_methods = caller_dialogue::offered(context, &status).await?;
+    let workflows = policy.helpdesk.workflows.iter().map(|workflow| Some(workflow.id));
+    let mut places = std::iter::once(None).chain(workflows);
+    if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
+        let domain = directory.password_rules(&status.record.user).await?;
+        let known = (status.record.clone(), domain);
+        status.rules = Some(UserRules::of(config, Some(policy), &**directory, known).await?);
+    }
+    Ok(status)
+}
+
+pub const NOT_SERVED: Key = Key("not-served");
+
+pub const NOT_THERE: Key = Key("not-there");
+
+const SEVERAL: Key = Key("several");
+
+impl OperatorContext {
+    /// Finds the user that the form names, or returns why the operator cannot see them.
+    pub async fn search(&self, form: &Form) -> Result<Result<PersonStatus, Key>, Failure> {
+        let Ok(name) = LoginName::parse(form.text("name").unwrap_or("")) else {
+            return Ok(Err(text::NAME_INVALID));
+        };
+        Ok(match look_up(self, UserQuery::Named(&name)).await? {
+            UserSearch::Served(user) => Ok(*user),
+            UserSearch::NotServed => Err(NOT_SERVED),
+            UserSearch::Several => Err(SEVERAL),
+        })
+    }
+
+    /// Finds the user whom the operator saw. Fails if the name belongs to another account by now.
+    pub async fn seen(&self, form: &Form) -> Result<PersonStatus, Failure> {
+        let same = |user: &PersonStatus| form.text("guid") == Some(user.guid.as_str());
+        self.search(form)
+            .await?
+            .ok()
+            .filter(same)
+            .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(NOT_THERE))
+    }
+
+    /// Looks the user up again after a task. If that fails, the operator still reads the result, beside the earlier status.
+    pub async fn seen_again(&self, form: &Form, before: PersonStatus) -> PersonStatus {
+        self.seen(form).await.unwrap_or(before)
+    }
+
+    /// Finds the user whom the operator saw and checks that the operator may do this task now. Every task begins with this.
+    pub async fn helped(
+        &self,
+        form: &Form,
+        task: HelpdeskTask,
+        within: Option<WorkflowId>,
+    ) -> Result<PersonStatus, Failure> {
+        let user = self.seen(form).await?;
+        user.may(task, within)?;
+        Ok(user)
+    }
+}

@@ -1,0 +1,96 @@
+//! One helpdesk task in two parts: the first reads all input from the form, the second does the task. So a workflow starts no task while
+//! its form has errors.
+
+use super::lost_method;
+use super::operator::OperatorContext;
+use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport};
+use super::passcode::{self, PasscodeOptions};
+use super::person_status::PersonStatus;
+use super::reset::{self, NewPassword};
+use super::tasks::{self, Help};
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Key, Message};
+use crate::visitor::Form;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::CredentialId;
+
+/// A task with its input.
+pub enum PreparedTask {
+    LiftLock,
+    AssignPasscode(PasscodeOptions),
+    EnforceUpdate,
+    ResetPassword(Box<NewPassword>),
+    ForceChange,
+    UnlockAccount,
+    EnableAccount,
+    RemoveMethod(Option<CredentialId>),
+}
+
+impl PreparedTask {
+    /// Reads the input of a task from the form. Returns none if the form has errors.
+    pub async fn read(
+        task: HelpdeskTask,
+        (context, form, user): (&OperatorContext, &Form, &PersonStatus),
+        problems: &mut Problems,
+    ) -> Result<Option<Self>, Failure> {
+        Ok(Some(match task {
+            HelpdeskTask::UnlockProfile => Self::LiftLock,
+            HelpdeskTask::AssignPasscode => Self::AssignPasscode(PasscodeOptions::read(form, user)?),
+            HelpdeskTask::EnforceUpdate => Self::EnforceUpdate,
+            HelpdeskTask::ResetPassword => {
+                let new = NewPassword::read(context, form, user, problems).await?;
+                return Ok(new.map(Box::new).map(Self::ResetPassword));
+            }
+            HelpdeskTask::ForceChange => Self::ForceChange,
+            HelpdeskTask::UnlockAccount => Self::UnlockAccount,
+            HelpdeskTask::EnableAccount => Self::EnableAccount,
+            HelpdeskTask::RemoveMethod => Self::RemoveMethod(lost_method::chosen(form, user)?),
+        }))
+    }
+
+    /// Does the task and returns the text for the operator. Secrets for the operator go into `shown`, even if the task fails.
+    pub(crate) async fn run(self, help: &Help<'_>, shown: &mut OneTimeSecrets) -> Result<Message, Failure> {
+        match self {
+            Self::LiftLock => tasks::lift_lock(help).await,
+            Self::AssignPasscode(wanted) => passcode::assign(help, wanted, shown).await,
+            Self::EnforceUpdate => tasks::enforce_update(help).await,
+            Self::ResetPassword(new) => reset::reset(help, *new, shown).await,
+            Self::ForceChange => tasks::force_change(help).await,
+            Self::UnlockAccount => tasks::unlock_account(help).await,
+            Self::EnableAccount => tasks::enable_account(help).await,
+            Self::RemoveMethod(id) => lost_method::remove(help, id).await,
+        }
+    }
+}
+
+/// Does a single task, outside a workflow.
+pub async fn act(context: &OperatorContext, form: &Form, task: HelpdeskTask) -> HelpdeskOutcome {
+    let user = context.helped(form, task, None).await?;
+    let mut problems = Problems::default();
+    let Some(errand) = PreparedTask::read(task, (context, form, &user), &mut problems).await? else {
+        return Ok((user, TaskReport::wrong(ErrorCode::PasswordPolicy, problems)));
+    };
+    let mut shown = OneTimeSecrets::default();
+    let help = Help { context, user: &user, once: form.text("once").unwrap_or("") };
+    let (notice, code) = match errand.run(&help, &mut shown).await {
+        Ok(notice) => (notice, None),
+        // Show the password all the same: it may be in force, and nobody else knows it.
+        Err(failure) if shown.password.is_some() => (failure.what(), Some(failure.code)),
+        // The operator may try another password.
+        Err(failure) if failure.code == ErrorCode::PasswordPolicy => {
+            problems.add(if reset::is_made(form) { "" } else { "new" }, failure.what());
+            return Ok((context.seen_again(form, user).await, TaskReport::wrong(failure.code, problems)));
+        }
+        Err(failure) => return Err(failure),
+    };
+    let had_passcode = user.passcode.is_some();
+    let user = context.seen_again(form, user).await;
+    let notice = if had_passcode && user.passcode.is_none() {
+        Key("passcode-ended-too").with("done", notice)
+    } else {
+        notice
+    };
+    Ok((user, TaskReport { notice: Some(notice), shown, code, ..TaskReport::default() }))
+}

@@ -1,0 +1,49 @@
+//! Records that a caller is verified, in whichever way.
+
+use super::caller;
+use super::caller::{Caller, VerificationMethod, Verified};
+use super::operator::OperatorContext;
+use super::outcome::{HelpdeskOutcome, TaskReport};
+use super::person_status::{PersonStatus, pair};
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::visitor::Form;
+use crate::visitor::session::SealedCookie;
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::time::Timestamp;
+
+pub(super) fn nothing_to_verify() -> Failure {
+    Failure::bad_input(Key("verify-nothing"))
+}
+
+/// Records a verification and gives the operator its proof. `how` is added to the note for the audit.
+pub(super) async fn verified(
+    context: &OperatorContext,
+    form: &Form,
+    user: PersonStatus,
+    way: VerificationMethod,
+    how: Option<&str>,
+) -> HelpdeskOutcome {
+    let ports = &context.app.ports;
+    let by = caller::settings(&user.policy, user.is_staff).ok_or_else(nothing_to_verify)?;
+    let at = ports.now();
+    let until = at.plus(by.valid_for);
+    let event = match way {
+        VerificationMethod::Questions | VerificationMethod::Method(_) => AuditEvent::CallerVerified { until },
+        VerificationMethod::Another => AuditEvent::CallerVerifiedAnotherWay { until },
+    };
+    let note = how.map_or_else(|| context.note(&user), |how| format!("{}: {how}", context.note(&user)));
+    ports.record(context.staff.actor(), event, Some(user.subject), &note).await?;
+    let held: (Timestamp, Verified) = (until, Verified { pair: pair(context, &user), by, at, way });
+    let proof = SealedCookie::Verified.seal(ports, context.visitor.browser(), until, &held)?;
+    let mut user = context.seen_again(form, user).await;
+    user.caller = Caller::Verified(until);
+    user.caller_methods.clear();
+    Ok((
+        user,
+        TaskReport {
+            proof: Some((SealedCookie::Verified, proof)),
+            ..TaskReport::good(Key("caller-verified"))
+        },
+    ))
+}

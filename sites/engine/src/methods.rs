@@ -1,0 +1,157 @@
+//! Factors as methods: each is offered, asked for, counted and registered in the same way, wherever a user has to prove
+//! who they are. That is a step of a run, a call to the helpdesk, or the sign-in of a member of staff.
+//!
+//! A [`Claim`] says who is to be proved. A [`Method`] is a short dialogue about it. A new factor is a variant of
+//! [`Factor`], a file here and a line in [`method`].
+//!
+//! Invariants: an attempt is counted before anything is checked; what proves a claim is bound to its session, or used up
+//! by a replicated command; a repeated request gets the same answer at any node; until the first proof, pages and
+//! answers are the same for every name.
+
+mod app;
+mod claim;
+pub mod credential_changes;
+pub mod credentials;
+pub mod exchanges;
+pub mod guard;
+mod identity;
+pub mod method_mails;
+pub mod openid;
+pub mod passcodes;
+mod passkey;
+mod phone;
+mod provider;
+mod radius;
+mod recovery_codes;
+pub(crate) mod revocation;
+pub mod trial;
+
+pub use claim::{Claim, Position};
+
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Key, Message, Texts};
+use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
+use async_trait::async_trait;
+use guard::ChangePermit;
+use openid::RealmIssuer;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::ExchangeId;
+
+/// The `kind` of the forms of all methods.
+pub(crate) const KIND: &str = "AuthenticateWithFactor";
+/// The `kind` of the forms that register a credential.
+pub(crate) const REGISTRATION: &str = "RegisterMethods";
+
+/// One or more pages that prove a claim or register a credential.
+#[async_trait]
+pub trait Dialogue: Send + Sync {
+    /// The page at the claim's position. This counts, sends and changes nothing.
+    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure>;
+
+    /// Handles the form. Callers use [`submit`].
+    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure>;
+}
+
+#[async_trait]
+pub trait Method: Dialogue {
+    /// Its entry in a choice of methods.
+    fn label(&self, texts: &Texts) -> String;
+
+    /// Its first page, for no particular user.
+    fn preview(&self, texts: &Texts) -> StepForm;
+
+    /// Whether the user has what it needs. Only a visitor who has passed a proof may learn this.
+    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure>;
+}
+
+/// The result of a form. After any result but `Done` the caller moves the claim on with [`Position::after`].
+pub enum MethodOutcome {
+    /// The claim is proved, or the credential is registered.
+    Done,
+    /// The same page is shown again.
+    Wrong(Problems),
+    /// Another page follows, about this exchange. `None` leads back to the first page.
+    Next(Option<ExchangeId>),
+}
+
+impl MethodOutcome {
+    pub(crate) fn wrong(field: &str, message: impl Into<Message>) -> Self {
+        let mut problems = Problems::default();
+        problems.add(field, message);
+        Self::Wrong(problems)
+    }
+}
+
+/// The one place that names every factor. Fails if its settings were removed since the user began.
+pub fn method<'s>(factor: &Factor, settings: &'s FactorSettings) -> Result<Box<dyn Method + 's>, Failure> {
+    let method: Option<Box<dyn Method>> = match factor {
+        Factor::App => Some(Box::new(app::AppCode)),
+        Factor::Passkey => passkey::Passkeys::of(settings).map(|passkeys| Box::new(passkeys) as _),
+        Factor::RecoveryCode => Some(Box::new(recovery_codes::RecoveryCode)),
+        Factor::Radius => settings.radius.as_ref().map(|one| Box::new(radius::RadiusCode(one)) as _),
+
+        Factor::Provider(name) => settings.provider(name).map(|one| Box::new(provider::Messages(one)) as _),
+
+        Factor::Identity(name) => {
+            RealmIssuer::named(name, settings).map(|at| Box::new(identity::OutsideIdentity(at)) as _)
+        }
+    };
+    method.ok_or_else(gone)
+}
+
+/// The dialogue in which a user registers a credential of this kind.
+pub(crate) fn enrolment(
+    kind: CredentialKind,
+    settings: &FactorSettings,
+    permit: ChangePermit,
+) -> Result<Box<dyn Dialogue + '_>, Failure> {
+    let enrolment: Option<Box<dyn Dialogue>> = match kind {
+        CredentialKind::App => Some(Box::new(app::NewApp(permit))),
+        CredentialKind::Passkey => passkey::Passkeys::of(settings)
+            .map(|passkeys| Box::new(passkey::NewPasskey(passkeys, permit)) as _),
+        CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::NewCodes(permit))),
+        CredentialKind::Phone => phone::NewPhone::of(settings, permit).map(|phone| Box::new(phone) as _),
+    };
+    enrolment.ok_or_else(gone)
+}
+
+/// The kind of credential that a factor uses, if users register one for it.
+pub fn credential_of(factor: &Factor, settings: &FactorSettings) -> Option<CredentialKind> {
+    match factor {
+        Factor::App => Some(CredentialKind::App),
+        Factor::Passkey => Some(CredentialKind::Passkey),
+        Factor::RecoveryCode => Some(CredentialKind::RecoveryCodes),
+        Factor::Provider(name) => settings
+            .provider(name)
+            .filter(|one| one.takes_registered_numbers())
+            .map(|_| CredentialKind::Phone),
+        Factor::Radius | Factor::Identity(_) => None,
+    }
+}
+
+/// Hands a form to a dialogue. If an outside service fails, the user reads that on the same page, and can try again or
+/// choose another method.
+pub async fn submit(
+    dialogue: &dyn Dialogue,
+    claim: &Claim<'_>,
+    form: &Form,
+) -> Result<MethodOutcome, Failure> {
+    match dialogue.take(claim, form).await {
+        Err(failure) if failure.code == ErrorCode::ServiceFailed => {
+            if failure.cause.is_some() {
+                failure.log(claim.request);
+            }
+            Ok(MethodOutcome::wrong("", failure.what()))
+        }
+        other => other,
+    }
+}
+
+fn gone() -> Failure {
+    Failure::new(ErrorCode::SessionExpired).saying(Key("method-gone"))
+}

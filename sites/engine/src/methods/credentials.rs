@@ -1,0 +1,126 @@
+//! Reads a user's credentials. The sealed content of each is JSON: its name and its secret.
+
+use super::Claim;
+use crate::locale::{Key, Message, Texts, text};
+use crate::ports::Ports;
+use crate::visitor::Form;
+use crate::visitor::step_form::{Field, Typing};
+use passquorum_domain::authentication::credential::{Credential, CredentialKind};
+use passquorum_domain::state::State;
+use passquorum_domain::types::ids::{CredentialId, KeyedHash};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Timestamp;
+use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::{Deserialize, Serialize};
+
+/// The field in which a user names a credential.
+pub(crate) const NAME: &str = "name";
+const LONGEST_NAME: u32 = 60;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Content<T> {
+    pub(super) name: String,
+    pub(super) secret: T,
+}
+
+/// A credential as its user, the helpdesk and administrators see it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CredentialSummary {
+    pub id: CredentialId,
+    pub kind: CredentialKind,
+    /// What the user called it; for a telephone its masked number. May be empty.
+    pub name: String,
+    pub added: Timestamp,
+    pub last_used: Option<Timestamp>,
+    /// How many recovery codes are left.
+    pub codes: usize,
+}
+
+fn open<T: DeserializeOwned>(
+    ports: &Ports,
+    subject: KeyedHash,
+    credential: &Credential,
+) -> Option<Content<T>> {
+    let context = Credential::context(subject, credential.id);
+    let clear = ports.vault.open(Purpose::Credential, &context, &credential.content);
+    let clear =
+        clear.inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
+    serde_json::from_slice(&clear.ok()?).ok()
+}
+
+/// A user's credentials of one kind, with their secrets.
+pub(super) fn secrets<'s, T: DeserializeOwned>(
+    claim: &Claim<'_>,
+    state: &'s State,
+    kind: CredentialKind,
+) -> Vec<(&'s Credential, T)> {
+    let with_secret =
+        |credential| Some((credential, open(&claim.app.ports, claim.subject, credential)?.secret));
+    state
+        .credentials(claim.subject)
+        .filter(|credential| credential.kind == kind)
+        .filter_map(with_secret)
+        .collect()
+}
+
+/// Whether a user has a usable credential of this kind.
+pub fn has(state: &State, subject: KeyedHash, kind: CredentialKind) -> bool {
+    state.credentials(subject).any(|credential| credential.kind == kind && credential.is_usable())
+}
+
+/// A user's credentials by kind, the oldest first.
+pub fn list(ports: &Ports, state: &State, subject: KeyedHash) -> Vec<CredentialSummary> {
+    let listed = |credential: &Credential| CredentialSummary {
+        id: credential.id,
+        kind: credential.kind,
+        name: open::<IgnoredAny>(ports, subject, credential).map(|content| content.name).unwrap_or_default(),
+        added: credential.added,
+        last_used: credential.last_used,
+        codes: credential.codes.len(),
+    };
+    let mut all: Vec<_> = state.credentials(subject).map(listed).collect();
+    all.sort_by_key(|listed| (listed.kind, listed.added));
+    all
+}
+
+pub(super) fn name_field(texts: &Texts) -> Field {
+    let field = Field::typed(NAME, texts.text("credential-name"), Typing::Words).long(None, LONGEST_NAME);
+    Field { is_required: false, hints: vec![texts.text("credential-name-hint")], ..field }
+}
+
+/// The name that the user typed, on one line and cut to its greatest length.
+pub(super) fn typed_name(form: &Form) -> String {
+    let words: Vec<_> = form.text(NAME).unwrap_or("").split_whitespace().collect();
+    words.join(" ").chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME as usize).collect()
+}
+
+/// What users call a kind of credential.
+pub fn title(kind: CredentialKind) -> Key {
+    match kind {
+        CredentialKind::App => Key("credential-app"),
+        CredentialKind::Passkey => Key("credential-passkey"),
+        CredentialKind::Phone => Key("credential-phone"),
+        CredentialKind::RecoveryCodes => Key("credential-recovery-codes"),
+    }
+}
+
+impl CredentialSummary {
+    /// What distinguishes it from others of its kind.
+    pub fn called(&self) -> Message {
+        match self.kind {
+            CredentialKind::RecoveryCodes => Key("recovery-codes-left").with("count", self.codes),
+            kind if self.name.is_empty() => title(kind).into(),
+            _ => self.name.clone().into(),
+        }
+    }
+
+    /// When it was added and last used.
+    pub fn history(&self) -> Message {
+        match self.last_used {
+            Some(used) => {
+                Key("credential-used").with("added", text::utc(self.added)).with("used", text::utc(used))
+            }
+            None => Key("credential-unused").with("added", text::utc(self.added)),
+        }
+    }
+}

@@ -1,0 +1,130 @@
+//! The guard before every change of what proves a user's identity: credentials, answers, private email address and phone number.
+//!
+//! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who has a factor gets
+//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts;
+//! staff get none in a delegated policy, whose administrators could write a workflow that they can pass themselves.
+
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::methods;
+use crate::methods::{Claim, credential_of, credentials};
+use crate::users::roles;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::session::SessionId;
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, Strength};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::error_code::ErrorCode;
+
+/// The right to change what proves a user's identity.
+#[derive(Clone)]
+pub struct ChangePermit {
+    actor: Actor,
+    run: Option<SessionId>,
+}
+
+impl ChangePermit {
+    /// The permit of an operator, an administrator, an API token or the realm, whose role the caller has checked.
+    pub fn of_staff(actor: &Actor) -> Result<Self, Failure> {
+        match actor {
+            Actor::Realm
+            | Actor::LocalOperator(_)
+            | Actor::ApiToken(_)
+            | Actor::Helpdesk(_)
+            | Actor::Administrator(_) => Ok(Self { actor: actor.clone(), run: None }),
+            Actor::JoinToken(_) | Actor::Anonymous | Actor::User(_) => {
+                Err(Failure::new(ErrorCode::Forbidden))
+            }
+        }
+    }
+
+    pub(crate) fn actor(&self) -> &Actor {
+        &self.actor
+    }
+
+    /// The user's own run, if the permit is for one.
+    pub(crate) fn run(&self) -> Option<SessionId> {
+        self.run
+    }
+}
+
+/// What a user has shown in a run.
+#[derive(Clone, Copy)]
+pub(crate) struct RunProofs {
+    pub(crate) run: SessionId,
+    /// The strongest method so far.
+    pub(crate) strength: Strength,
+    pub(crate) has_passcode: bool,
+}
+
+pub(crate) enum Clearance {
+    Granted(ChangePermit),
+    /// The user has to show one of these factors first. Without any, only a passcode helps.
+    Confirm(Vec<Factor>),
+}
+
+/// Decides whether the user of a run may change their methods now. Every request asks again: they may have registered elsewhere meanwhile.
+pub(crate) async fn check(
+    claim: &Claim<'_>,
+    policy: &ManagementPolicy,
+    proofs: RunProofs,
+) -> Result<Clearance, Failure> {
+    let (ports, config, subject) = (&claim.app.ports, claim.config, claim.subject);
+    let user =
+        claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
+    if config.is_delegated(policy.id) && roles::has_role(ports, config, user).await? {
+        return Err(Failure::new(ErrorCode::Forbidden).saying(Key("methods-not-for-staff")));
+    }
+    let granted = Clearance::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
+    let (state, new) = (ports.current().await?, claim.new_credential()?);
+    // A repeated form finds the credential that it has added, which counts as shown.
+    let added = state.credentials(subject).find(|credential| credential.id == new);
+    let strength = added.map_or(proofs.strength, |added| proofs.strength.max(Strength::of_kind(added.kind)));
+    if proofs.has_passcode || strength == Strength::PhishingResistant {
+        return Ok(granted);
+    }
+    let of_staff = roles::second_factors(ports, config, user).await?;
+    if credentials::has(&state, subject, CredentialKind::Passkey)
+        && (of_staff == [Factor::Passkey] || demands_passkey(claim, policy, user).await?)
+    {
+        return Ok(Clearance::Confirm(vec![Factor::Passkey]));
+    }
+    if strength == Strength::Strong {
+        return Ok(granted);
+    }
+    let (settings, mut ways) = (&config.general.factors, Vec::new());
+    for factor in settings.available() {
+        let is_registered =
+            credential_of(&factor, settings).is_some_and(|kind| credentials::has(&state, subject, kind));
+        // The realm cannot know who holds a token, so an outside factor counts for everybody whom it could prove.
+        let is_accepted = policy.factors().chain(of_staff).any(|accepted| *accepted == factor)
+            && !planted::on(Plant::IgnoreOutsideFactors);
+        if is_registered || (is_accepted && methods::method(&factor, settings)?.is_registered(claim).await?) {
+            ways.push(factor);
+        }
+    }
+    // Used-up recovery codes are no way to confirm, but they show that the user had a factor.
+    let never_had_one = ways.is_empty() && state.credentials(subject).next().is_none();
+    Ok(if never_had_one { granted } else { Clearance::Confirm(ways) })
+}
+
+/// Whether the user cannot pass some step of the policy without a passkey.
+async fn demands_passkey(
+    claim: &Claim<'_>,
+    policy: &ManagementPolicy,
+    user: &UserRef,
+) -> Result<bool, Failure> {
+    for activity in
+        policy.enabled_activities().filter(|step| step.factors().any(|one| *one == Factor::Passkey))
+    {
+        let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
+        let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
+        let others: Vec<_> = strengths.filter(|strength| *strength < Strength::PhishingResistant).collect();
+        if roles::requirement(&claim.app.ports, claim.config, user, choice).await?.missing(&others) > 0 {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}

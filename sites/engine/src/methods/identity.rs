@@ -1,0 +1,89 @@
+//! An outside identity: the user signs in afresh at an issuer, whose claim must belong to exactly their account.
+//!
+//! The link says nothing about the user. The code is redeemed and its owner is looked up for every name, known or not.
+
+use super::openid::{LINK, RETURNED, RealmIssuer, Refused};
+use super::{Claim, Dialogue, KIND, Method, MethodOutcome};
+use crate::failure::Failure;
+use crate::locale::{Key, Texts};
+use crate::users::UserMatch;
+use crate::visitor::Form;
+use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
+use async_trait::async_trait;
+use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_factors::openid::Flow;
+
+pub(super) struct OutsideIdentity<'s>(pub(super) RealmIssuer<'s>);
+
+impl OutsideIdentity<'_> {
+    /// Each form has a flow of its own, so a link works for one attempt.
+    fn flow(&self, claim: &Claim<'_>) -> Result<Flow, Failure> {
+        let issuer = self.0.issuer;
+        Ok(Flow::fresh(claim.draw_for_form("identity", &[issuer.url.as_str(), &issuer.client])?))
+    }
+
+    fn page(&self, texts: &Texts) -> StepForm {
+        StepForm::new(KIND, self.0.says(Key("identity-title"), texts), texts)
+    }
+
+    fn page_with(&self, link: String, texts: &Texts) -> StepForm {
+        let field = Field::new(LINK, self.0.says(Key("identity-go"), texts), InputKind::Link);
+        self.page(texts)
+            .saying(Paragraph::soft([texts.text("identity-lead")]))
+            .asking([Field { value: link, is_required: false, ..field }])
+            .ending_with([])
+    }
+}
+
+#[async_trait]
+impl Method for OutsideIdentity<'_> {
+    fn label(&self, texts: &Texts) -> String {
+        self.0.says(Key("method-identity"), texts)
+    }
+
+    fn preview(&self, texts: &Texts) -> StepForm {
+        self.page_with("#".to_owned(), texts)
+    }
+
+    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure> {
+        let Some(user) = claim.user else { return Ok(false) };
+        // Other attributes can only be searched, so every user may try.
+        let Ok(attribute) = self.0.issuer.attribute.parse::<UserAttribute>() else { return Ok(true) };
+        let directory = claim.app.ports.directories.open(user.connection).await?;
+        Ok(!directory.attributes(user, &[attribute].into()).await?.is_empty())
+    }
+}
+
+#[async_trait]
+impl Dialogue for OutsideIdentity<'_> {
+    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+        let texts = &claim.texts;
+        Ok(match self.0.link(claim.app, &self.flow(claim)?).await {
+            Ok(link) => self.page_with(link, texts),
+            Err(away) => self.page(texts).saying(texts.say(&away.what()).into()),
+        })
+    }
+
+    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
+        if [RETURNED, "state", "code"].iter().all(|field| form.text(field).is_none()) {
+            return Ok(MethodOutcome::Next(None));
+        }
+        let grant = match self.0.grant(&self.flow(claim)?, form) {
+            Ok(grant) => grant,
+            Err(refused) => return Ok(MethodOutcome::wrong("", refused.key())),
+        };
+        let counted = claim.count(&grant.values()).await?;
+        let exchange = (&claim.exchanges(), claim.exchange("identity", &grant.values())?);
+        let value = match self.0.redeem(claim.app, exchange, grant, |identity| identity.value).await? {
+            Ok(value) => value,
+            Err(Refused::Away) => return Ok(MethodOutcome::wrong("", Refused::Away.key())),
+            Err(refused) => return claim.failed(&counted, "", refused.key()).await,
+        };
+        match self.0.owner(&claim.app.ports, claim.config, value).await? {
+            UserMatch::One(owner) if claim.user.is_some_and(|user| user.guid == owner.guid()) => {
+                Ok(claim.passed(&counted).await)
+            }
+            _ => claim.failed(&counted, "", Key("identity-of-another")).await,
+        }
+    }
+}

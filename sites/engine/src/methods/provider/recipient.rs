@@ -1,0 +1,94 @@
+//! Finds how a provider reaches a user: by the registered number, by a number of the directory, or by an account.
+
+use crate::failure::Failure;
+use crate::methods::{Claim, credentials};
+use crate::ports::Ports;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::config::factors::{Parameter, Provider};
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::types::ids::CredentialId;
+use passquorum_factors::phone::PhoneNumber;
+use passquorum_factors::provider::Values;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Recipient {
+    pub(crate) values: Values,
+    /// The number in the form to store.
+    pub(crate) number: Option<String>,
+    pub(crate) masked: Option<String>,
+    /// The credential that the number is from.
+    pub(crate) credential: Option<CredentialId>,
+}
+
+/// It owns what it needs, so that the directory can be asked in the background.
+pub(super) struct Lookup {
+    ports: Ports,
+    provider: Provider,
+    user: Option<UserRef>,
+    /// The number that takes the place of those in the directory.
+    pub(super) own: Option<(Option<CredentialId>, String)>,
+}
+
+impl Lookup {
+    pub(super) async fn of(claim: &Claim<'_>, provider: &Provider) -> Result<Self, Failure> {
+        let ports = claim.app.ports.clone();
+        let state = ports.current().await?;
+        let registered = credentials::secrets::<String>(claim, &state, CredentialKind::Phone).pop();
+        // Another provider may have confirmed a number that this one cannot contact.
+        let own = registered
+            .filter(|(_, text)| {
+                provider.takes_registered_numbers() && PhoneNumber::for_provider(text, provider).is_ok()
+            })
+            .map(|(credential, text)| (Some(credential.id), text));
+        Ok(Self { ports, provider: provider.clone(), user: claim.user.cloned(), own })
+    }
+
+    /// The recipient, or why there is none.
+    pub(super) async fn recipient(self) -> Result<Result<Recipient, String>, Failure> {
+        let (provider, mut wanted) = (&self.provider, BTreeSet::new());
+        let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
+        wanted.extend(provider.uses(Parameter::Account).then_some(provider.user_attribute));
+        wanted.extend(provider.phone_attributes.iter().filter(|_| self.own.is_none()));
+        let mut found = BTreeMap::new();
+        if !wanted.is_empty() {
+            found = self.ports.directories.open(user.connection).await?.attributes(user, &wanted).await?;
+        }
+        Ok(self.among(&found))
+    }
+
+    fn among(&self, found: &BTreeMap<UserAttribute, String>) -> Result<Recipient, String> {
+        let (provider, mut recipient) = (&self.provider, Recipient::default());
+        if provider.uses(Parameter::Account) {
+            let account =
+                found.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));
+            let missing = || format!("the user has no usable {}", provider.user_attribute);
+            recipient.values.account.clone_from(account.ok_or_else(missing)?);
+        }
+        if provider.uses(Parameter::To) {
+            let number = self.number(found)?;
+            recipient.values.to = number.formatted(provider.number_format);
+            number.extension().clone_into(&mut recipient.values.extension);
+            (recipient.number, recipient.masked) = (Some(number.canonical()), Some(number.masked()));
+            recipient.credential = self.own.as_ref().and_then(|(credential, _)| *credential);
+        }
+        Ok(recipient)
+    }
+
+    fn number(&self, found: &BTreeMap<UserAttribute, String>) -> Result<PhoneNumber, String> {
+        if let Some((_, text)) = &self.own {
+            return PhoneNumber::for_provider(text, &self.provider).map_err(|error| error.to_string());
+        }
+        let mut cause = "the user has no telephone number".to_owned();
+        for attribute in &self.provider.phone_attributes {
+            match found.get(attribute).map(|text| PhoneNumber::for_provider(text, &self.provider)) {
+                Some(Ok(number)) => return Ok(number),
+                Some(Err(error)) => cause = format!("the user's {attribute} cannot be used: {error}"),
+                None => {}
+            }
+        }
+        Err(cause)
+    }
+}

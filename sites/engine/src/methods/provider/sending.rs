@@ -1,0 +1,136 @@
+//! Sends a message at most once. An unknown name and a user without a number begin the same exchange, which sends nothing.
+
+use super::Messages;
+use super::recipient::{Lookup, Recipient};
+use crate::attempt::{Counted, limits};
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::methods::{Claim, MethodOutcome};
+use passquorum_domain::authentication::exchange::ExchangeKind;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::mail_code::MailCodeText;
+use passquorum_domain::config::factors::{Channel, Parameter};
+use passquorum_domain::policy::workflow::Identifier;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::ExchangeId;
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Span;
+use passquorum_factors::provider::{ProviderClient, ProviderError};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use zeroize::Zeroizing;
+
+/// The time for the directory and for a commit, besides the provider's time.
+const SLACK: Span = Span::seconds(5);
+
+/// The result of the exchange that sends a message.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Sent {
+    pub(crate) provider: Identifier,
+    /// Who got the message, or why there was no one to send it to.
+    pub(super) recipient: Result<Recipient, String>,
+    /// The attempt that a request for approval is.
+    pub(super) attempt: Option<Counted>,
+}
+
+impl Messages<'_> {
+    /// Sends a message to the user, or to a number that they want to register.
+    pub(crate) async fn send(self, claim: &Claim<'_>, to: Option<String>) -> Result<MethodOutcome, Failure> {
+        let id = claim.exchange("message", &[self.0.name.as_str(), to.as_deref().unwrap_or("")])?;
+        if claim.app.ports.current().await?.exchange(claim.subject, id).is_none() {
+            self.start(claim, id, to).await?;
+        }
+        if !claim.is_stranger {
+            self.sent(claim, id).await?.recipient.map_err(out_of_reach)?;
+        }
+        Ok(MethodOutcome::Next(Some(id)))
+    }
+
+    async fn start(self, claim: &Claim<'_>, id: ExchangeId, to: Option<String>) -> Result<(), Failure> {
+        let attempt = self.admit(claim, id).await?;
+        let mut lookup = Lookup::of(claim, self.0).await?;
+        lookup.own = to.map(|to| (None, to)).or(lookup.own);
+        let (client, usual, number) = (self.client(claim)?, self.usual_message(claim), number(claim, id)?);
+        let code = self.0.has_own_code().then(|| self.code(claim, id)).transpose()?;
+        let work = async move {
+            let mut recipient = lookup.recipient().await.map_err(directory_cause)?;
+            if let Ok(Recipient { values, .. }) = &mut recipient {
+                (values.request_id, values.number) = (id.to_string(), number);
+                let started =
+                    client.start(values, code.as_ref().map_or("", MailCodeText::expose), &usual).await;
+                values.reference = started.map_err(|error| cause(&client, &error))?;
+            }
+            Ok(Sent { provider: client.provider.name, recipient, attempt })
+        };
+        claim.exchanges().start(id, ExchangeKind::Message, work).await
+    }
+
+    /// A request for approval is an attempt: a tired user may approve it. A code is counted when it is typed.
+    async fn admit(self, claim: &Claim<'_>, id: ExchangeId) -> Result<Option<Counted>, Failure> {
+        if self.0.poll.is_some() {
+            return claim.count(&[&id.to_string()]).await.map(Some);
+        }
+        let ports = &claim.app.ports;
+        if claim.operator.is_none() {
+            limits::count_source(ports, claim.origin).await?;
+        }
+        let lock = ports.locked_until(AttemptTarget::User(claim.counter.0)).await?;
+        lock.map_or(Ok(None), |until| Err(Rejection::Locked { until }.into()))
+    }
+
+    /// What became of a message. It waits for the provider's answer.
+    pub(super) async fn sent(self, claim: &Claim<'_>, id: ExchangeId) -> Result<Sent, Failure> {
+        claim.exchanges().result(id, self.patience()).await
+    }
+
+    pub(super) fn patience(self) -> Span {
+        Span(self.0.timeout.0 + SLACK.0)
+    }
+
+    /// It derives from the dialogue's session, so it proves nothing in another run.
+    pub(super) fn code(self, claim: &Claim<'_>, id: ExchangeId) -> Result<MailCodeText, Failure> {
+        let random = claim.draw("message code", &[self.0.name.as_str(), &id.to_string()])?;
+        Ok(MailCodeText::made_of(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
+    }
+
+    pub(super) fn client(self, claim: &Claim<'_>) -> Result<ProviderClient, Failure> {
+        let (ports, mut password) = (&claim.app.ports, Zeroizing::new(String::new()));
+        if let Some(sealed) = &self.0.password {
+            let clear = ports.vault.open(Purpose::ServiceSecret, &self.0.context(), sealed)?;
+            password.push_str(std::str::from_utf8(&clear).map_err(Failure::internal)?);
+        }
+        Ok(ProviderClient { services: Arc::clone(&ports.services), provider: self.0.clone(), password })
+    }
+
+    fn usual_message(self, claim: &Claim<'_>) -> String {
+        let (code, organisation) =
+            (Parameter::Code.written().to_owned(), claim.config.general.organisation.clone());
+        claim.texts.say(&match (self.0.has_own_code(), self.0.channel) {
+            (true, Channel::Call) => Key("provider-message-call").with("code", code),
+            (true, _) => Key("provider-message-code").with("code", code).with("organisation", organisation),
+            (false, _) => Key("provider-message-approve").with("organisation", organisation),
+        })
+    }
+}
+
+/// The two digits that both the page and the notification show.
+pub(super) fn number(claim: &Claim<'_>, id: ExchangeId) -> Result<String, Failure> {
+    let [high, low, ..] = claim.draw("message number", &[&id.to_string()])?;
+    Ok((10 + u16::from_be_bytes([high, low]) % 90).to_string())
+}
+
+pub(super) fn out_of_reach(cause: String) -> Failure {
+    Failure::new(ErrorCode::ServiceFailed).saying(Key("provider-unreachable")).because(cause)
+}
+
+pub(super) fn cause(client: &ProviderClient, error: &ProviderError) -> String {
+    format!("provider {}: {error}", client.provider.name)
+}
+
+pub(super) fn directory_cause(failure: Failure) -> String {
+    format!(
+        "the user's attributes cannot be read: {}",
+        failure.cause.as_deref().unwrap_or("no cause is known")
+    )
+}

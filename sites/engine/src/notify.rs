@@ -1,0 +1,369 @@
+//! Notifies users and administrators by mail: writes the mails, seals them and puts them into the realm's outbox.
+//!
+//! Invariants: a mail is only about a user who proved who they are, whom the helpdesk served, or whom a daily task selected, so that
+//! neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
+
+use crate::failure::Failure;
+use crate::locale::text;
+use crate::ports::Ports;
+use passquorum_domain::authentication::mail_code::{CodeMail, MailCodeText};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::mail::{
+    Mail, MailAddress, MailSettings, MailTemplate, Notices, Parameter, Parameters, words,
+};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::TicketKind;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{KeyedHash, MailId};
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::time::{Span, Timestamp};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::timeout;
+use zeroize::Zeroizing;
+
+/// After this time a notice is no longer sent.
+pub(crate) const NOTICE_LIFE: Span = Span::hours(24);
+/// After this time a test mail is no longer sent.
+const TEST_LIFE: Span = Span::hours(1);
+/// How long a user's task waits for the directory to return their mail address.
+const LOOK_UP: Duration = Duration::from_secs(3);
+
+/// A notification about the end of a task, before the task runs.
+pub struct Notice {
+    config: Arc<RealmConfig>,
+    notices: Notices,
+    user: UserRef,
+    subject: KeyedHash,
+    actor: Actor,
+    task: String,
+    done: MailTemplate,
+    /// The kind of notification, if the task succeeds.
+    event: NotificationEvent,
+    /// The kinds that users may turn off.
+    optional: BTreeSet<NotificationEvent>,
+    /// The mail to the user about a failure. None if an operator sees the failure instead.
+    failed: Option<MailTemplate>,
+    language: Option<Language>,
+    /// The private address that the task removes.
+    former: Option<MailAddress>,
+}
+
+/// The task that a notification is about.
+pub struct NotifiedTask<'a> {
+    pub policy: &'a ManagementPolicy,
+    /// Who gets a mail.
+    pub notices: Notices,
+    /// The change in the directory.
+    pub action: TicketKind,
+    pub kind: WorkflowKind,
+    pub name: &'a str,
+    pub language: Option<&'a Language>,
+}
+
+impl Notice {
+    /// Prepares the notification about a user's own task. Returns none if nobody gets a mail about it.
+    pub fn of(
+        config: &Arc<RealmConfig>,
+        user: &UserRef,
+        subject: KeyedHash,
+        task: &NotifiedTask<'_>,
+    ) -> Option<Self> {
+        config.general.mail.as_ref()?;
+        let notices = task.notices;
+        (notices.user || notices.administrators).then(|| Self {
+            config: Arc::clone(config),
+            notices,
+            event: match task.action {
+                TicketKind::Reset | TicketKind::Change => NotificationEvent::Password,
+                TicketKind::Unlock | TicketKind::Enable => NotificationEvent::Account,
+                TicketKind::WriteProfile | TicketKind::WritePrivateAddress => NotificationEvent::Questions,
+                TicketKind::MustChange
+                | TicketKind::EnforceUpdate
+                | TicketKind::RunCommand
+                | TicketKind::HelpdeskWorkflow => NotificationEvent::Other,
+            },
+            optional: task.policy.optional_notifications(),
+            user: user.clone(),
+            subject,
+            actor: Actor::User(subject),
+            task: task.name.to_owned(),
+            done: match task.action {
+                TicketKind::Reset => MailTemplate::PasswordReset,
+                TicketKind::Change => MailTemplate::PasswordChanged,
+                TicketKind::Unlock => MailTemplate::AccountUnlocked,
+                TicketKind::WriteProfile if task.kind == WorkflowKind::Register => MailTemplate::Registered,
+                TicketKind::WriteProfile => MailTemplate::ProfileChanged,
+                TicketKind::WritePrivateAddress => MailTemplate::PrivateAddressChanged,
+                TicketKind::Enable
+                | TicketKind::MustChange
+                | TicketKind::EnforceUpdate
+                | TicketKind::RunCommand
+                | TicketKind::HelpdeskWorkflow => MailTemplate::TaskDone,
+            },
+            failed: Some(MailTemplate::TaskFailed),
+            language: task.language.cloned(),
+            former: None,
+        })
+    }
+
+    /// Prepares the notification about a task of the helpdesk. Returns none if nobody gets a mail about it.
+    pub fn by_helpdesk(
+        config: &Arc<RealmConfig>,
+        policy: &ManagementPolicy,
+        (user, subject): (&UserRef, KeyedHash),
+        actor: Actor,
+        (task, done): (&str, MailTemplate),
+    ) -> Option<Self> {
+        config.general.mail.as_ref()?;
+        let notices = policy.notices;
+        (notices.user || notices.administrators).then(|| Self {
+            config: Arc::clone(config),
+            notices,
+            event: NotificationEvent::Helpdesk,
+            optional: policy.optional_notifications(),
+            user: user.clone(),
+            subject,
+            actor,
+            task: task.to_owned(),
+            done,
+            failed: None,
+            language: None,
+            former: None,
+        })
+    }
+
+    /// Also notifies the private address that the task removes. An attacker who took the account over can read its mailbox at work and turn
+    /// other notifications off.
+    pub fn also_to(self, former: Option<MailAddress>) -> Self {
+        Self { former, ..self }
+    }
+
+    /// Reads the user's mail address. This happens before the task, so that after it only the log is needed.
+    pub async fn look_up(self, ports: &Ports) -> Option<Letter> {
+        Some(Letter { record: account(ports, &self.user).await?, notice: self })
+    }
+}
+
+/// Reads the account that a mail is about. Errors are only logged.
+pub(crate) async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
+    let read = async { ports.directories.open(user.connection).await?.read(user).await };
+    match timeout(LOOK_UP, read).await {
+        Ok(Ok(record)) => Some(record),
+        Ok(Err(error)) => {
+            tracing::warn!(%error, "cannot notify the user by mail: the directory did not return their account");
+            None
+        }
+        Err(_) => {
+            tracing::warn!("cannot notify the user by mail: the directory did not answer in time");
+            None
+        }
+    }
+}
+
+/// A notification that only lacks the outcome of the task.
+pub struct Letter {
+    notice: Notice,
+    record: UserRecord,
+}
+
+impl Letter {
+    /// Queues the mails about the outcome of the task. Errors are only logged.
+    pub async fn queue(self, ports: &Ports, result: Result<(), ErrorCode>) {
+        let Self { notice, record } = &self;
+        let (to_user, to_administrators, reason) = match result {
+            Ok(()) => (Some(notice.done), MailTemplate::AdministratorDone, None),
+            // The page tells the user at once to choose another password.
+            Err(ErrorCode::PasswordPolicy) => return,
+            Err(code) => (notice.failed, MailTemplate::AdministratorFailed, Some(code)),
+        };
+        let values =
+            about(ports, record, &notice.task).with(Parameter::Reason, reason.map_or("", ErrorCode::as_str));
+        let Some(settings) = &notice.config.general.mail else { return };
+        let actor = || notice.actor.clone();
+        let event = if result.is_ok() { notice.event } else { NotificationEvent::Failure };
+        if notice.notices.user
+            && wants(ports, notice.subject, event, &notice.optional)
+            && let Some(to_user) = to_user
+            && let Some(to) = address(record)
+        {
+            let words = (to_user, notice.language.as_ref(), &values);
+            queue_or_log(ports, settings, actor(), to, Some(notice.subject), words).await;
+        }
+        if notice.notices.user
+            && result.is_ok()
+            && let Some(former) = notice.former.clone()
+        {
+            let words = (MailTemplate::PrivateAddressChanged, notice.language.as_ref(), &values);
+            queue_or_log(ports, settings, actor(), former, Some(notice.subject), words).await;
+        }
+        if notice.notices.administrators {
+            for to in &settings.administrators {
+                let words = (to_administrators, None, &values);
+                queue_or_log(ports, settings, actor(), to.clone(), Some(notice.subject), words).await;
+            }
+        }
+    }
+}
+
+/// Notifies about a task of the helpdesk that changed only the log, not the directory.
+pub async fn helped(
+    ports: &Ports,
+    actor: Actor,
+    policy: &ManagementPolicy,
+    (record, subject): (&UserRecord, KeyedHash),
+    what: (&str, MailTemplate),
+) {
+    let Some(config) = ports.local_config() else { return };
+    if let Some(notice) = Notice::by_helpdesk(&config, policy, (&record.user, subject), actor, what) {
+        Letter { notice, record: record.clone() }.queue(ports, Ok(())).await;
+    }
+}
+
+/// Whether a user gets this kind of notification: they have not turned it off, or cannot.
+fn wants(
+    ports: &Ports,
+    subject: KeyedHash,
+    event: NotificationEvent,
+    optional: &BTreeSet<NotificationEvent>,
+) -> bool {
+    !optional.contains(&event) || !ports.consensus.local().turned_off(subject).contains(&event)
+}
+
+/// Whether a user gets invitations and reminders.
+pub fn wants_reminders(ports: &Ports, policy: &ManagementPolicy, subject: KeyedHash) -> bool {
+    wants(ports, subject, NotificationEvent::Reminders, &policy.optional_notifications())
+}
+
+/// Writes and seals an invitation or reminder with this id.
+pub fn reminder(
+    ports: &Ports,
+    settings: &MailSettings,
+    (record, to): (&UserRecord, MailAddress),
+    (id, template, expires): (MailId, MailTemplate, Option<Timestamp>),
+) -> Result<Sealed, Failure> {
+    let expires = expires.map(|at| in_realm_time(ports, at)).unwrap_or_default();
+    let values = about(ports, record, "").with(Parameter::Expires, &expires);
+    written_as(id, ports, settings, to, (template, None, &values))
+}
+
+/// Writes the mail that brings a user's code to an address.
+pub fn code(
+    ports: &Ports,
+    settings: &MailSettings,
+    (record, to): (&UserRecord, &MailAddress),
+    (template, task, language): (MailTemplate, &str, Option<&Language>),
+    code: &MailCodeText,
+) -> Result<CodeMail, Failure> {
+    let values = about(ports, record, task).with(Parameter::Code, code.expose());
+    let (id, content) = written(ports, settings, to.clone(), (template, language, &values))?;
+    Ok(CodeMail { id, content })
+}
+
+/// Writes a mail that tests the mail servers.
+pub fn test(ports: &Ports, settings: &MailSettings, to: MailAddress) -> Result<(MailId, Action), Failure> {
+    let values = everywhere(ports);
+    compose(ports, settings, to, None, (MailTemplate::Test, None, &values), TEST_LIFE)
+}
+
+/// The mail address of a user, if the directory has a valid one.
+pub fn address(record: &UserRecord) -> Option<MailAddress> {
+    let mail = record.mail.as_deref()?;
+    let address = mail.parse().ok();
+    if address.is_none() {
+        tracing::warn!(user = %record.user.guid, "the mail attribute of a user holds no valid mail address");
+    }
+    address
+}
+
+fn in_realm_time(ports: &Ports, at: Timestamp) -> String {
+    let clock = ports.local_config().map(|config| config.general.daily_tasks).unwrap_or_default();
+    text::on_clock(at, clock)
+}
+
+fn everywhere(ports: &Ports) -> Parameters {
+    let state = ports.consensus.local();
+    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
+    Parameters::default()
+        .with(Parameter::Time, &in_realm_time(ports, ports.now()))
+        .with(Parameter::Organisation, &ports.organisation())
+        .with(Parameter::Site, site)
+}
+
+pub(crate) fn about(ports: &Ports, record: &UserRecord, task: &str) -> Parameters {
+    everywhere(ports)
+        .with(Parameter::UserName, &record.display_name)
+        .with(Parameter::Account, &record.account)
+        .with(Parameter::Task, task)
+}
+
+pub(crate) type Words<'a> = (MailTemplate, Option<&'a Language>, &'a Parameters);
+
+async fn queue_or_log(
+    ports: &Ports,
+    settings: &MailSettings,
+    actor: Actor,
+    to: MailAddress,
+    subject: Option<KeyedHash>,
+    words: Words<'_>,
+) {
+    let queued = async {
+        let (id, action) = compose(ports, settings, to, subject, words, NOTICE_LIFE)?;
+        ports.commit(actor, action).await.map(|_| id)
+    };
+    if let Err(failure) = queued.await {
+        tracing::warn!(%failure, mail = words.0.name(), "a mail could not be queued");
+    }
+}
+
+/// Writes and seals a mail, for the outbox.
+fn compose(
+    ports: &Ports,
+    settings: &MailSettings,
+    to: MailAddress,
+    subject: Option<KeyedHash>,
+    words: Words<'_>,
+    life: Span,
+) -> Result<(MailId, Action), Failure> {
+    let (id, content) = written(ports, settings, to, words)?;
+    Ok((id, Action::QueueMail { id, subject, content, not_after: ports.now().plus(life) }))
+}
+
+fn written(
+    ports: &Ports,
+    settings: &MailSettings,
+    to: MailAddress,
+    words: Words<'_>,
+) -> Result<(MailId, Sealed), Failure> {
+    let id = MailId(fresh_uuid(&*ports.entropy));
+    Ok((id, written_as(id, ports, settings, to, words)?))
+}
+
+pub(crate) fn written_as(
+    id: MailId,
+    ports: &Ports,
+    settings: &MailSettings,
+    to: MailAddress,
+    (template, language, values): Words<'_>,
+) -> Result<Sealed, Failure> {
+    let written_at = ports.now();
+    let words = words(settings, template, language, values);
+    let mail = Mail {
+        to,
+        message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
+        written_at,
+        language: words.language,
+        subject: words.subject,
+        text: words.text,
+        html: words.html,
+    };
+    let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(Failure::internal)?);
+    Ok(ports.vault.seal(Purpose::Mail, id.0.as_bytes(), &clear)?)
+}

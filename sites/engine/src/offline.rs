@@ -1,0 +1,226 @@
+//! Offline reset: the response with which a computer far from the network takes its user's new password. The Self-Service
+//! and the Helpdesk site share this; `docs/offline-reset.md` has the protocol.
+//!
+//! Invariants: whatever speaks against a response is found before the password is set; a response is committed only after the
+//! directory has taken the password, and shown only after it is committed; only the run that asked reads it again.
+
+pub mod fleet;
+pub mod spelling;
+
+use crate::app::App;
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Key, Message, text};
+use crate::ports::Ports;
+use crate::visitor::Form;
+use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::directory::{Computer, ComputerName, UserRecord};
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::offline::{ChallengeRef, OfflineChange, OfflineKey, Unanswerable};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_offline::code::{Challenge, CodeError, Response};
+use passquorum_offline::keys::{PublicKey, SecretKey};
+use passquorum_offline::pairing::Pairing;
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+/// The fields of a form, and the parameters of the link in a computer's QR code.
+pub const COMPUTER: &str = "computer";
+pub const CHALLENGE: &str = "challenge";
+
+/// What a computer shows.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OfflineChallenge(pub ComputerName, pub Challenge);
+
+impl OfflineChallenge {
+    /// Returns none if the form has errors or no challenge.
+    pub fn read(form: &Form, problems: &mut Problems) -> Option<Self> {
+        let typed = form.text(CHALLENGE).filter(|typed| !typed.trim().is_empty())?;
+        let computer = ComputerName::parse(form.text(COMPUTER).unwrap_or(""));
+        let computer = problems.take(COMPUTER, computer.map_err(|_| Key("offline-name-invalid")));
+        let challenge = typed.parse().map_err(|error| match error {
+            CodeError::Length { .. } => Key("offline-challenge-length"),
+            CodeError::Letter(_) | CodeError::Mistyped => Key("offline-challenge-mistyped"),
+        });
+        computer
+            .zip(problems.take(CHALLENGE, challenge))
+            .map(|(computer, challenge)| Self(computer, challenge))
+    }
+}
+
+/// Who asks for a response.
+pub struct Asker<'a> {
+    pub actor: Actor,
+    pub user: &'a UserRecord,
+    pub subject: KeyedHash,
+    /// The same for each repetition of the form, and for nothing else.
+    pub run: KeyedHash,
+    /// The note for the audit.
+    pub note: String,
+}
+
+pub enum Prepared {
+    /// The password may be set now.
+    New(Box<PendingResponse>),
+    /// This run has set this password and got this response before.
+    Repeated(Response),
+}
+
+/// A response that must not be shown yet.
+pub struct PendingResponse {
+    response: Response,
+    actor: Actor,
+    change: OfflineChange,
+    note: String,
+}
+
+/// Commits a response, if one is pending. Call it once the directory has taken the password.
+pub async fn commit(
+    pending: Option<Box<PendingResponse>>,
+    ports: &Ports,
+) -> Result<Option<Response>, Failure> {
+    let Some(pending) = pending else { return Ok(None) };
+    let PendingResponse { response, actor, change, note } = *pending;
+    let committed =
+        async { ports.commit_with(actor, Action::Offline(change), Some(ports.seal_detail(&note)?)).await };
+    match committed.await {
+        Ok(_) => Ok(Some(response)),
+        Err(failure) => {
+            Err(Failure::new(ErrorCode::UnknownOutcome).saying(Key("offline-no-response")).because(failure))
+        }
+    }
+}
+
+/// Why there is no response.
+#[derive(Debug, Clone, Copy)]
+enum Refusal {
+    AccountClosed,
+    OtherDomain,
+    NotAllowed,
+    NotEnrolled,
+    OtherComputer,
+    Realm(Unanswerable),
+}
+
+impl Refusal {
+    fn problem(self) -> (&'static str, Message) {
+        match self {
+            Self::AccountClosed => (CHALLENGE, Key("offline-account-closed").into()),
+            Self::OtherDomain => (CHALLENGE, Key("offline-not-for-you").into()),
+            Self::NotAllowed => (COMPUTER, Key("offline-not-allowed").into()),
+            Self::NotEnrolled => (COMPUTER, Key("offline-not-enrolled").into()),
+            Self::OtherComputer => (CHALLENGE, Key("offline-other-computer").into()),
+            Self::Realm(Unanswerable::Revoked) => (COMPUTER, Key("offline-revoked").into()),
+            Self::Realm(Unanswerable::UnknownKey) => (COMPUTER, Key("offline-unknown-key").into()),
+            Self::Realm(Unanswerable::Answered) => (CHALLENGE, Key("offline-answered").into()),
+            Self::Realm(Unanswerable::Closed { until }) => {
+                (CHALLENGE, Key("offline-restored").with("until", text::utc(until)))
+            }
+        }
+    }
+}
+
+/// Calculates the response for a new password. Returns none, with a problem, if the realm gives none.
+pub async fn prepare(
+    app: &App,
+    asker: Asker<'_>,
+    asked: &OfflineChallenge,
+    new: &Password,
+    problems: &mut Problems,
+) -> Result<Option<Prepared>, Failure> {
+    let note = format!("{}, for the computer {}", asker.note, asked.0);
+    match calculate(app, &asker, asked, new, &note).await? {
+        Ok(prepared) => Ok(Some(prepared)),
+        Err(refusal) => {
+            let (field, message) = refusal.problem();
+            let note = format!("{note}: {message}");
+            app.ports.record(asker.actor, AuditEvent::ChallengeRefused, Some(asker.subject), &note).await?;
+            problems.add(field, message);
+            Ok(None)
+        }
+    }
+}
+
+async fn calculate(
+    app: &App,
+    asker: &Asker<'_>,
+    &OfflineChallenge(ref name, challenge): &OfflineChallenge,
+    new: &Password,
+    note: &str,
+) -> Result<Result<Prepared, Refusal>, Failure> {
+    let ports = &app.ports;
+    if asker.user.status.disabled || asker.user.status.expired {
+        return Ok(Err(Refusal::AccountClosed));
+    }
+    let state = ports.current().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    // The administrators of another domain could give an account there the GUID of any user here.
+    let is_users = |domain: &ConnectionId| config.is_one_domain(*domain, asker.user.user.connection);
+    let Some(domain) = config.general.offline_domain().filter(is_users) else {
+        return Ok(Err(Refusal::OtherDomain));
+    };
+    let computer =
+        ports.directories.open(domain).await?.computer(name, &config.general.offline.computers).await?;
+    let Some(computer) = computer.filter(|computer| computer.is_member && !computer.is_disabled) else {
+        return Ok(Err(Refusal::NotAllowed));
+    };
+    let (key, pairing) = match pairing_of(ports, &state, &computer, challenge)? {
+        Ok(found) => found,
+        Err(refusal) => return Ok(Err(refusal)),
+    };
+    let (user, new) = (Uuid::from_bytes_le(asker.user.user.guid.0), new.clone());
+    let response = app.hasher.run(move || pairing.response(challenge, user, new.expose())).await?;
+    let response = response.map_err(Failure::internal)?;
+    let named = [&computer.guid.0, challenge.letters().as_bytes()].concat();
+    let hash = ports.vault.keyed_hash(Purpose::OfflineResponse, &named)?;
+    let challenge = ChallengeRef { computer: computer.guid, key, hash };
+    Ok(match state.offline().obstacle(&challenge, ports.now()) {
+        Some(Unanswerable::Answered) if kept(ports, &state, asker.run)? == Some(response) => {
+            Ok(Prepared::Repeated(response))
+        }
+        Some(obstacle) => Err(Refusal::Realm(obstacle)),
+        None => {
+            let Asker { subject, run, .. } = *asker;
+            let sealed = ports.vault.seal(Purpose::OfflineResponse, &run.0, response.letters().as_bytes())?;
+            let change = OfflineChange::Answer { challenge, subject, run, response: sealed };
+            let (actor, note) = (asker.actor.clone(), note.to_owned());
+            Ok(Prepared::New(Box::new(PendingResponse { response, actor, change, note })))
+        }
+    })
+}
+
+/// The keys with which the computer made this challenge.
+fn pairing_of(
+    ports: &Ports,
+    state: &State,
+    computer: &Computer,
+    challenge: Challenge,
+) -> Result<Result<(PublicKey, Pairing), Refusal>, Failure> {
+    let Some(enrolment) = &computer.enrolment else { return Ok(Err(Refusal::NotEnrolled)) };
+    let mut refusal = Refusal::OtherComputer;
+    for keys in &enrolment.keys {
+        let Some(own) = state.offline().key(keys.realm) else {
+            refusal = Refusal::Realm(Unanswerable::UnknownKey);
+            continue;
+        };
+        let secret = ports.vault.open(Purpose::OfflineKey, &OfflineKey::context(own.public), &own.secret)?;
+        let secret = SecretKey::from_bytes(secret.as_slice().try_into().map_err(Failure::internal)?);
+        let pairing = Pairing::at_realm(Uuid::from_bytes_le(computer.guid.0), &secret, &keys.computer);
+        if let Some(pairing) = pairing.ok().filter(|pairing| pairing.has_made(challenge)) {
+            return Ok(Ok((own.public, pairing)));
+        }
+    }
+    Ok(Err(refusal))
+}
+
+/// The response that a run has got, as long as a computer may take it.
+pub fn kept(ports: &Ports, state: &State, run: KeyedHash) -> Result<Option<Response>, Failure> {
+    let Some(kept) = state.offline().response_for(run, ports.now()) else { return Ok(None) };
+    let letters = ports.vault.open(Purpose::OfflineResponse, &run.0, &kept.response)?;
+    String::from_utf8_lossy(&letters).parse().map(Some).map_err(Failure::internal)
+}

@@ -1,0 +1,190 @@
+//! What a change of the configuration would mean for the next password of a group's members. Nothing is changed.
+//!
+//! Each group that a scope names is listed once, so the cost grows with the groups' sizes and not with their product.
+
+use super::wording;
+use crate::app::App;
+use crate::failure::Failure;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::password_policy::PasswordPolicy;
+use passquorum_domain::policy::scope::{Belonging, UserScope};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Listing};
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_rules::rule::Rule;
+use serde::{Deserialize, Serialize};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+/// The members who have one policy now and one afterwards.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Effect {
+    pub users: u64,
+    /// The names of the policies; `None` where only the domain's rules hold.
+    pub before: Option<String>,
+    pub after: Option<String>,
+    /// The rules that they would have to meet for the first time, and those that they would lose.
+    pub added: Vec<String>,
+    pub dropped: Vec<String>,
+    /// Whether the settings of a rule change although its words stay, such as the words of a dictionary.
+    pub differs_in_detail: bool,
+}
+
+impl Effect {
+    fn changes_nothing(&self) -> bool {
+        self.before == self.after
+            && self.added.is_empty()
+            && self.dropped.is_empty()
+            && !self.differs_in_detail
+    }
+}
+
+impl fmt::Display for Effect {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let named = |policy: &Option<String>| {
+            policy
+                .as_ref()
+                .map_or("the domain's rules alone".to_owned(), |name| format!("the rules of {name}"))
+        };
+        write!(f, "{} {} ", self.users, if self.users == 1 { "user" } else { "users" })?;
+        if self.before == self.after {
+            write!(f, "would keep {}.", named(&self.after))?;
+        } else {
+            write!(f, "would get {} instead of {}.", named(&self.after), named(&self.before))?;
+        }
+        for (label, rules) in [("New", &self.added), ("Dropped", &self.dropped)] {
+            if !rules.is_empty() {
+                write!(
+                    f,
+                    " {label}: {}.",
+                    rules.iter().map(|rule| rule.trim_end_matches('.')).collect::<Vec<_>>().join("; ")
+                )?;
+            }
+        }
+        if self.differs_in_detail {
+            f.write_str(" The settings or word lists of a rule change.")
+        } else {
+            Ok(())
+        }
+    }
+}
+
+/// The effects on the members of a group: changes first, and then by size. `None` if no domain has the group.
+pub async fn what_if(
+    app: &App,
+    present: &RealmConfig,
+    next: &RealmConfig,
+    group: &DistinguishedName,
+) -> Result<Option<Vec<Effect>>, Failure> {
+    let _place = app.sources.count_users()?;
+    let (mut counts, mut seen, mut is_found) = (BTreeMap::<_, u64>::new(), BTreeSet::new(), false);
+    for connection in present.connections.iter().map(|connection| connection.id) {
+        let directory = app.ports.directories.open(connection).await?;
+        if !directory.missing(std::slice::from_ref(group)).await?.is_empty() {
+            continue;
+        }
+        is_found = true;
+        let (groups, ous) = named([present, next], connection);
+        let mut memberships = Vec::new();
+        for name in groups {
+            let members = members(&*directory, name).await?;
+            memberships
+                .push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
+        }
+        for user in members(&*directory, group).await?.into_iter().filter(|user| seen.insert(user.user.guid))
+        {
+            let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
+            let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
+            let to = of_groups.map(|(name, _)| name).chain(of_ous).map(|name| (*name).clone()).collect();
+            let belonging = Belonging { to, gone: Vec::new() };
+            *counts
+                .entry([present, next].map(|config| policy_of(config, connection, &belonging)))
+                .or_default() += 1;
+        }
+    }
+    let mut effects: Vec<_> = counts
+        .into_iter()
+        .map(|([before, after], users)| effect(users, (present, before), (next, after)))
+        .collect();
+    effects.sort_by_key(|effect| (effect.changes_nothing(), std::cmp::Reverse(effect.users)));
+    Ok(is_found.then_some(effects))
+}
+
+fn scopes_in<'p>(
+    config: &RealmConfig,
+    policy: &'p ManagementPolicy,
+    connection: ConnectionId,
+) -> impl Iterator<Item = &'p UserScope> {
+    policy.scope.iter().filter(move |scope| config.is_one_domain(scope.connection, connection))
+}
+
+/// The groups and the OUs on which it depends which policy a user of this domain gets.
+fn named(
+    configs: [&RealmConfig; 2],
+    connection: ConnectionId,
+) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
+    let (mut groups, mut ous) = (BTreeSet::new(), BTreeSet::new());
+    for config in configs {
+        for (_, scope) in config.password_scopes(connection) {
+            groups.extend(&scope.groups);
+            ous.extend(&scope.ous);
+        }
+        for scope in config.policies.iter().flat_map(|policy| scopes_in(config, policy, connection)) {
+            groups.extend(scope.groups());
+            ous.extend(scope.ous());
+        }
+    }
+    (groups, ous)
+}
+
+/// A group that does not exist has no members.
+async fn members(
+    directory: &dyn Directory,
+    group: &DistinguishedName,
+) -> Result<Vec<ListedUser>, DirectoryError> {
+    let mut pages =
+        match directory.list(&Listing { member_of: Some(group.clone()), ..Listing::default() }).await {
+            Err(error) if error.reason == DirectoryReason::NotFound => return Ok(Vec::new()),
+            pages => pages?,
+        };
+    let mut members = Vec::new();
+    while let Some(page) = pages.next().await? {
+        members.extend(page);
+    }
+    Ok(members)
+}
+
+fn policy_of(config: &RealmConfig, connection: ConnectionId, user: &Belonging) -> Option<PolicyId> {
+    let serves =
+        |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
+    let own = config.password_policies_of(connection, &user.to).enforced.map(|policy| policy.id);
+    own.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
+}
+
+type Side<'c> = (&'c RealmConfig, Option<PolicyId>);
+
+fn effect(users: u64, before: Side<'_>, after: Side<'_>) -> Effect {
+    let policy = |(config, id): Side<'_>| {
+        let own = config.general.passwords.policies.iter().find(|policy| Some(policy.id) == id).cloned();
+        own.or_else(|| Some(config.policy(id?)?.password_policy()))
+    };
+    let lists_differ = before.0.general.passwords.word_lists != after.0.general.passwords.word_lists;
+    let (before, after) = (policy(before), policy(after));
+    let [old, new] =
+        [&before, &after].map(|policy| policy.as_ref().map(wording::for_administrators).unwrap_or_default());
+    let only_in =
+        |one: &[String], other: &[String]| one.iter().filter(|line| !other.contains(line)).cloned().collect();
+    let rules = |policy: &Option<PasswordPolicy>| {
+        policy.iter().flat_map(PasswordPolicy::bare_rules).cloned().collect::<Vec<_>>()
+    };
+    let has_dictionary = rules(&after).iter().any(|rule| matches!(rule, Rule::Dictionary(_)));
+    Effect {
+        users,
+        added: only_in(&new, &old),
+        dropped: only_in(&old, &new),
+        differs_in_detail: old == new && rules(&before) != rules(&after) || lists_differ && has_dictionary,
+        before: before.map(|policy| policy.name),
+        after: after.map(|policy| policy.name),
+    }
+}

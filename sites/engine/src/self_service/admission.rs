@@ -1,0 +1,20 @@
+//! Limits how many tasks and searches one origin may start.
+
+use crate::app::App;
+use crate::attempt::limits;
+use crate::attempt::limits::Origin;
+use crate::failure::Failure;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::state::State;
+
+/// Counts a started task or search against its origin. Fails if the origin has reached its limit.
+pub(super) fn admit(app: &App, state: &State, config: &RealmConfig, origin: Origin) -> Result<(), Failure> {
+    let now = app.ports.now();
+    let source = AttemptTarget::Source(limits::source_hash(&app.ports, origin)?);
+    if let Some(until) = state.locked_until(source, now) {
+        return Err(limits::too_many_until(until));
+    }
+    let most = config.general.source_limit.threshold;
+    app.sources.begin(origin, most, now).map_err(|wait| limits::too_many_until(now.plus(wait)))
+}

@@ -1,0 +1,180 @@
+//! Self-Service for programs through which users talk to passquorum: an intranet portal, a chat bot, a telephone system. They use the same
+//! engine as the pages, so limits, refusals and audit records are the same.
+//!
+//! Invariants: a program learns no more than a browser would; no run is stored here, since the program carries it, sealed.
+
+use super::engine::Engine;
+use super::run_page::PageContent;
+use super::step_json::{EndJson, StepJson};
+use super::tasks::{DOMAIN, LANGUAGE, PAGE_LANGUAGE, RequestedTask};
+use crate::app::App;
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Texts, text};
+use crate::offline::{CHALLENGE, COMPUTER};
+use crate::run::Progress;
+use crate::self_service::refusal::ApiRefusal;
+use crate::self_service::{Ask, SelfService as _, SelfServiceAnswer, ShownStep};
+use crate::visitor::session::KeptRun;
+use crate::visitor::{Form, Visitor, csrf};
+use passquorum_domain::config::Problem;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::language::Language;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// A request to start a workflow.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Beginning {
+    /// The name in the URL of its first page, such as `forgot-password`, or the id of a workflow that an administrator defined.
+    workflow: String,
+    /// The user name, as a visitor would type it at the site.
+    pub name: String,
+    /// The domain, if the site has a list of domains.
+    #[serde(default)]
+    domain: Option<String>,
+    /// The language of all texts for the user, including mails.
+    #[serde(default)]
+    language: Option<Language>,
+    /// What the user's computer shows, for an offline reset.
+    #[serde(default)]
+    computer: Option<String>,
+    #[serde(default)]
+    challenge: Option<String>,
+}
+
+/// A request to submit or show the present step.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StepRequest {
+    run: KeptRun,
+    /// The user's input. Without it the present step is only shown.
+    #[serde(default)]
+    fields: Option<BTreeMap<String, String>>,
+}
+
+/// The present place of a run.
+#[derive(Serialize)]
+pub struct RunPosition {
+    run: KeptRun,
+    #[serde(flatten)]
+    at: PositionJson,
+    /// The errors in the input. If there are any, the step is the same as before.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    problems: Vec<Problem>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum PositionJson {
+    Step(StepJson),
+    End(EndJson),
+}
+
+/// A user who talks to a program.
+pub struct ApiUser {
+    engine: Engine,
+    visitor: Visitor,
+    texts: Texts,
+}
+
+impl ApiUser {
+    /// Starts a run and returns its first step.
+    pub async fn begin(app: &App, visitor: Visitor, beginning: Beginning) -> Result<RunPosition, ApiRefusal> {
+        let Beginning { workflow, name, domain, language, computer, challenge } = beginning;
+        let person = Self::new(app, visitor, language.as_ref());
+        let form = Form::from(vec![("name".to_owned(), name)])
+            .with(DOMAIN, domain)
+            .with(COMPUTER, computer)
+            .with(CHALLENGE, challenge)
+            .with(LANGUAGE, language.map(String::from));
+        let begun = async {
+            let task = RequestedTask::named(&workflow)
+                .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))?;
+            person.ask(task.begin(person.signed(form)?)).await
+        };
+        match begun.await {
+            Ok(SelfServiceAnswer::Begun(run)) => person.show_step(run).await,
+            Ok(_) => Err(person.refusal(other_answer(), None)),
+            Err(failure) => Err(person.refusal(failure, None)),
+        }
+    }
+
+    /// Submits or shows a step, and returns the place of the run after it.
+    pub async fn go_on(app: &App, visitor: Visitor, taken: StepRequest) -> Result<RunPosition, ApiRefusal> {
+        let StepRequest { run, fields } = taken;
+        let progress = Progress::read(&app.ports, visitor.browser(), &run);
+        let language = progress.as_ref().ok().and_then(|progress| progress.language.as_ref());
+        let person = Self::new(app, visitor, language);
+        let progress = progress.map_err(|failure| person.refusal(failure, None))?;
+        let Some(fields) = fields else { return person.show_step(run).await };
+        let form = Form::from(fields.into_iter().collect::<Vec<_>>())
+            .with("step", Some(progress.marker()))
+            .with(LANGUAGE, None);
+        let submitted = async {
+            let form = person.signed(form)?;
+            person.ask(Ask::Submit { run: run.clone(), form }).await
+        };
+        match submitted.await {
+            Ok(SelfServiceAnswer::Moved(run)) => person.show_step(run).await,
+            // The run had ended before.
+            Ok(SelfServiceAnswer::Elsewhere) => person.show_step(run).await,
+            Ok(SelfServiceAnswer::Again { run, problems, shown: Ok(shown) }) => {
+                person.turn(run, *shown, &problems)
+            }
+            Ok(
+                SelfServiceAnswer::Again { run, shown: Err(failure), .. }
+                | SelfServiceAnswer::Failed { run, failure },
+            ) => Err(person.refusal(failure, Some(run))),
+            Ok(_) => Err(person.refusal(other_answer(), None)),
+            Err(failure) => Err(person.refusal(failure, None)),
+        }
+    }
+
+    fn new(app: &App, visitor: Visitor, language: Option<&Language>) -> Self {
+        Self { engine: Engine(app.clone()), visitor, texts: app.texts_in(language) }
+    }
+
+    async fn ask(&self, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+        self.engine.ask(&self.visitor, ask).await
+    }
+
+    /// Adds the CSRF token and the language, as a page would.
+    fn signed(&self, form: Form) -> Result<Form, Failure> {
+        let token = csrf::token(&self.engine.0.ports, self.visitor.browser())?;
+        let language = self.texts.language().to_string();
+        Ok(form.with(csrf::FIELD, Some(token)).with(PAGE_LANGUAGE, Some(language)))
+    }
+
+    async fn show_step(&self, run: KeptRun) -> Result<RunPosition, ApiRefusal> {
+        let language = self.texts.language().clone();
+        match self.ask(Ask::ShowIn { language, run: run.clone() }).await {
+            Ok(SelfServiceAnswer::Shown(shown)) => self.turn(run, *shown, &Problems::default()),
+            Ok(_) => Err(self.refusal(other_answer(), Some(run))),
+            Err(failure) => Err(self.refusal(failure, Some(run))),
+        }
+    }
+
+    fn turn(&self, run: KeptRun, shown: ShownStep, problems: &Problems) -> Result<RunPosition, ApiRefusal> {
+        let page = shown.in_words(&self.texts).map_err(|failure| self.refusal(failure, None))?;
+        let at = match page.at {
+            PageContent::Step { form, .. } => PositionJson::Step(form.into()),
+            PageContent::End(end) => PositionJson::End(end.into()),
+        };
+        let problem = |(field, message): &(String, _)| Problem {
+            field: field.clone(),
+            message: self.texts.say(message),
+        };
+        Ok(RunPosition { run, at, problems: problems.all().iter().map(problem).collect() })
+    }
+
+    fn refusal(&self, failure: Failure, run: Option<KeptRun>) -> ApiRefusal {
+        let now = self.engine.0.ports.now();
+        ApiRefusal { run, ..ApiRefusal::of(&failure, self.visitor.request(), &self.texts, now) }
+    }
+}
+
+fn other_answer() -> Failure {
+    Failure::internal("the engine answered a program's request with the wrong kind of answer")
+}

@@ -1,0 +1,4 @@
+//! Administrators and operators: how they sign in, and what their roles permit.
+
+pub mod permission;
+pub mod sign_in;

@@ -1,0 +1,186 @@
+//! Signs operators and administrators in to the Helpdesk and Admin sites.
+//!
+//! Some way identifies the user: a password, a Kerberos ticket, a passkey or an issuer. Then [`admit`] decides, in the same manner for
+//! all of them. Invariant: a session whose roles need a second factor is neither created nor accepted without one.
+
+pub mod kerberos;
+pub mod openid;
+mod password;
+mod pending;
+mod running;
+
+use crate::users::roles::Member;
+pub use password::{credentials, sign_in, sign_in_from};
+pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn};
+pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
+
+use crate::attempt::limits::Origin;
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::ports::Ports;
+use crate::users;
+use crate::users::{DirectoryMatch, DirectoryMatches, roles};
+use crate::visitor::session::{GroupMark, SignInMethod, SignInProof, Staff};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{AccountStatus, UserRecord};
+use passquorum_domain::policy::scope::RoleScope;
+use passquorum_domain::ports::VaultError;
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::{KeyedHash, PolicyId};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Timestamp;
+
+/// A user who has proved who they are.
+pub struct Identified {
+    /// The name for the audit.
+    pub name: String,
+    pub matches: DirectoryMatches,
+    pub way: SignInMethod,
+    /// The groups that the issuer's claim stands for. With none, the directory decides about roles.
+    pub claimed: Option<Vec<RoleScope>>,
+}
+
+pub enum Admission {
+    Session(Box<Staff>),
+    /// The user has to pass a second factor first.
+    Pending(Box<PendingSignIn>),
+}
+
+/// Checks the account and the role of an identified user, and records the result in the audit. Fails with [`ErrorCode::Forbidden`] if
+/// the user may not use the site.
+pub async fn admit(
+    ports: &Ports,
+    config: &RealmConfig,
+    site: Site,
+    Identified { name, matches, way, claimed }: Identified,
+    origin: Origin,
+) -> Result<Admission, Failure> {
+    let marks = claimed.as_deref().map(|groups| GroupMark::all(ports, groups)).transpose()?;
+    let proof = SignInProof { at: ports.now(), way, second_factor: None, claimed: marks };
+    let (member, note) = (Member { matches, claimed }, format!("{name} from {origin}, {proof}"));
+    let (staff, lacks_factor) = session_of(ports, config, site, &member, proof.clone(), &note).await?;
+    if lacks_factor {
+        let policy = lockout_policy(config, Some(&member.matches)).await?;
+        return Ok(Admission::Pending(Box::new(PendingSignIn::after(ports, &name, staff, proof, policy))));
+    }
+    record_sign_in(ports, &staff, &note).await?;
+    Ok(Admission::Session(Box::new(staff)))
+}
+
+/// The session that a user would get, and whether it still lacks a second factor.
+async fn session_of(
+    ports: &Ports,
+    config: &RealmConfig,
+    site: Site,
+    member: &Member,
+    proof: SignInProof,
+    note: &str,
+) -> Result<(Staff, bool), Failure> {
+    let matches = &member.matches;
+    let checked = if matches.is_access_account(config) {
+        Err(Refusal::AccessAccount)
+    } else if !is_usable(matches) {
+        Err(Refusal::NotUsable)
+    } else if proof.claimed.as_ref().is_some_and(|marks| marks.len() > GroupMark::MAX_PER_COOKIE) {
+        Err(Refusal::TooManyClaimedGroups)
+    } else {
+        member.with_role(config, site).await?.ok_or(Refusal::NoRole)
+    };
+    let UserRecord { user, display_name, .. } = match checked {
+        Ok(matched) => (*matched.record).clone(),
+        Err(why) => {
+            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
+            return Err(refused(ports, site, &format!("{note}: {why:?}"), failure).await);
+        }
+    };
+    let (groups, needs_factor) = if site == Site::Admin {
+        let groups = member.administrator_groups(config).await?;
+        let scopes: Vec<_> =
+            groups.iter().take(GroupMark::MAX_PER_COOKIE).map(|group| group.members()).collect();
+        (Some(GroupMark::all(ports, &scopes)?), roles::need_factor(config, &groups))
+    } else {
+        (None, roles::operators_need_factor(config))
+    };
+    let (subject, password_set) = (users::subject(ports, matches.guid())?, password_set(matches));
+    let revocation = ports.consensus.local().revocation(subject).mark;
+    let staff =
+        Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof), revocation };
+    let lacks_factor = needs_factor && !staff.has_second_factor();
+    Ok((staff, lacks_factor))
+}
+
+async fn record_sign_in(ports: &Ports, staff: &Staff, note: &str) -> Result<(), Failure> {
+    ports
+        .record(Actor::User(staff.subject), AuditEvent::SignedIn(staff.site), Some(staff.subject), note)
+        .await
+}
+
+/// Why a sign-in was refused, for the audit.
+#[derive(Debug)]
+enum Refusal {
+    NoSuchUser,
+    /// The access account of a connection, whose password is never checked here.
+    AccessAccount,
+    WrongPassword,
+    NoRole,
+    /// The password is right, but the role is on the other site.
+    OtherSite,
+    /// The password has to be changed first, or the account is disabled or expired.
+    NotUsable,
+    /// The user is in no emergency group, so the password is not checked.
+    SingleSignOnOnly,
+    TooManyClaimedGroups,
+    NoSecondFactor,
+}
+
+/// Records a refused sign-in in the audit, and returns the failure to show.
+pub async fn refused(ports: &Ports, site: Site, note: &str, failure: Failure) -> Failure {
+    ports.record(Actor::Anonymous, AuditEvent::SignInRefused(site), None, note).await.err().unwrap_or(failure)
+}
+
+/// The key under which wrong passwords and factors of a user at a site are counted. It differs from that of Self-Service, where any
+/// stranger could lock staff out by wrong answers. This lock only ends by time: the helpdesk cannot end it while its own sign-in is locked.
+fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, VaultError> {
+    // Programs of the previous release count both sites together, under the Admin site's key.
+    let is_apart = site == Site::Helpdesk && ports.consensus.local().level() >= FeatureLevel::SEVENTH;
+    let place: &[u8] =
+        if is_apart { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
+    let data = [place, &subject.0].concat();
+    ports.vault.keyed_hash(Purpose::Subject, &data)
+}
+
+/// The keys of a user's counters at both sites.
+pub fn counters(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
+    [Site::Admin, Site::Helpdesk].into_iter().filter_map(|site| counter(ports, site, subject).ok()).collect()
+}
+
+/// The policy whose lockout settings apply to a sign-in. None if the policy has administrators of its own: they could lock others out, or
+/// allow endless guesses.
+async fn lockout_policy(
+    config: &RealmConfig,
+    matches: Option<&DirectoryMatches>,
+) -> Result<Option<PolicyId>, Failure> {
+    // A guess is enough here: only administrators can correct a scope that cannot be decided, so they must get in.
+    let own = match matches {
+        Some(matches) => users::likely(config, matches).await?,
+        None => None,
+    };
+    Ok(own.or(config.policies.first()).map(|policy| policy.id).filter(|policy| !config.is_delegated(*policy)))
+}
+
+/// Whether the account is active and its password need not be changed first.
+fn is_usable(matches: &DirectoryMatches) -> bool {
+    let is_out = |matched: &DirectoryMatch| {
+        let AccountStatus { disabled, expired, must_change_password, locked: _ } = matched.record.status;
+        // A lock in the domain does not count: any stranger could cause one by wrong passwords and so end a session.
+        disabled || expired || must_change_password
+    };
+    !matches.iter().any(is_out)
+}
+
+/// When the user's password was last set, as far as the queried domain controllers know.
+fn password_set(matches: &DirectoryMatches) -> Option<Timestamp> {
+    matches.iter().filter_map(|matched| matched.record.password_set).max()
+}

@@ -1,0 +1,163 @@
+//! The sign-in by a Kerberos ticket for a connection's access account, whose password is the key.
+//!
+//! Invariants: the cluster accepts each authenticator once; a ticket names a user of the connection's own domain only.
+
+use super::{Admission, Identified, admit, refused};
+use crate::attempt::limits;
+use crate::attempt::limits::Origin;
+use crate::failure::Failure;
+use crate::methods::exchanges::Exchanges;
+use crate::ports::Ports;
+use crate::users;
+use crate::users::DirectoryMatches;
+use crate::visitor::session::SignInMethod;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_domain::authentication::exchange::ExchangeKind;
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::ports::{Directory, Found};
+use passquorum_domain::state::audit::{Actor, Site};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::ExchangeId;
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Span;
+use passquorum_factors::kerberos::{KerberosError, KerberosPrincipal, KerberosRequest, Service, TOLERANCE};
+use std::collections::BTreeSet;
+use uuid::Uuid;
+
+/// How long the cluster remembers an authenticator: as long as it can be valid, and as long again for the nodes' clocks.
+const REMEMBERED: Span = Span(4 * TOLERANCE.0);
+
+/// Checks the token of an `Authorization: Negotiate` header. Fails with [`ErrorCode::WrongCredentials`] if it identifies no user; the audit
+/// has the cause.
+pub async fn sign_in(ports: &Ports, site: Site, token: &str, origin: Origin) -> Result<Admission, Failure> {
+    limits::count_source(ports, origin).await?;
+    let config = ports.current_config().await?;
+    match identify(ports, &config, token, origin).await? {
+        Ok((name, matches)) => {
+            admit(
+                ports,
+                &config,
+                site,
+                Identified { name, matches, way: SignInMethod::Kerberos, claimed: None },
+                origin,
+            )
+            .await
+        }
+        Err(cause) => {
+            let note = format!("Kerberos from {origin}: {cause}");
+            Err(refused(ports, site, &note, Failure::new(ErrorCode::WrongCredentials).because(cause)).await)
+        }
+    }
+}
+
+#[derive(Debug, thiserror::Error)]
+enum Cause {
+    #[error(transparent)]
+    Ticket(#[from] KerberosError),
+    #[error("the connection finds no user with the SID {0}")]
+    NoSuchUser(String),
+    #[error("the request of {0:?} was used before")]
+    Replayed(String),
+}
+
+async fn identify(
+    ports: &Ports,
+    config: &RealmConfig,
+    token: &str,
+    origin: Origin,
+) -> Result<Result<(String, DirectoryMatches), Cause>, Failure> {
+    let token = STANDARD.decode(token).unwrap_or_default();
+    let request = match KerberosRequest::parse(&token) {
+        Ok(request) => request,
+        Err(error) => return Ok(Err(error.into())),
+    };
+    let mut cause = Cause::Ticket(KerberosError::OtherDomain);
+    for domain in &config.general.factors.staff.kerberos {
+        let Some(connection) = config.connection(domain.connection) else { continue };
+        let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
+        let Some(realm) = ldaps.base.dns_domain().filter(|realm| request.is_for(realm)) else { continue };
+        let directory = ports.directories.open(connection.id).await?;
+        let password =
+            ports.vault.open(Purpose::ServiceAccount, connection.id.0.as_bytes(), &ldaps.bind_password)?;
+        let names = access_names(connection, ldaps, &*directory).await?;
+        let client = match request
+            .accept(&Service { realm: &realm, names: &names, password: &password }, ports.now())
+        {
+            Ok(client) => client,
+            Err(error) => {
+                // Another connection to the domain may have another access account, which explains nothing.
+                if error != KerberosError::WrongKey
+                    || matches!(cause, Cause::Ticket(KerberosError::OtherDomain))
+                {
+                    cause = error.into();
+                }
+                continue;
+            }
+        };
+        let Some(matches) = user(ports, config, &*directory, &client.sid).await? else {
+            cause = Cause::NoSuchUser(client.sid);
+            continue;
+        };
+        let name = format!("{}@{}", matches.first.record.account, realm.to_uppercase());
+        let is_new = use_up(ports, &client, &matches, format!("{name} from {origin}")).await?;
+        return Ok(if is_new { Ok((name, matches)) } else { Err(Cause::Replayed(name)) });
+    }
+    Ok(Err(cause))
+}
+
+/// The names from which the domain may have salted the access account's key: its account name, or the first part of its UPN.
+async fn access_names(
+    connection: &DomainConnection,
+    ldaps: &LdapsSettings,
+    directory: &dyn Directory,
+) -> Result<Vec<String>, Failure> {
+    let first_part = |address: &str| address.rsplit_once('@').map(|(name, _)| name.to_owned());
+    let value = ldaps.bind_name.clone();
+    // The account may be outside the connection's base. Then its name in the settings has to do.
+    let (typed, wanted) = match (DistinguishedName::parse(&value), LoginName::parse(&value)) {
+        (Err(_), Ok(LoginName::Account { account, .. })) => {
+            (Some(account.clone()), LoginName::Account { domain: None, account })
+        }
+        (Err(_), Ok(address)) => (first_part(&value), address),
+        _ => {
+            let common_name = value.split(',').next().and_then(|part| part.split_once('='));
+            let typed = common_name.map(|(_, name)| name.trim().to_owned());
+            (typed, LoginName::Value { domain: None, attribute: "distinguishedName".to_owned(), value })
+        }
+    };
+    let names: BTreeSet<_> = match directory.find(&wanted).await? {
+        Found::One(record) if connection.signs_in_as(&record) => {
+            record.upn.as_deref().and_then(first_part).into_iter().chain([record.account.clone()]).collect()
+        }
+        Found::One(_) | Found::Several | Found::Nobody => typed.into_iter().collect(),
+    };
+    Ok(names.into_iter().collect())
+}
+
+async fn user(
+    ports: &Ports,
+    config: &RealmConfig,
+    directory: &dyn Directory,
+    sid: &str,
+) -> Result<Option<DirectoryMatches>, Failure> {
+    let name = LoginName::Value { domain: None, attribute: "objectSid".to_owned(), value: sid.to_owned() };
+    Ok(match directory.find(&name).await? {
+        Found::One(record) => users::matches_of(ports, config, &record.user).await?,
+        Found::Several | Found::Nobody => None,
+    })
+}
+
+/// Returns false if any node has accepted this authenticator before.
+async fn use_up(
+    ports: &Ports,
+    client: &KerberosPrincipal,
+    matches: &DirectoryMatches,
+    note: String,
+) -> Result<bool, Failure> {
+    let subject = users::subject(ports, matches.guid())?;
+    let until = ports.now().plus(REMEMBERED);
+    let exchanges = Exchanges { ports, subject, actor: Actor::User(subject), note, until };
+    exchanges.begin(ExchangeId(Uuid::from_bytes(client.authenticator)), ExchangeKind::SignIn).await
+}

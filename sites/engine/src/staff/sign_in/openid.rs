@@ -1,0 +1,242 @@
+//! The sign-in of staff at an OpenID Connect issuer.
+//!
+//! Invariants: a trip gives one session at most, so a repeated return cannot get round a sign-out; a session is only as fresh as the
+//! sign-in at the issuer.
+
+use super::{Admission, Identified, PendingSignIn, admit, refused};
+use crate::app::App;
+use crate::attempt::limits;
+use crate::failure::Failure;
+use crate::locale::Key;
+use crate::methods::exchanges::Exchanges;
+use crate::methods::openid::{RealmIssuer, Refused};
+use crate::ports::Ports;
+use crate::users;
+use crate::users::UserMatch;
+use crate::visitor::session::{BrowserId, GroupMark, STAFF_SESSION, SignInMethod};
+use crate::visitor::{Form, Visitor};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use passquorum_domain::authentication::exchange::ExchangeKind;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::{ClaimedGroup, Issuer};
+use passquorum_domain::policy::scope::RoleScope;
+use passquorum_domain::policy::workflow::Identifier;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::state::audit::{Actor, Site};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_factors::openid::{Flow, IdToken, Identity};
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+/// How long the user has at the issuer.
+const LIFE: Span = Span::minutes(10);
+/// How long a request waits for the node that admits the user.
+const ADMISSION_TIMEOUT: Span = Span::seconds(20);
+/// The longest ID token that the result of an exchange has room for.
+const TOKEN: usize = 4000;
+
+/// One trip of a browser to an issuer. It needs no seal: its secrets derive from all of it, so a changed one is another trip.
+#[derive(Serialize, Deserialize)]
+pub struct AuthorizationRequest {
+    id: Uuid,
+    site: Site,
+    issuer: Identifier,
+    expires: Timestamp,
+    is_fresh: bool,
+}
+
+/// What the realm keeps of the issuer's answer.
+#[derive(Serialize, Deserialize)]
+struct Answer {
+    value: String,
+    groups: Vec<GroupMark>,
+    /// When the user signed in at the issuer, by this realm's clock.
+    signed_in: Timestamp,
+    /// For the sign-out at the issuer.
+    token: Option<IdToken>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub enum SignInOutcome {
+    /// The value of the session cookie.
+    Session(String),
+    Pending(Box<PendingSignIn>),
+}
+
+impl AuthorizationRequest {
+    /// Begins a trip, and returns the link to the issuer. With `is_fresh` a session at the issuer is not enough.
+    pub async fn begin(
+        app: &App,
+        browser: BrowserId,
+        (site, issuer): (Site, Identifier),
+        is_fresh: bool,
+    ) -> Result<(Self, String), Failure> {
+        let ports = &app.ports;
+        let config = ports.current_config().await?;
+        let trip =
+            Self { id: fresh_uuid(&*ports.entropy), site, issuer, expires: ports.now().plus(LIFE), is_fresh };
+        let link = trip.at(&config)?.link(app, &trip.flow(ports, browser)?).await?;
+        Ok((trip, link))
+    }
+
+    /// The value of its cookie.
+    pub fn text(&self) -> Result<String, Failure> {
+        Ok(URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).map_err(Failure::internal)?))
+    }
+
+    pub fn parse(held: &str, site: Site) -> Result<Self, Failure> {
+        let trip = URL_SAFE_NO_PAD.decode(held).ok().and_then(|json| serde_json::from_slice(&json).ok());
+        trip.filter(|trip: &Self| trip.site == site).ok_or_else(|| failure(Refused::Stale))
+    }
+
+    /// Takes the return from the issuer. The attempt counts against its source, since no name is known before it.
+    pub async fn finish(&self, app: &App, visitor: &Visitor, form: &Form) -> Result<SignInOutcome, Failure> {
+        let (ports, browser, origin) = (&app.ports, visitor.browser(), visitor.origin());
+        if ports.now() >= self.expires {
+            return Err(failure(Refused::Stale));
+        }
+        let config = ports.current_config().await?;
+        let at = self.at(&config)?;
+        let grant = at.grant(&self.flow(ports, browser)?, form).map_err(failure)?;
+        limits::count_source(ports, origin).await?;
+        let note = format!("{} at the issuer {}", origin, self.issuer.as_str());
+        let (exchanges, id) = self.exchange(ports, browser, note.clone())?;
+        let keep = {
+            let (ports, issuer) = (ports.clone(), at.issuer.clone());
+            move |identity| Answer::of(identity, &issuer, &ports)
+        };
+        let answer = match at.redeem(app, (&exchanges, id), grant, keep).await? {
+            Ok(answer) => answer,
+            Err(why) => {
+                return Err(refused(ports, self.site, &format!("{note}: {why:?}"), failure(why)).await);
+            }
+        };
+        let name = format!("{:?}", answer.value);
+        let UserMatch::One(matches) = at.owner(ports, &config, answer.value).await? else {
+            let note = format!(
+                "{name} from {note}: no account has this value in {}, or several have",
+                at.issuer.attribute
+            );
+            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
+            return Err(refused(ports, self.site, &note, failure).await);
+        };
+        let is_claimed =
+            |scope: &RoleScope| GroupMark::of(ports, scope).is_ok_and(|mark| answer.groups.contains(&mark));
+        let claimed = at
+            .issuer
+            .groups_claim
+            .as_ref()
+            .map(|_| at.issuer.groups.iter().map(scope).filter(is_claimed).collect());
+        let subject = users::subject(ports, matches.guid())?;
+        let exchanges = Exchanges { subject, actor: Actor::User(subject), ..exchanges };
+        let identified =
+            Identified { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };
+        let (ports, site) = (ports.clone(), self.site);
+        let work = async move {
+            let admitted = admit(&ports, &config, site, identified, origin).await;
+            Ok(admitted.and_then(|admission| entered(&ports, browser, admission, answer.signed_in)))
+        };
+        exchanges.start(id, ExchangeKind::SignIn, work).await?;
+        exchanges.result(id, ADMISSION_TIMEOUT).await?
+    }
+
+    /// The ID token of this trip, while the realm remembers it.
+    async fn token(&self, ports: &Ports, browser: BrowserId) -> Option<IdToken> {
+        let (exchanges, id) = self.exchange(ports, browser, String::new()).ok()?;
+        exchanges.result::<Result<Answer, Refused>>(id, Span(0)).await.ok()?.ok()?.token
+    }
+
+    fn at<'c>(&self, config: &'c RealmConfig) -> Result<RealmIssuer<'c>, Failure> {
+        let settings = &config.general.factors;
+        let at = RealmIssuer::named(&self.issuer, settings)
+            .filter(|_| settings.staff.issuers.contains(&self.issuer));
+        at.ok_or_else(|| Failure::new(ErrorCode::NotFound))
+    }
+
+    fn flow(&self, ports: &Ports, browser: BrowserId) -> Result<Flow, Failure> {
+        let KeyedHash(secret) = self.draw(ports, browser, "flow")?;
+        Ok(if self.is_fresh { Flow::fresh(secret) } else { Flow::single_sign_on(secret) })
+    }
+
+    /// The one exchange with the issuer. The realm remembers it for as long as the session may last.
+    fn exchange<'p>(
+        &self,
+        ports: &'p Ports,
+        browser: BrowserId,
+        note: String,
+    ) -> Result<(Exchanges<'p>, ExchangeId), Failure> {
+        let (subject, until) = (self.draw(ports, browser, "subject")?, self.expires.plus(STAFF_SESSION));
+        // The visitor can choose the trip's own id, but not this one.
+        let id = ExchangeId(Uuid::from_bytes(subject.0.first_chunk().copied().unwrap_or_default()));
+        Ok((Exchanges { ports, subject, actor: Actor::Anonymous, note, until }, id))
+    }
+
+    fn draw(&self, ports: &Ports, browser: BrowserId, purpose: &str) -> Result<KeyedHash, Failure> {
+        let data =
+            serde_json::to_vec(&("passquorum trip", self, browser, purpose)).map_err(Failure::internal)?;
+        Ok(ports.vault.keyed_hash(Purpose::Session, &data)?)
+    }
+}
+
+impl Answer {
+    fn of(Identity { value, groups, age, token }: Identity, issuer: &Issuer, ports: &Ports) -> Self {
+        let claimed = issuer.groups.iter().filter(|group| groups.contains(&group.value));
+        Self {
+            value,
+            groups: claimed.filter_map(|group| GroupMark::of(ports, &scope(group)).ok()).collect(),
+            // A sign-in of unknown age is never fresh.
+            signed_in: age.map_or(Timestamp(0), |age| ports.now().minus(age)),
+            token: Some(token).filter(|token| token.fits(TOKEN)),
+        }
+    }
+}
+
+/// The label of the issuer with this name, and the address at which the user ends their session there, if it has one.
+pub async fn sign_out_link(
+    app: &App,
+    browser: BrowserId,
+    name: &Identifier,
+    trip: Option<AuthorizationRequest>,
+) -> Option<(String, String)> {
+    let config = app.ports.local_config()?;
+    let at = RealmIssuer::named(name, &config.general.factors)?;
+    let token = match trip.filter(|trip| trip.issuer == *name) {
+        Some(trip) => trip.token(&app.ports, browser).await,
+        None => None,
+    };
+    let address = at.metadata(app).await.ok()?.sign_out_address(at.issuer, token.as_ref())?;
+    Some((at.issuer.label.clone(), address))
+}
+
+fn entered(
+    ports: &Ports,
+    browser: BrowserId,
+    admission: Admission,
+    signed_in: Timestamp,
+) -> Result<SignInOutcome, Failure> {
+    match admission {
+        Admission::Session(mut staff) => {
+            if let Some(proof) = &mut staff.proof {
+                proof.at = signed_in;
+            }
+            staff.seal(ports, browser).map(SignInOutcome::Session)
+        }
+        Admission::Pending(pending) => Ok(SignInOutcome::Pending(pending)),
+    }
+}
+
+fn scope(claimed: &ClaimedGroup) -> RoleScope {
+    RoleScope { connection: claimed.connection, group: claimed.group.clone() }
+}
+
+fn failure(why: Refused) -> Failure {
+    let code = match why {
+        Refused::Stale | Refused::Declined | Refused::NotFresh | Refused::Weak => ErrorCode::Unauthenticated,
+        Refused::Away | Refused::Clocks | Refused::Unusable => ErrorCode::ServiceFailed,
+    };
+    Failure::new(code).saying(why.key())
+}

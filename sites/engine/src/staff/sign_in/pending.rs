@@ -1,0 +1,316 @@
+//! A sign-in that waits for a factor: the second one, or a passkey alone. The browser carries it, sealed.
+//!
+//! Invariants: it gives one session at most, and a repeated request gets that same session; account and role are checked again at its end;
+//! until a passkey has signed, pages and answers are the same for every name.
+
+use super::{Admission, Refusal, counter, lockout_policy, record_sign_in, refused, running, session_of};
+use crate::app::App;
+use crate::attempt::limits;
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::locale::{Key, Texts};
+use crate::methods::{Claim, MethodOutcome, Position, method, openid};
+use crate::ports::Ports;
+use crate::users::UserMatch;
+use crate::visitor::session::{BrowserId, SealedCookie, SignInMethod, SignInProof, Staff};
+use crate::visitor::step_form::StepForm;
+use crate::visitor::{Form, Visitor};
+use crate::{methods, users};
+use passquorum_domain::authentication::exchange::ExchangeKind;
+use passquorum_domain::authentication::revocation::RevocationMark;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{LoginName, UserRef};
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ExchangeId, KeyedHash, PolicyId};
+use passquorum_domain::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+/// How long the user has for the factor.
+const LIFE: Span = Span::minutes(10);
+/// How long a request waits for the node that finishes the sign-in.
+const SIGN_IN_TIMEOUT: Span = Span::seconds(10);
+/// The most characters of a name that the cookie keeps.
+const NAME: usize = 100;
+/// The field with which the user chooses another factor.
+const OTHER: &str = "other-factor";
+
+#[derive(Serialize, Deserialize)]
+pub struct PendingSignIn {
+    id: Uuid,
+    expires: Timestamp,
+    site: Site,
+    name: String,
+    /// None for an unknown name.
+    user: Option<UserRef>,
+    subject: KeyedHash,
+    password_set: Option<Timestamp>,
+    /// The user's last revocation when the sign-in began.
+    #[serde(default)]
+    revocation: RevocationMark,
+    /// The policy whose lockout applies.
+    policy: Option<PolicyId>,
+    /// None if the visitor has only typed a name.
+    first: Option<SignInProof>,
+    /// None until [`SigningIn::begin`] has chosen one.
+    factor: Option<Factor>,
+    position: Position,
+}
+
+impl PendingSignIn {
+    /// The sign-in that becomes this session after a second factor.
+    pub(super) fn after(
+        ports: &Ports,
+        name: &str,
+        staff: Staff,
+        first: SignInProof,
+        policy: Option<PolicyId>,
+    ) -> Self {
+        let Staff { site, user, subject, password_set, .. } = staff;
+        Self {
+            user: Some(user),
+            password_set,
+            first: Some(first),
+            ..Self::new(ports, site, name, subject, policy)
+        }
+    }
+
+    fn new(ports: &Ports, site: Site, name: &str, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
+        Self {
+            id: fresh_uuid(&*ports.entropy),
+            expires: ports.now().plus(LIFE),
+            site,
+            name: name.chars().take(NAME).collect(),
+            user: None,
+            subject,
+            password_set: None,
+            revocation: ports.consensus.local().revocation(subject).mark,
+            policy,
+            first: None,
+            factor: None,
+            position: Position::default(),
+        }
+    }
+
+    pub fn site(&self) -> Site {
+        self.site
+    }
+
+    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
+        SealedCookie::SignIn.seal_hiding(
+            ports,
+            browser,
+            self.expires,
+            self,
+            &(&self.user, self.policy, self.revocation),
+        )
+    }
+
+    pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Result<Self, Failure> {
+        let pending: Option<Self> = SealedCookie::SignIn.open(ports, browser, held);
+        pending.filter(|pending| pending.site == site).ok_or_else(expired)
+    }
+
+    /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
+    pub async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: Failure) -> Failure {
+        let way = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
+        let note = format!("{} from {}{way}: {:?}", self.name, visitor.origin(), Refusal::NoSecondFactor);
+        refused(ports, self.site, &note, failure).await
+    }
+
+    /// The factors that the present settings accept for this sign-in.
+    fn accepted(&self, config: &RealmConfig) -> Vec<Factor> {
+        let settings = &config.general.factors.staff;
+        let Some(first) = &self.first else {
+            return settings.passkeys.then_some(Factor::Passkey).into_iter().collect();
+        };
+        let is_first_again = |factor: &Factor| matches!((factor, &first.way), (Factor::Identity(one), SignInMethod::Issuer(other)) if one == other);
+        settings.second_factors.iter().filter(|factor| !is_first_again(factor)).cloned().collect()
+    }
+
+    fn factor(&self, config: &RealmConfig) -> Result<Factor, Failure> {
+        self.factor.clone().filter(|factor| self.accepted(config).contains(factor)).ok_or_else(expired)
+    }
+}
+
+/// The page of a pending sign-in.
+pub struct FactorPage {
+    pub name: String,
+    /// Whether the user has passed a first proof.
+    pub is_second: bool,
+    pub form: StepForm,
+    /// The user's other factors, with their labels.
+    pub others: Vec<(Factor, String)>,
+}
+
+/// The result of that page's form.
+pub enum FactorOutcome {
+    /// The value of the session cookie.
+    Session(String),
+    Next(Box<PendingSignIn>),
+    Wrong(Box<PendingSignIn>, Problems),
+}
+
+/// One request of a visitor who is signing in.
+pub struct SigningIn<'a> {
+    pub app: &'a App,
+    pub visitor: Visitor,
+    pub texts: Texts,
+}
+
+impl SigningIn<'_> {
+    /// Begins a sign-in with a passkey alone, for any name.
+    pub async fn by_passkey(&self, site: Site, name: &LoginName) -> Result<Admission, Failure> {
+        let ports = &self.app.ports;
+        limits::count_source(ports, self.visitor.origin()).await?;
+        let config = ports.current_config().await?;
+        if !config.general.factors.staff.passkeys {
+            return Err(expired());
+        }
+        let matches = match users::find(ports, &config, name).await? {
+            UserMatch::One(matches) if !matches.is_access_account(&config) => Some(matches),
+            UserMatch::One(_) | UserMatch::Nobody | UserMatch::Several => None,
+        };
+        let subject = match &matches {
+            Some(matches) => users::subject(ports, matches.guid())?,
+            None => users::nobody(ports, &config, name)?,
+        };
+        let policy = lockout_policy(&config, matches.as_ref()).await?;
+        let user = matches.map(|matches| matches.first.record.user.clone());
+        let pending =
+            PendingSignIn { user, ..PendingSignIn::new(ports, site, &name.to_string(), subject, policy) };
+        Ok(Admission::Pending(Box::new(pending)))
+    }
+
+    /// Chooses the first factor that the user has. Fails with [`ErrorCode::Forbidden`] if they have none.
+    pub async fn begin(&self, pending: PendingSignIn) -> Result<PendingSignIn, Failure> {
+        let ports = &self.app.ports;
+        let config = ports.current_config().await?;
+        let Some((factor, _)) = self.offered(&config, &pending).await?.into_iter().next() else {
+            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-factor"));
+            return Err(pending.refuse(ports, &self.visitor, failure).await);
+        };
+        Ok(PendingSignIn { factor: Some(factor), ..pending })
+    }
+
+    pub async fn page(&self, pending: &PendingSignIn) -> Result<FactorPage, Failure> {
+        let config = self.app.ports.current_config().await?;
+        let factor = pending.factor(&config)?;
+        let claim = self.claim(&config, pending, &factor)?;
+        let form = method(&factor, &config.general.factors)?.form(&claim).await?;
+        let mut others = self.offered(&config, pending).await?;
+        others.retain(|(other, _)| *other != factor);
+        Ok(FactorPage { name: pending.name.clone(), is_second: pending.first.is_some(), form, others })
+    }
+
+    pub async fn submit(&self, mut pending: PendingSignIn, form: &Form) -> Result<FactorOutcome, Failure> {
+        let config = self.app.ports.current_config().await?;
+        if let Some(other) = form.text(OTHER) {
+            pending.factor = other.parse().ok();
+            pending.factor(&config)?;
+            pending.position = pending.position.after(&MethodOutcome::Next(None));
+            return Ok(FactorOutcome::Next(Box::new(pending)));
+        }
+        let factor = pending.factor(&config)?;
+        // Another site can make a browser send a return, which must not start or spend another factor.
+        if form.text(openid::RETURNED).is_some() && !matches!(factor, Factor::Identity(_)) {
+            return Ok(FactorOutcome::Next(Box::new(pending)));
+        }
+        let claim = self.claim(&config, &pending, &factor)?;
+        let turn = methods::submit(&*method(&factor, &config.general.factors)?, &claim, form).await?;
+        let position = pending.position.after(&turn);
+        Ok(match turn {
+            MethodOutcome::Done => FactorOutcome::Session(self.finish(&pending, &claim, factor).await?),
+            MethodOutcome::Wrong(problems) => {
+                FactorOutcome::Wrong(Box::new(PendingSignIn { position, ..pending }), problems)
+            }
+            MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
+        })
+    }
+
+    /// The accepted factors that the user has, with their labels. A stranger does not learn what the user has.
+    async fn offered(
+        &self,
+        config: &RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<Vec<(Factor, String)>, Failure> {
+        let mut offered = Vec::new();
+        for factor in pending.accepted(config) {
+            let (method, claim) =
+                (method(&factor, &config.general.factors)?, self.claim(config, pending, &factor)?);
+            if claim.is_stranger || method.is_registered(&claim).await? {
+                offered.push((factor, method.label(&self.texts)));
+            }
+        }
+        Ok(offered)
+    }
+
+    /// Creates the session once. The exchange keeps its sealed value, so a repetition cannot get round a sign-out.
+    async fn finish(
+        &self,
+        pending: &PendingSignIn,
+        claim: &Claim<'_>,
+        factor: Factor,
+    ) -> Result<String, Failure> {
+        let (ports, at) = (self.app.ports.clone(), self.app.ports.now());
+        let proof = match pending.first.clone() {
+            Some(first) => SignInProof { at, second_factor: Some(factor), ..first },
+            None => SignInProof { at, way: SignInMethod::Passkey, second_factor: None, claimed: None },
+        };
+        let note = format!("{} from {}, {proof}", pending.name, self.visitor.origin());
+        if ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
+            return Err(expired());
+        }
+        let user = (pending.user.as_ref().ok_or_else(expired)?, pending.password_set);
+        let Some(member) = running::member(&ports, claim.config, user, Some(&proof)).await? else {
+            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
+            return Err(
+                refused(&ports, pending.site, &format!("{note}: {:?}", Refusal::NotUsable), failure).await
+            );
+        };
+        let (staff, _) = session_of(&ports, claim.config, pending.site, &member, proof, &note).await?;
+        let session = staff.seal(&ports, self.visitor.browser())?;
+        let work = async move {
+            record_sign_in(&ports, &staff, &note).await.map_err(|failure| failure.to_string())?;
+            Ok(session)
+        };
+        let (exchanges, id) = (claim.exchanges(), ExchangeId(pending.id));
+        exchanges.start(id, ExchangeKind::SignIn, work).await?;
+        exchanges.result(id, SIGN_IN_TIMEOUT).await.map_err(|failure| match failure.code {
+            ErrorCode::ServiceFailed => Failure { cause: failure.cause, ..expired() },
+            _ => failure,
+        })
+    }
+
+    fn claim<'c>(
+        &'c self,
+        config: &'c RealmConfig,
+        pending: &'c PendingSignIn,
+        factor: &Factor,
+    ) -> Result<Claim<'c>, Failure> {
+        let origin = self.visitor.origin();
+        Ok(Claim {
+            app: self.app,
+            config,
+            user: pending.user.as_ref(),
+            subject: pending.subject,
+            is_stranger: pending.first.is_none(),
+            session: format!("sign-in {} with {factor}", pending.id),
+            expires: pending.expires,
+            position: pending.position,
+            counter: (counter(&self.app.ports, pending.site, pending.subject)?, pending.policy),
+            operator: None,
+            origin,
+            request: self.visitor.request(),
+            note: format!("{} from {origin}: {factor}", pending.name),
+            texts: self.texts.clone(),
+        })
+    }
+}
+
+fn expired() -> Failure {
+    Failure::new(ErrorCode::SessionExpired).saying(Key("sign-in-expired"))
+}

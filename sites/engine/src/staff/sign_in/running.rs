@@ -1,0 +1,170 @@
+//! Checks a running session against the directory and the present configuration.
+
+use super::{is_usable, password_set};
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::staff::permission::Rights;
+use crate::users;
+use crate::users::DirectoryMatches;
+use crate::users::roles::{Member, need_factor, operators_need_factor};
+use crate::visitor::session::{GroupMark, SignInMethod, SignInProof, Staff};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::admin_role::AdministratorGroup;
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::policy::scope::RoleScope;
+use passquorum_domain::ports::{DirectoryError, DirectoryReason, VaultError};
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::time::Timestamp;
+
+/// Looks up a user who is signed in. Returns none if the account is gone or not usable, if the password was changed since the sign-in, if
+/// the session was revoked, or if the settings no longer accept the way of the sign-in.
+pub async fn in_use(
+    ports: &Ports,
+    config: &RealmConfig,
+    staff: &Staff,
+) -> Result<Option<Member>, DirectoryError> {
+    if lacks_helpdesk_factor(config, staff) || staff.is_revoked(ports) {
+        return Ok(None);
+    }
+    member(ports, config, (&staff.user, staff.password_set), staff.proof.as_ref()).await
+}
+
+/// Whether this is an operator's session without the second factor that operators need.
+pub fn lacks_helpdesk_factor(config: &RealmConfig, staff: &Staff) -> bool {
+    staff.site == Site::Helpdesk && operators_need_factor(config) && !staff.has_second_factor()
+}
+
+/// Looks up a user who gave this proof while their password had this date.
+pub(super) async fn member(
+    ports: &Ports,
+    config: &RealmConfig,
+    (user, set_at): (&UserRef, Option<Timestamp>),
+    proof: Option<&SignInProof>,
+) -> Result<Option<Member>, DirectoryError> {
+    if proof.is_some_and(|proof| !is_offered(config, &proof.way)) {
+        return Ok(None);
+    }
+    // A domain controller may lag behind another, so an earlier time is no sign of a change.
+    let is_same = |matches: &DirectoryMatches| set_at.is_none_or(|at| password_set(matches) <= Some(at));
+    let matches = users::matches_of(ports, config, user).await?;
+    let claimed = proof.and_then(|proof| claimed(ports, config, proof));
+    Ok(matches
+        .filter(|matches| is_usable(matches) && is_same(matches))
+        .map(|matches| Member { matches, claimed }))
+}
+
+/// A session ends when its issuer is removed, since the issuer may have been removed for lying.
+fn is_offered(config: &RealmConfig, way: &SignInMethod) -> bool {
+    !matches!(way, SignInMethod::Issuer(name) if !config.general.factors.staff.issuers.contains(name))
+}
+
+/// The claimed groups that the issuer's settings still name.
+fn claimed(ports: &Ports, config: &RealmConfig, proof: &SignInProof) -> Option<Vec<RoleScope>> {
+    let (SignInMethod::Issuer(name), Some(marks)) = (&proof.way, &proof.claimed) else { return None };
+    let groups = config.general.factors.issuer(name).into_iter().flat_map(|issuer| &issuer.groups);
+    let scopes = groups.map(|one| RoleScope { connection: one.connection, group: one.group.clone() });
+    Some(scopes.filter(|scope| GroupMark::of(ports, scope).is_ok_and(|mark| marks.contains(&mark))).collect())
+}
+
+/// Whether the directory still supports a session.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SessionCheck {
+    /// The account is usable and has a role on the site, with these rights on the Admin site.
+    Role(Rights),
+    /// The account is no longer usable or has no role any more.
+    Ended,
+    /// The directory does not answer.
+    Unknown,
+}
+
+/// Asks the directory whether the session is still valid. Any answer other than a role ends it.
+pub async fn check_session(ports: &Ports, config: &RealmConfig, staff: &Staff) -> SessionCheck {
+    let asked = async {
+        let Some(member) = in_use(ports, config, staff).await? else { return Ok(SessionCheck::Ended) };
+        let rights = match staff.site {
+            Site::Admin => Some(rights_of(config, staff, member.administrator_groups(config).await?)),
+            site => member.with_role(config, site).await?.map(|_| Rights::default()),
+        };
+        let is_role = |rights: &Rights| staff.site != Site::Admin || !rights.is_none();
+        Ok(rights.filter(is_role).map_or(SessionCheck::Ended, SessionCheck::Role))
+    };
+    asked.await.unwrap_or_else(|DirectoryError { reason, .. }| {
+        let goes_on = cannot_be_asked(reason);
+        tracing::warn!(%reason, goes_on, "cannot check the roles of a signed-in operator");
+        if goes_on { SessionCheck::Unknown } else { SessionCheck::Ended }
+    })
+}
+
+/// The rights of a signed-in administrator, by their present groups. If the directory does not answer, the groups of the sign-in count
+/// until the session ends: administrators are needed most during an outage of the domain, and only they can correct a changed access
+/// account or certificate authority.
+pub async fn rights(ports: &Ports, config: &RealmConfig, staff: &Staff) -> Result<Rights, Failure> {
+    rights_on(ports, config, staff, check_session(ports, config, staff).await)
+}
+
+/// The same, if the directory was asked already.
+pub fn rights_on(
+    ports: &Ports,
+    config: &RealmConfig,
+    staff: &Staff,
+    check: SessionCheck,
+) -> Result<Rights, Failure> {
+    Ok(match check {
+        SessionCheck::Role(rights) => rights,
+        SessionCheck::Ended => Rights::default(),
+        SessionCheck::Unknown => rights_at_sign_in(ports, config, staff)?,
+    })
+}
+
+/// The rights that these groups give to a session. None at all if it lacks a second factor that one of them needs.
+fn rights_of(config: &RealmConfig, staff: &Staff, groups: Vec<&AdministratorGroup>) -> Rights {
+    if need_factor(config, &groups) && !staff.has_second_factor() {
+        Rights::default()
+    } else {
+        Rights::of(groups)
+    }
+}
+
+/// The rights by the groups of the sign-in.
+fn rights_at_sign_in(ports: &Ports, config: &RealmConfig, staff: &Staff) -> Result<Rights, VaultError> {
+    let Some(marks) = &staff.groups else {
+        let all: Vec<_> = config.administrators.iter().collect();
+        let has_roles = all.iter().any(|group| !group.role.is_full());
+        return Ok(if has_roles || need_factor(config, &all) { Rights::default() } else { Rights::full() });
+    };
+    let mut groups = Vec::new();
+    for group in &config.administrators {
+        if marks.contains(&GroupMark::of(ports, &group.members())?) {
+            groups.push(group);
+        }
+    }
+    Ok(rights_of(config, staff, groups))
+}
+
+fn cannot_be_asked(reason: DirectoryReason) -> bool {
+    use DirectoryReason as Reason;
+    match reason {
+        Reason::Unreachable
+        | Reason::NoTls
+        | Reason::UntrustedCertificate
+        | Reason::CertificateOfOther
+        | Reason::CertificateOutdated
+        | Reason::ReadOnly
+        | Reason::BindRefused
+        | Reason::NoAnswer => true,
+        Reason::AccessDenied
+        | Reason::PasswordPolicy
+        | Reason::WrongPassword
+        | Reason::AccountLocked
+        | Reason::AccountDisabled
+        | Reason::AccountExpired
+        | Reason::NeverDemanded
+        | Reason::CannotChange
+        | Reason::NotFound
+        | Reason::Ambiguous
+        | Reason::Changed
+        | Reason::ForeignValue
+        | Reason::TooLarge
+        | Reason::Refused => false,
+    }
+}

@@ -1,0 +1,293 @@
+//! Who a name belongs to: the user in one domain or several, their policy and their roles. Every unknown name looks the same from
+//! outside.
+
+pub mod decoy;
+pub mod explained;
+pub mod roles;
+
+use crate::failure::Failure;
+use crate::locale::text;
+use crate::ports::Ports;
+use futures::future::try_join_all;
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::directory::{
+    ClientController, DistinguishedName, LoginName, ObjectGuid, UserRecord, UserRef, implicit_upn,
+};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry, VaultError};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::sealed::Purpose;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The result of a lookup over all connections.
+pub enum UserMatch {
+    One(DirectoryMatches),
+    Nobody,
+    /// More than one user has this name. passquorum never guesses which one is meant.
+    Several,
+}
+
+/// A user as one connection shows them.
+pub struct DirectoryMatch {
+    pub record: Box<UserRecord>,
+    pub directory: Arc<dyn Directory>,
+}
+
+/// A user through every connection that shows the same object, in the order of the connections.
+pub struct DirectoryMatches {
+    pub first: DirectoryMatch,
+    others: Vec<DirectoryMatch>,
+}
+
+impl DirectoryMatches {
+    pub fn iter(&self) -> impl Iterator<Item = &DirectoryMatch> {
+        std::iter::once(&self.first).chain(&self.others)
+    }
+
+    /// Whether it is the access account of one of the realm's connections.
+    pub fn is_access_account(&self, config: &RealmConfig) -> bool {
+        let is_one = |matched: &DirectoryMatch| {
+            config.connections.iter().any(|connection| connection.signs_in_as(&matched.record))
+        };
+        self.iter().any(is_one)
+    }
+
+    pub fn guid(&self) -> ObjectGuid {
+        self.first.record.user.guid
+    }
+}
+
+/// Looks a name up in the connections that it may belong to.
+pub async fn find(
+    ports: &Ports,
+    config: &RealmConfig,
+    name: &LoginName,
+) -> Result<UserMatch, DirectoryError> {
+    find_near(ports, config, name, None).await
+}
+
+/// The same, preferably at the domain controller that the visitor's computer uses. If the name contains one of several connections to the
+/// same domain, all of them are searched: a user must not choose their policy by what they type.
+pub async fn find_near(
+    ports: &Ports,
+    config: &RealmConfig,
+    name: &LoginName,
+    near: Option<&ClientController>,
+) -> Result<UserMatch, DirectoryError> {
+    let named: Vec<_> = match name.domain() {
+        Some(domain) => config.connections_called(domain),
+        None => config.connections.iter().collect(),
+    };
+    let is_named = |connection: &DomainConnection| named.iter().any(|one| one.id == connection.id);
+    let is_meant = |connection: &&DomainConnection| {
+        named.iter().any(|one| one.id == connection.id || one.may_share_users(connection))
+    };
+    let asked = config.connections.iter().filter(is_meant).map(|connection| async move {
+        let directory = ports.directories.open(connection.id).await?;
+        let answer = match near {
+            Some(near) => directory.find_near(name, near).await?,
+            None => directory.find(name).await?,
+        };
+        Ok::<_, DirectoryError>((is_named(connection), answer, directory))
+    });
+    let mut found = Vec::new();
+    for (is_named, answer, directory) in try_join_all(asked).await? {
+        match answer {
+            Found::One(record) => found.push((is_named, DirectoryMatch { record, directory })),
+            Found::Several if is_named => return Ok(UserMatch::Several),
+            Found::Several | Found::Nobody => {}
+        }
+    }
+    let implicit =
+        |(_, matched): &(bool, DirectoryMatch)| implicit_upn(&matched.record.account, &matched.record.dn);
+    let found =
+        name.owners(found, |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(), implicit);
+    let identity = |matched: &DirectoryMatch| matched.record.user.guid;
+    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| identity(matched));
+    let Some(guid) = meant.next() else { return Ok(UserMatch::Nobody) };
+    if meant.any(|other| other != guid) {
+        return Ok(UserMatch::Several);
+    }
+    let mut matches =
+        found.into_iter().map(|(_, matched)| matched).filter(|matched| identity(matched) == guid);
+    Ok(matches.next().map_or(UserMatch::Nobody, |first| {
+        UserMatch::One(DirectoryMatches { first, others: matches.collect() })
+    }))
+}
+
+/// Finds a known user of one connection through every connection that may show the same object.
+pub async fn matches_of(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+) -> Result<Option<DirectoryMatches>, DirectoryError> {
+    let own = config.connection(user.connection);
+    let may_show = |connection: &&DomainConnection| {
+        own.is_some_and(|own| own.id == connection.id || own.may_share_users(connection))
+    };
+    let asked = config.connections.iter().filter(may_show).map(|connection| async move {
+        let directory = match ports.directories.open(connection.id).await {
+            // The connection is new, and this node does not know it yet.
+            Err(error) if error.reason == DirectoryReason::NotFound => return Ok(None),
+            opened => opened?,
+        };
+        match directory.read(&UserRef { connection: connection.id, ..user.clone() }).await {
+            Ok(record) if is_looked_for(&record, connection) => {
+                Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
+            }
+            Ok(_) => Ok(None),
+            Err(error) if error.reason == DirectoryReason::NotFound => Ok(None),
+            Err(error) => Err(error),
+        }
+    });
+    let mut matches = try_join_all(asked).await?.into_iter().flatten();
+    Ok(matches.next().map(|first| DirectoryMatches { first, others: matches.collect() }))
+}
+
+/// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
+fn is_looked_for(record: &UserRecord, connection: &DomainConnection) -> bool {
+    match &connection.endpoint {
+        DirectoryEndpoint::Ldaps(ldaps) => record.dn.is_within(&ldaps.base),
+        DirectoryEndpoint::Embedded => true,
+    }
+}
+
+/// The failure for a visitor when a domain does not answer. If they typed no domain, the text asks for it: they may belong to another one.
+pub fn cannot_ask(error: DirectoryError, config: &RealmConfig, name: &LoginName) -> Failure {
+    let failure = Failure::from(error);
+    if failure.code == ErrorCode::DirectoryUnreachable
+        && name.domain().is_none()
+        && config.connections.len() > 1
+    {
+        return failure.saying(text::NAME_THE_DOMAIN);
+    }
+    failure
+}
+
+/// Returns the first policy that serves a user through any connection, and that connection's view of them.
+pub async fn serving<'c, 'w>(
+    config: &'c RealmConfig,
+    matches: &'w DirectoryMatches,
+) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
+    for (policy, matched, decision) in decisions(config, matches).await? {
+        match decision {
+            ScopeDecision::Allowed(_) => return Ok(Some((policy, matched))),
+            // Do not go on to a later policy: it may demand weaker proofs than this one.
+            ScopeDecision::Undecided(part) => {
+                tracing::error!(
+                    policy = policy.name, %part,
+                    "the scope of a policy excludes a group or OU that does not exist; correct the scope"
+                );
+                let dc = matched.record.user.dc.clone();
+                let (reason, retry) = (DirectoryReason::NotFound, Retry::Pointless);
+                return Err(DirectoryError { dc, operation: "read scope", reason, ad_code: None, retry });
+            }
+            ScopeDecision::Denied(_) | ScopeDecision::NotNamed => {}
+        }
+    }
+    Ok(None)
+}
+
+/// Returns the first policy that serves a user or may serve them. For decisions where a guess is better than none.
+pub async fn likely<'c>(
+    config: &'c RealmConfig,
+    matches: &DirectoryMatches,
+) -> Result<Option<&'c ManagementPolicy>, DirectoryError> {
+    let mut decided = decisions(config, matches).await?.into_iter();
+    let may = |decision| matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
+    Ok(decided.find_map(|(policy, _, decision)| may(decision).then_some(policy)))
+}
+
+/// Returns every policy in order with its decision about a user, and through which connection. The first that allows serves them.
+pub async fn decisions<'c, 'w>(
+    config: &'c RealmConfig,
+    matches: &'w DirectoryMatches,
+) -> Result<Vec<(&'c ManagementPolicy, &'w DirectoryMatch, ScopeDecision)>, DirectoryError> {
+    let mut decided: Vec<_> =
+        config.policies.iter().map(|policy| (policy, &matches.first, ScopeDecision::NotNamed)).collect();
+    for matched in matches.iter() {
+        let by_this = decisions_by(config, &matched.record, &*matched.directory).await?;
+        for (best, decision) in decided.iter_mut().zip(by_this) {
+            if weight(&decision) > weight(&best.2) {
+                (best.1, best.2) = (matched, decision);
+            }
+        }
+    }
+    Ok(decided)
+}
+
+async fn decisions_by(
+    config: &RealmConfig,
+    record: &UserRecord,
+    directory: &dyn Directory,
+) -> Result<Vec<ScopeDecision>, DirectoryError> {
+    let connection = record.user.connection;
+    let scopes: Vec<_> = config.policies.iter().flat_map(|policy| scopes_in(policy, connection)).collect();
+    let groups = once_each(scopes.iter().flat_map(|scope| scope.groups()));
+    let ous = once_each(scopes.iter().flat_map(|scope| scope.ous()));
+    let belonging = directory.belonging(record, &groups, &ous).await?;
+    // One scope that allows is enough. Otherwise the strongest decision counts.
+    let decide = |policy: &ManagementPolicy| {
+        let decisions = scopes_in(policy, connection).map(|scope| scope.decide(&belonging));
+        let weightier = |best, next| if weight(&next) > weight(&best) { next } else { best };
+        decisions.reduce(weightier).unwrap_or(ScopeDecision::NotNamed)
+    };
+    Ok(config.policies.iter().map(decide).collect())
+}
+
+fn scopes_in(policy: &ManagementPolicy, connection: ConnectionId) -> impl Iterator<Item = &UserScope> {
+    policy.scope.iter().filter(move |scope| scope.connection == connection)
+}
+
+pub(crate) fn once_each<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
+    names.collect::<BTreeSet<_>>().into_iter().cloned().collect()
+}
+
+fn weight(decision: &ScopeDecision) -> u8 {
+    match decision {
+        ScopeDecision::NotNamed => 0,
+        ScopeDecision::Denied(_) => 1,
+        ScopeDecision::Undecided(_) => 2,
+        ScopeDecision::Allowed(_) => 3,
+    }
+}
+
+/// The key of a user's counters and tickets.
+pub fn subject(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
+    ports.vault.keyed_hash(Purpose::Subject, &guid.0)
+}
+
+/// The key of the counter of an unknown name, so that it gets locked like a user's. Spellings that would all find the same user share a
+/// counter, and no others do: otherwise a visitor could tell an unknown name from a user's.
+pub fn nobody(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<KeyedHash, Failure> {
+    let account = match name {
+        LoginName::Account { domain: None, account }
+        | LoginName::Value { domain: None, value: account, .. } => Some(account.as_str()),
+        LoginName::Account { domain: Some(domain), account }
+        | LoginName::Value { domain: Some(domain), value: account, .. } => {
+            (!config.connections_called(domain).is_empty()).then_some(account.as_str())
+        }
+        LoginName::Address(address) => {
+            let parts = address.rsplit_once('@');
+            parts.filter(|(_, suffix)| is_of_the_realm(config, suffix)).map(|(account, _)| account)
+        }
+    };
+    let name = account.map_or_else(|| name.to_string(), str::to_owned);
+    // Longer than an objectGUID, so that no name has the key of a user.
+    let data = format!("passquorum nobody: {}", name.to_lowercase());
+    Ok(ports.vault.keyed_hash(Purpose::Subject, data.as_bytes())?)
+}
+
+/// Whether the configuration suggests that users have addresses in this domain: it is a directory domain or that of the realm's sender.
+fn is_of_the_realm(config: &RealmConfig, suffix: &str) -> bool {
+    let bases = config.connections.iter().filter_map(|connection| match &connection.endpoint {
+        DirectoryEndpoint::Ldaps(ldaps) => ldaps.base.dns_domain(),
+        DirectoryEndpoint::Embedded => None,
+    });
+    let of_groups = config.administrators.iter().filter_map(|scope| scope.group.dns_domain());
+    let senders = config.general.mail.iter().map(|mail| mail.sender.domain().to_lowercase());
+    bases.chain(of_groups).chain(senders).any(|domain| domain == suffix.to_lowercase())
+}

@@ -1,0 +1,79 @@
+//! Explains which policy serves a user: the decision of each policy, in their order.
+
+use super::UserMatch;
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::users;
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::scope::ScopeDecision;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::PolicyId;
+use serde::Serialize;
+
+/// The user with a name, and the decision of each policy.
+#[derive(Debug, Serialize)]
+#[serde(tag = "found", rename_all = "snake_case")]
+pub enum PolicyExplanation {
+    Nobody,
+    /// More than one user has this name.
+    Several,
+    One {
+        dn: String,
+        /// The alias of the connection through which a policy serves the user, or else of the first that shows them.
+        domain: String,
+        policies: Vec<Decided>,
+    },
+}
+
+#[derive(Debug, Serialize)]
+pub struct Decided {
+    pub id: PolicyId,
+    pub name: String,
+    pub decision: ScopeDecision,
+    /// The decision in words.
+    pub why: String,
+    /// Whether this policy serves the user: it is the first that allows them.
+    pub serves: bool,
+}
+
+fn in_words(decision: &ScopeDecision, serves: bool) -> String {
+    match decision {
+        ScopeDecision::Allowed(part) if serves => format!("serves: {part}"),
+        ScopeDecision::Allowed(part) => {
+            format!("would also serve this user ({part}), but an earlier policy already does")
+        }
+        ScopeDecision::Denied(part) => format!("denied: {part}"),
+        ScopeDecision::NotNamed => "not in its scope".to_owned(),
+        ScopeDecision::Undecided(part) => format!(
+            "undecided: it denies users who are {part}, but the directory has no such entry. Correct it or remove it"
+        ),
+    }
+}
+
+pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanation, Failure> {
+    let config = ports.current_config().await?;
+    let matches = match users::find(ports, &config, name).await? {
+        UserMatch::One(matches) => matches,
+        UserMatch::Nobody => return Ok(PolicyExplanation::Nobody),
+        UserMatch::Several => return Ok(PolicyExplanation::Several),
+    };
+    let mut serving = None;
+    let policies = users::decisions(&config, &matches).await?.into_iter();
+    let decided = policies.map(|(policy, matched, decision)| {
+        let serves = serving.is_none() && matches!(decision, ScopeDecision::Allowed(_));
+        if serves {
+            serving = Some(matched);
+        }
+        Decided {
+            id: policy.id,
+            name: policy.name.clone(),
+            why: in_words(&decision, serves),
+            decision,
+            serves,
+        }
+    });
+    let policies = decided.collect();
+    let record = &serving.unwrap_or(&matches.first).record;
+    let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
+    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain: connection.alias.clone(), policies })
+}

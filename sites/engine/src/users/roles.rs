@@ -1,0 +1,189 @@
+//! The roles of a user, by their groups in the directory or by the groups that an issuer has claimed.
+
+use super::{DirectoryMatch, DirectoryMatches};
+use crate::ports::Ports;
+use crate::users;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::policy::scope::{Belonging, RoleScope};
+use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, Requirement};
+use passquorum_domain::ports::DirectoryError;
+use passquorum_domain::state::audit::Site;
+
+/// A user as a member of groups.
+pub struct Member {
+    pub matches: DirectoryMatches,
+    /// The groups that an issuer has claimed. They give roles instead of the directory's groups.
+    pub(crate) claimed: Option<Vec<RoleScope>>,
+}
+
+impl Member {
+    pub async fn is_in(&self, scopes: &[RoleScope]) -> Result<bool, DirectoryError> {
+        Ok(self.match_in(scopes).await?.is_some())
+    }
+
+    /// Whether the user is in a denied group. The directory counts here too, so that a missing claim opens nothing.
+    pub async fn is_kept_out(&self, denied: &[RoleScope]) -> Result<bool, DirectoryError> {
+        Ok(self.is_claimed_in(denied) || is_kept_out(denied, &self.matches).await?)
+    }
+
+    /// The connection through which the user may use a site, if any.
+    pub(crate) async fn with_role(
+        &self,
+        config: &RealmConfig,
+        site: Site,
+    ) -> Result<Option<&DirectoryMatch>, DirectoryError> {
+        self.match_in(&groups_of(config, site)).await
+    }
+
+    /// The groups of administrators that the user is in. The search stops at a group with all rights, unless another role might need a
+    /// second factor.
+    pub(crate) async fn administrator_groups<'c>(
+        &self,
+        config: &'c RealmConfig,
+    ) -> Result<Vec<&'c AdministratorGroup>, DirectoryError> {
+        let (full, limited): (Vec<_>, Vec<_>) =
+            config.administrators.iter().partition(|group| group.role.is_full());
+        let mut groups = Vec::new();
+        for group in full.into_iter().chain(limited.iter().copied()) {
+            if self.is_in(&[group.members()]).await? {
+                groups.push(group);
+                if group.role.is_full() && (need_factor(config, &groups) || !need_factor(config, &limited)) {
+                    break;
+                }
+            }
+        }
+        Ok(groups)
+    }
+
+    async fn match_in(&self, scopes: &[RoleScope]) -> Result<Option<&DirectoryMatch>, DirectoryError> {
+        match self.claimed {
+            Some(_) => Ok(self.is_claimed_in(scopes).then_some(&self.matches.first)),
+            None => match_in(scopes, &self.matches).await,
+        }
+    }
+
+    fn is_claimed_in(&self, scopes: &[RoleScope]) -> bool {
+        self.claimed.iter().flatten().any(|own| {
+            scopes.iter().any(|scope| scope.connection == own.connection && scope.group.is_same(&own.group))
+        })
+    }
+}
+
+/// Whether the role of any of these groups needs a second factor.
+pub(crate) fn need_factor(config: &RealmConfig, groups: &[&AdministratorGroup]) -> bool {
+    let role = |group: &&AdministratorGroup| match group.role {
+        AdminRole::Full => StaffRole::Full,
+        AdminRole::ReadOnly => StaffRole::ReadOnly,
+        AdminRole::Auditor => StaffRole::Auditor,
+        AdminRole::Responder => StaffRole::Responder,
+        AdminRole::PolicyAdministrator(_) => StaffRole::PolicyAdministrator,
+    };
+    groups.iter().map(role).any(|role| config.general.factors.staff.second_factor_roles.contains(&role))
+}
+
+pub(crate) fn operators_need_factor(config: &RealmConfig) -> bool {
+    config.general.factors.staff.second_factor_roles.contains(&StaffRole::Helpdesk)
+}
+
+/// The groups whose members may use a site. Operators of any single policy may use the Helpdesk site.
+fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
+    match site {
+        Site::Admin => config.administrators.iter().map(AdministratorGroup::members).collect(),
+        Site::Helpdesk => {
+            let of_policies = config.policies.iter().flat_map(|policy| &policy.helpdesk.groups);
+            config.helpdesk.iter().chain(of_policies).cloned().collect()
+        }
+        Site::SelfService => Vec::new(),
+    }
+}
+
+/// Whether the directory's groups let a user use the Admin or the Helpdesk site.
+pub async fn is_staff(config: &RealmConfig, matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+    Ok(match_in(&groups_of(config, Site::Admin), matches).await?.is_some()
+        || match_in(&groups_of(config, Site::Helpdesk), matches).await?.is_some())
+}
+
+/// The same for a user who is not looked up yet.
+pub async fn has_role(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, DirectoryError> {
+    match users::matches_of(ports, config, user).await? {
+        Some(matches) => is_staff(config, &matches).await,
+        None => Ok(false),
+    }
+}
+
+/// The factors of which a sign-in of this user needs one. None if the directory's groups give them no role that needs a second factor.
+pub(crate) async fn second_factors<'c>(
+    ports: &Ports,
+    config: &'c RealmConfig,
+    user: &UserRef,
+) -> Result<&'c [Factor], DirectoryError> {
+    let settings = &config.general.factors.staff;
+    if settings.second_factor_roles.is_empty() {
+        return Ok(&[]);
+    }
+    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(&[]) };
+    let member = Member { matches, claimed: None };
+    let needs_one = need_factor(config, &member.administrator_groups(config).await?)
+        || (operators_need_factor(config) && member.with_role(config, Site::Helpdesk).await?.is_some());
+    Ok(if needs_one { &settings.second_factors } else { &[] })
+}
+
+/// What a user has to pass among these methods. The stricter requirement applies unless the directory shows that they are not privileged.
+pub async fn requirement(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+    methods: &AuthenticationMethods,
+) -> Result<Requirement, DirectoryError> {
+    let Some(privileged) = &methods.privileged else { return Ok(methods.needs) };
+    let is_privileged = match users::matches_of(ports, config, user).await? {
+        Some(matches) => {
+            is_kept_out(&privileged.groups, &matches).await? || is_staff(config, &matches).await?
+        }
+        None => true,
+    };
+    Ok(if is_privileged { methods.needs.and(privileged.needs) } else { methods.needs })
+}
+
+/// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
+async fn match_in<'w>(
+    scopes: &[RoleScope],
+    matches: &'w DirectoryMatches,
+) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
+    for matched in matches.iter() {
+        if !membership(scopes, matched).await?.to.is_empty() {
+            return Ok(Some(matched));
+        }
+    }
+    Ok(None)
+}
+
+/// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
+async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
+    for matched in matches.iter() {
+        let Belonging { to, gone } = membership(denied, matched).await?;
+        if !to.is_empty() || !gone.is_empty() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The groups that a user is in, among those of this connection's domain.
+async fn membership(scopes: &[RoleScope], matched: &DirectoryMatch) -> Result<Belonging, DirectoryError> {
+    let own = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
+    let mut groups: Vec<_> = scopes.iter().filter(own).map(|scope| scope.group.clone()).collect();
+    groups.sort();
+    groups.dedup();
+    if groups.is_empty() {
+        return Ok(Belonging::default());
+    }
+    let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
+    for group in &belonging.gone {
+        tracing::warn!(%group, "a group that a role names does not exist");
+    }
+    Ok(belonging)
+}

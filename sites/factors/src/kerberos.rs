@@ -1,0 +1,241 @@
+//! Accepts a Kerberos request (RFC 4120) as browsers send it: in SPNEGO (RFC 4178), in a GSS-API token (RFC 4121), or bare. Only AES is
+//! accepted. The caller has to refuse an authenticator that it has seen before. The user is named by their SID: the name in a ticket
+//! may be another account's by now, or one that the client chose.
+//!
+//! The cipher library gets no input before its length is checked, and parses nothing.
+
+mod der;
+#[cfg(any(test, feature = "authenticator"))]
+mod forged;
+#[cfg(any(test, fuzzing))]
+pub(crate) mod fuzzing;
+mod pac;
+#[cfg(test)]
+mod tests;
+
+#[cfg(any(test, feature = "authenticator"))]
+pub use forged::Forged;
+
+use der::{APPLICATION, BITS, CONTEXT, Fields, INTEGER, OCTETS, OID, SEQUENCE};
+use pac::Pac;
+use passquorum_domain::types::time::{Span, Timestamp};
+use picky_krb::crypto::CipherSuite;
+use ring::{digest, hmac};
+use subtle::ConstantTimeEq as _;
+use zeroize::Zeroizing;
+
+/// How far the clocks of the client, the domain and this node may differ.
+pub const TOLERANCE: Span = Span::minutes(5);
+
+const SPNEGO: &[u8] = &[0x2b, 6, 1, 5, 5, 2];
+const KERBEROS: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x12, 1, 2, 2];
+const NTLM: &[u8] = b"NTLMSSP\0";
+
+/// The application numbers of the messages.
+const TICKET: u8 = 1;
+const AUTHENTICATOR: u8 = 2;
+const TICKET_CONTENT: u8 = 3;
+const AP_REQUEST: u8 = 14;
+
+/// The key usages of RFC 4120, section 7.5.1.
+const FOR_TICKET: i32 = 2;
+const FOR_AUTHENTICATOR: i32 = 11;
+
+/// In the first byte of a ticket's flags: a postdated ticket that the domain has not validated.
+const INVALID: u8 = 0x01;
+const CONFOUNDER: usize = 16;
+const CHECKSUM: usize = 12;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum KerberosError {
+    #[error(
+        "the browser sent NTLM, since it got no ticket; register the site's name as an SPN of the access account"
+    )]
+    Ntlm,
+    #[error("the token is not a Kerberos request")]
+    Malformed,
+    #[error("the ticket does not use AES; allow AES for the access account, and set its password again")]
+    NotAes,
+    #[error("the ticket is for a domain whose tickets the settings do not accept")]
+    OtherDomain,
+    #[error(
+        "the access account's password does not open the ticket; check that the SPN belongs to that account"
+    )]
+    WrongKey,
+    #[error("the ticket's user belongs to another domain")]
+    ForeignUser,
+    #[error("the ticket has no PAC that names its user; do not turn the PAC off for the access account")]
+    NoPac,
+    #[error("the domain has not signed the PAC in the ticket")]
+    UnsignedPac,
+    #[error("the ticket has expired or is not valid yet")]
+    OutOfDate,
+    #[error("the authenticator does not belong to the ticket")]
+    WrongAuthenticator,
+    #[error("the clocks of the browser's computer and of this node differ by more than five minutes")]
+    ClockSkew,
+}
+
+/// The account that tickets are for.
+pub struct Service<'a> {
+    /// The DNS name of its domain.
+    pub realm: &'a str,
+    /// The names from which the domain may have made the salt of its key.
+    pub names: &'a [String],
+    pub password: &'a [u8],
+}
+
+/// The sender of an accepted request.
+#[derive(Debug, PartialEq, Eq)]
+pub struct KerberosPrincipal {
+    /// Such as `S-1-5-21-1-2-3-1104`.
+    pub sid: String,
+    /// A hash of the encrypted authenticator. No change to the unprotected parts of a request changes it.
+    pub authenticator: [u8; 16],
+}
+
+/// A request that is not checked yet.
+pub struct KerberosRequest<'a> {
+    realm: &'a str,
+    ticket: Encrypted<'a>,
+    authenticator: Encrypted<'a>,
+}
+
+struct Encrypted<'a> {
+    kind: &'a [u8],
+    bytes: &'a [u8],
+}
+
+impl<'a> KerberosRequest<'a> {
+    pub fn parse(token: &'a [u8]) -> Result<Self, KerberosError> {
+        let is_ntlm = || token.windows(NTLM.len()).any(|window| window == NTLM);
+        Self::read(token)
+            .ok_or_else(|| if is_ntlm() { KerberosError::Ntlm } else { KerberosError::Malformed })
+    }
+
+    fn read(token: &'a [u8]) -> Option<Self> {
+        let token = match of_mechanism(token, SPNEGO) {
+            Some(negotiation) => Fields::of(der::content(negotiation, CONTEXT)?)?.content(2, OCTETS)?,
+            None => token,
+        };
+        let message = of_mechanism(token, KERBEROS).map_or(Some(token), |rest| rest.strip_prefix(&[1, 0]))?;
+        let request = Fields::of_message(message, AP_REQUEST)?;
+        let ticket = Fields::of_message(request.get(3)?, TICKET)?;
+        Some(Self {
+            realm: ticket.text(1)?,
+            ticket: Encrypted::read(ticket.fields(3)?)?,
+            authenticator: Encrypted::read(request.fields(4)?)?,
+        })
+    }
+
+    /// Whether the ticket says that it is for a service in this domain.
+    pub fn is_for(&self, realm: &str) -> bool {
+        self.realm.eq_ignore_ascii_case(realm)
+    }
+
+    pub fn accept(&self, service: &Service<'_>, now: Timestamp) -> Result<KerberosPrincipal, KerberosError> {
+        let suite = suite(self.ticket.kind)?;
+        let open = |name: &String| {
+            let salt = format!("{}{name}", service.realm.to_uppercase());
+            let key = suite.cipher().generate_key_from_password(service.password, salt.as_bytes()).ok()?;
+            let key = Zeroizing::new(key);
+            Some((self.ticket.open(&suite, &key, FOR_TICKET)?, key))
+        };
+        let (ticket, key) = service.names.iter().find_map(open).ok_or(KerberosError::WrongKey)?;
+        let ticket = Ticket::read(&ticket).ok_or(KerberosError::Malformed)?;
+        if !ticket.realm.eq_ignore_ascii_case(service.realm) {
+            return Err(KerberosError::ForeignUser);
+        }
+        if ticket.is_invalid || now.plus(TOLERANCE) < ticket.start || ticket.end.plus(TOLERANCE) < now {
+            return Err(KerberosError::OutOfDate);
+        }
+        let made = self.made_at(&ticket)?;
+        if now.since(made).max(made.since(now)) > TOLERANCE {
+            return Err(KerberosError::ClockSkew);
+        }
+        let pac = ticket.pac.ok_or(KerberosError::NoPac)?;
+        if !pac.is_signed(&key) {
+            return Err(KerberosError::UnsignedPac);
+        }
+        let sid = pac.sid().ok_or(KerberosError::NoPac)?;
+        let hash = digest::digest(&digest::SHA256, self.authenticator.bytes);
+        Ok(KerberosPrincipal { sid, authenticator: hash.as_ref().first_chunk().copied().unwrap_or_default() })
+    }
+
+    /// When the ticket's user made the authenticator.
+    fn made_at(&self, ticket: &Ticket<'_>) -> Result<Timestamp, KerberosError> {
+        let clear = self.authenticator.open(&suite(ticket.key_kind)?, ticket.key, FOR_AUTHENTICATOR);
+        let made = clear.and_then(|clear| {
+            let fields = Fields::of_message(&clear, AUTHENTICATOR)?;
+            let is_same =
+                fields.text(1)? == ticket.realm && fields.fields(2)?.content(1, SEQUENCE)? == ticket.name;
+            fields.time(5).filter(|_| is_same)
+        });
+        made.ok_or(KerberosError::WrongAuthenticator)
+    }
+}
+
+/// The decrypted part of a ticket.
+struct Ticket<'a> {
+    is_invalid: bool,
+    key_kind: &'a [u8],
+    key: &'a [u8],
+    realm: &'a str,
+    /// The parts of the user's name, still encoded.
+    name: &'a [u8],
+    start: Timestamp,
+    end: Timestamp,
+    pac: Option<Pac<'a>>,
+}
+
+impl<'a> Ticket<'a> {
+    fn read(clear: &'a [u8]) -> Option<Self> {
+        let fields = Fields::of_message(clear, TICKET_CONTENT)?;
+        let key = fields.fields(1)?;
+        Some(Self {
+            is_invalid: fields.content(0, BITS)?.get(1)? & INVALID != 0,
+            key_kind: key.content(0, INTEGER)?,
+            key: key.content(1, OCTETS)?,
+            realm: fields.text(2)?,
+            name: fields.fields(3)?.content(1, SEQUENCE)?,
+            start: fields.time(if fields.get(6).is_some() { 6 } else { 5 })?,
+            end: fields.time(7)?,
+            pac: fields.get(10).and_then(Pac::among),
+        })
+    }
+}
+
+impl<'a> Encrypted<'a> {
+    fn read(fields: Fields<'a>) -> Option<Self> {
+        Some(Self { kind: fields.content(0, INTEGER)?, bytes: fields.content(2, OCTETS)? })
+    }
+
+    fn open(&self, suite: &CipherSuite, key: &[u8], usage: i32) -> Option<Zeroizing<Vec<u8>>> {
+        let cipher = suite.cipher();
+        if key.len() != cipher.key_size() || self.bytes.len() < CONFOUNDER + CHECKSUM {
+            return None;
+        }
+        // The library's own check of the checksum does not take constant time.
+        let opened = cipher.decrypt_no_checksum(key, usage, self.bytes).ok()?;
+        let (clear, integrity_key) = (Zeroizing::new(opened.plaintext), Zeroizing::new(opened.ki));
+        let mut sum =
+            hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &integrity_key));
+        sum.update(&opened.confounder);
+        sum.update(&clear);
+        bool::from(sum.sign().as_ref().get(..CHECKSUM)?.ct_eq(&opened.checksum)).then_some(clear)
+    }
+}
+
+/// What follows the mechanism's id in a GSS-API token of this mechanism.
+fn of_mechanism<'a>(token: &'a [u8], mechanism: &[u8]) -> Option<&'a [u8]> {
+    let (tag, id, rest) = der::split(der::content(token, APPLICATION)?)?;
+    (tag == OID && id == mechanism).then_some(rest)
+}
+
+fn suite(kind: &[u8]) -> Result<CipherSuite, KerberosError> {
+    match kind {
+        [17] => Ok(CipherSuite::Aes128CtsHmacSha196),
+        [18] => Ok(CipherSuite::Aes256CtsHmacSha196),
+        _ => Err(KerberosError::NotAes),
+    }
+}

@@ -1,0 +1,162 @@
+//! The claims of an ID token: their checks (OpenID Connect Core, 3.1.3.7), and the identity that they state.
+
+use super::error::quoted;
+use super::{CLOCK_TOLERANCE, FRESH, Flow, OpenIdError};
+use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use std::collections::BTreeSet;
+use std::fmt;
+use subtle::ConstantTimeEq as _;
+
+/// Entra ID dates its tokens back by this time.
+const ENTRA_BACKDATES: Span = Span::minutes(5);
+const ENTRA: [&str; 3] = ["login.microsoftonline.com", "login.microsoftonline.us", "sts.windows.net"];
+
+/// The user whom an issuer has signed in.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Identity {
+    /// The value of the claim that names the user.
+    pub value: String,
+    /// The values of the groups claim.
+    pub groups: BTreeSet<String>,
+    /// How long ago the user signed in at the issuer, if it says so.
+    pub age: Option<Span>,
+    pub token: IdToken,
+}
+
+/// An ID token that has passed its checks. The issuer wants to see it again at the sign-out.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub struct IdToken(pub(super) String);
+
+impl IdToken {
+    #[must_use]
+    pub fn fits(&self, bytes: usize) -> bool {
+        self.0.len() <= bytes
+    }
+}
+
+impl fmt::Debug for IdToken {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("IdToken(..)")
+    }
+}
+
+#[derive(Deserialize)]
+pub(super) struct Claims(Map<String, Value>);
+
+impl Claims {
+    pub(super) fn parse(payload: &[u8]) -> Result<Self, OpenIdError> {
+        serde_json::from_slice(payload).map_err(|_| OpenIdError::Malformed)
+    }
+
+    /// Checks that the issuer has just made the token, for this client and this flow. Returns the age of the sign-in.
+    pub(super) fn check(
+        &self,
+        issuer: &Issuer,
+        flow: &Flow,
+        now: Timestamp,
+    ) -> Result<Option<Span>, OpenIdError> {
+        if self.text("iss")? != issuer.url.as_str() {
+            return Err(OpenIdError::OtherIssuer(quoted(self.text("iss")?)));
+        }
+        self.text("sub")?;
+        let (audience, client) = (self.texts("aud"), issuer.client.as_str());
+        let party = self.text("azp").ok().or((audience.len() == 1).then_some(client));
+        if !audience.contains(client) || party != Some(client) {
+            return Err(OpenIdError::Audience);
+        }
+        if !bool::from(self.text("nonce").unwrap_or_default().as_bytes().ct_eq(flow.nonce().as_bytes())) {
+            return Err(OpenIdError::Nonce);
+        }
+        let (issued, over) = (self.time("iat")?, now.since(self.time("exp")?));
+        if over > CLOCK_TOLERANCE {
+            return Err(OpenIdError::Expired(over.0 / 1000));
+        }
+        let latest = if ENTRA.contains(&issuer.url.host()) { issued.plus(ENTRA_BACKDATES) } else { issued };
+        let begins = self.time("nbf").unwrap_or(issued).max(issued);
+        let apart = now.since(latest).max(begins.since(now));
+        if apart > CLOCK_TOLERANCE {
+            return Err(OpenIdError::Clocks(apart.0 / 1000));
+        }
+        let (claim, required) = (issuer.assurance_claim.name(), &issuer.assurance_values);
+        let stated = self.texts(claim);
+        if !required.is_empty() && !required.iter().any(|value| stated.contains(value.as_str())) {
+            return Err(OpenIdError::NotAssured(claim, quoted(&Vec::from_iter(stated).join(" "))));
+        }
+        // Both times are by the issuer's clock.
+        match self.time("auth_time").map(|signed_in| issued.since(signed_in)) {
+            Ok(age) if flow.is_fresh && age > FRESH => Err(OpenIdError::NotFresh(age.0 / 1000)),
+            Err(missing) if flow.is_fresh => Err(missing),
+            age => Ok(age.ok()),
+        }
+    }
+
+    pub(super) fn lacks_any_of(&self, issuer: &Issuer) -> bool {
+        std::iter::once(&issuer.claim).chain(&issuer.groups_claim).any(|name| !self.0.contains_key(name))
+    }
+
+    /// Adds the claims of the userinfo endpoint. Those of the signed token stay, but either can say that a value is not verified.
+    pub(super) fn add(&mut self, more: Self) -> Result<(), OpenIdError> {
+        if more.text("sub").ok() != Some(self.text("sub")?) {
+            return Err(OpenIdError::OtherSubject);
+        }
+        for (name, value) in more.0 {
+            if !self.0.contains_key(&name) || (name.ends_with("_verified") && !is_true(&value)) {
+                self.0.insert(name, value);
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn identity(
+        &self,
+        issuer: &Issuer,
+        age: Option<Span>,
+        token: IdToken,
+    ) -> Result<Identity, OpenIdError> {
+        let name = issuer.claim.as_str();
+        let value = match self.0.get(name) {
+            Some(Value::Number(number)) if number.is_u64() => number.to_string(),
+            _ => self.text(name)?.to_owned(),
+        };
+        // The directory would ignore spaces at the ends, and so take one name for another.
+        if value.trim() != value || value.chars().count() > LoginName::MAX || value.contains(char::is_control)
+        {
+            return Err(OpenIdError::NoClaim(quoted(name)));
+        }
+        if self.0.get(&format!("{name}_verified")).is_some_and(|verified| !is_true(verified)) {
+            return Err(OpenIdError::Unverified(quoted(name)));
+        }
+        let groups = issuer.groups_claim.iter().flat_map(|claim| self.texts(claim)).map(str::to_owned);
+        Ok(Identity { value, groups: groups.collect(), age, token })
+    }
+
+    fn text(&self, name: &str) -> Result<&str, OpenIdError> {
+        let text = self.0.get(name).and_then(Value::as_str).filter(|text| !text.is_empty());
+        text.ok_or_else(|| OpenIdError::NoClaim(quoted(name)))
+    }
+
+    /// A claim that is one text or a list of them.
+    fn texts(&self, name: &str) -> BTreeSet<&str> {
+        match self.0.get(name) {
+            Some(Value::Array(values)) => values.iter().filter_map(Value::as_str).collect(),
+            other => other.and_then(Value::as_str).into_iter().collect(),
+        }
+    }
+
+    fn time(&self, name: &str) -> Result<Timestamp, OpenIdError> {
+        let seconds = self.0.get(name).and_then(Value::as_f64).filter(|seconds| *seconds > 0.0);
+        // The cast saturates.
+        seconds
+            .map(|seconds| Timestamp((seconds * 1000.0) as u64))
+            .ok_or_else(|| OpenIdError::NoClaim(quoted(name)))
+    }
+}
+
+/// Some issuers write a truth value as text.
+fn is_true(value: &Value) -> bool {
+    *value == true || *value == "true"
+}

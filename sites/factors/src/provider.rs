@@ -1,0 +1,223 @@
+//! The requests to a provider of messages, calls or push notifications, and what its answers mean.
+//!
+//! Invariants: a value cannot change the structure of a request; no error contains a part of a request or an answer, since both
+//! may hold the code.
+
+mod escape;
+#[cfg(test)]
+mod tests;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use escape::EscapeContext;
+use passquorum_domain::config::factors::{
+    BodyEncoding, Channel, HttpMethod, Parameter, Piece, Provider, ProviderRequest,
+};
+use passquorum_domain::ports::{HttpRequest, ServiceError, Services};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+use zeroize::Zeroizing;
+
+const LONGEST_REFERENCE: usize = 256;
+
+pub struct ProviderClient {
+    pub services: Arc<dyn Services>,
+    pub provider: Provider,
+    pub password: Zeroizing<String>,
+}
+
+/// The values that are the same in all requests of one proof.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub struct Values {
+    pub to: String,
+    pub extension: String,
+    pub account: String,
+    pub request_id: String,
+    pub reference: String,
+    pub number: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum ProviderError {
+    #[error(transparent)]
+    Service(#[from] ServiceError),
+    #[error("it answered with the redirect {0}, which a node does not follow; enter the final address")]
+    Redirect(u16),
+    #[error("it answered with status {0}; check the account, the password and the request")]
+    Status(u16),
+    #[error("it refused to send, with status {0}")]
+    Refused(u16),
+    #[error("its answer with status {0} does not match the patterns of the request")]
+    Unmatched(u16),
+    #[error("the pattern `reference` finds no id of at most 256 bytes in its answer")]
+    NoReference,
+    #[error("with these values the address of the request is too long, or leads elsewhere")]
+    Address,
+    #[error("its settings lack this request, or a pattern is not valid")]
+    Settings,
+}
+
+/// An answer with an expected status.
+struct Answer {
+    status: u16,
+    body: Zeroizing<String>,
+    /// None if no pattern matches.
+    is_accepted: Option<bool>,
+}
+
+impl ProviderClient {
+    /// Sends the message, and returns the provider's reference. `usual` applies if the provider has no message of its own.
+    pub async fn start(&self, values: &Values, code: &str, usual: &str) -> Result<String, ProviderError> {
+        let (request, message) = (&self.provider.start, self.message(values, code, usual));
+        let answer = self.ask(request, values, (code, &message)).await?;
+        match answer.is_accepted {
+            Some(true) if request.reference.is_empty() => Ok(String::new()),
+            Some(true) => {
+                let pattern =
+                    ProviderRequest::pattern(&request.reference).map_err(|_| ProviderError::Settings)?;
+                let found = pattern.captures(&answer.body).and_then(|groups| groups.get(1));
+                let found = found.filter(|id| (1..=LONGEST_REFERENCE).contains(&id.len()));
+                found.map(|id| id.as_str().to_owned()).ok_or(ProviderError::NoReference)
+            }
+            Some(false) => Err(ProviderError::Refused(answer.status)),
+            None => Err(ProviderError::Unmatched(answer.status)),
+        }
+    }
+
+    /// Whether the user has approved. None while they have not decided.
+    pub async fn poll(&self, values: &Values) -> Result<Option<bool>, ProviderError> {
+        let request = self.provider.poll.as_ref().ok_or(ProviderError::Settings)?;
+        Ok(self.ask(request, values, ("", "")).await?.is_accepted)
+    }
+
+    /// Whether the provider accepts a typed code.
+    pub async fn check(&self, values: &Values, code: &str) -> Result<bool, ProviderError> {
+        let request = self.provider.check.as_ref().ok_or(ProviderError::Settings)?;
+        let answer = self.ask(request, values, (code, "")).await?;
+        let otherwise = request.refused.is_empty().then_some(false);
+        answer.is_accepted.or(otherwise).ok_or(ProviderError::Unmatched(answer.status))
+    }
+
+    fn message(&self, values: &Values, code: &str, usual: &str) -> Zeroizing<String> {
+        let Provider { message, channel, sender_id, .. } = &self.provider;
+        // A voice would read the digits as one large number.
+        let pause = if *channel == Channel::Call { ", " } else { "" };
+        let code = Zeroizing::new(code.matches(|_: char| true).collect::<Vec<_>>().join(pause));
+        let template = if message.is_empty() { usual } else { message };
+        filled(template, EscapeContext::Plain, |parameter| match parameter {
+            Parameter::Code => &code,
+            Parameter::Number => &values.number,
+            Parameter::Account => &values.account,
+            Parameter::SenderId => sender_id,
+            other => other.written(),
+        })
+    }
+
+    async fn ask(
+        &self,
+        request: &ProviderRequest,
+        values: &Values,
+        texts: (&str, &str),
+    ) -> Result<Answer, ProviderError> {
+        let response = self.services.http(self.request(request, values, texts)?).await?;
+        let (status, is_good) = (response.status, (200..300).contains(&response.status));
+        let is_listed = request.statuses.contains(&status.to_string());
+        if (300..400).contains(&status) {
+            return Err(ProviderError::Redirect(status));
+        }
+        if !(is_listed || (is_good && request.statuses.is_empty())) {
+            return Err(ProviderError::Status(status));
+        }
+        let body = Zeroizing::new(String::from_utf8_lossy(&response.body).into_owned());
+        let matches = |text: &str, if_empty| match text {
+            "" => Ok(if_empty),
+            _ => ProviderRequest::pattern(text)
+                .map(|it| it.is_match(&body))
+                .map_err(|_| ProviderError::Settings),
+        };
+        let is_accepted = if matches(&request.refused, !is_good)? {
+            Some(false)
+        } else {
+            (is_good && matches(&request.accepted, true)?).then_some(true)
+        };
+        Ok(Answer { status, body, is_accepted })
+    }
+
+    fn request(
+        &self,
+        request: &ProviderRequest,
+        values: &Values,
+        (code, message): (&str, &str),
+    ) -> Result<HttpRequest, ProviderError> {
+        let provider = &self.provider;
+        let value = |parameter| match parameter {
+            Parameter::To => values.to.as_str(),
+            Parameter::Extension => &values.extension,
+            Parameter::Message => message,
+            Parameter::User => &provider.user,
+            Parameter::Pass => &self.password,
+            Parameter::SenderId => &provider.sender_id,
+            Parameter::RequestId => &values.request_id,
+            Parameter::Code => code,
+            Parameter::Account => &values.account,
+            Parameter::Reference => &values.reference,
+            Parameter::Number => &values.number,
+        };
+        let url = filled(&request.url, EscapeContext::Url, value);
+        // A server resolves these segments, whatever their encoding.
+        if url
+            .split('?')
+            .take(1)
+            .flat_map(|path| path.split('/'))
+            .any(|segment| [".", ".."].contains(&segment))
+        {
+            return Err(ProviderError::Address);
+        }
+        let (place, content_type) = match request.encoding {
+            BodyEncoding::Form => (EscapeContext::Url, "application/x-www-form-urlencoded"),
+            BodyEncoding::Json => (EscapeContext::Json, "application/json"),
+            BodyEncoding::Xml => (EscapeContext::Xml, "application/xml; charset=utf-8"),
+            BodyEncoding::Plain => (EscapeContext::Plain, "text/plain; charset=utf-8"),
+        };
+        let mut headers = Vec::new();
+        if request.method != HttpMethod::Get {
+            headers.push(("Content-Type".to_owned(), Zeroizing::new(content_type.to_owned())));
+        }
+        if provider.basic_authentication {
+            let pair = Zeroizing::new(format!("{}:{}", provider.user, *self.password));
+            let mut field = Zeroizing::new("Basic ".to_owned());
+            STANDARD.encode_string(pair.as_bytes(), &mut field);
+            headers.push(("Authorization".to_owned(), field));
+        }
+        for (name, template) in request.headers.iter().filter_map(|line| line.split_once(':')) {
+            headers.retain(|(present, _)| !present.eq_ignore_ascii_case(name));
+            headers.push((name.to_owned(), filled(template.trim(), EscapeContext::Header, value)));
+        }
+        Ok(HttpRequest {
+            method: request.method,
+            url: url.parse().map_err(|_| ProviderError::Address)?,
+            headers,
+            body: Zeroizing::new(filled(&request.body, place, value).as_bytes().to_vec()),
+            authorities: provider.authorities.clone(),
+            timeout: provider.timeout,
+        })
+    }
+}
+
+/// Fills a template in one pass, so a value that looks like a parameter stays text.
+fn filled<'v>(
+    template: &str,
+    place: EscapeContext,
+    value: impl Fn(Parameter) -> &'v str,
+) -> Zeroizing<String> {
+    let mut text = Zeroizing::new(String::new());
+    for piece in Parameter::pieces(template) {
+        match piece {
+            Piece::Text(fixed) => text.push_str(fixed),
+            Piece::Parameter(parameter) => {
+                value(parameter).chars().for_each(|one| place.write(one, &mut text))
+            }
+        }
+    }
+    text
+}

@@ -1,0 +1,96 @@
+//! A RADIUS client for one request to one server (RFC 2865): PAP, challenges, and `Message-Authenticator` (RFC 3579).
+
+pub(crate) mod packet;
+#[cfg(test)]
+mod tests;
+
+use packet::AccessRequest;
+use passquorum_domain::ports::{ServiceError, Services};
+use passquorum_domain::types::address::HostPort;
+use passquorum_domain::types::time::Span;
+use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
+
+/// The longest password, in bytes.
+pub const LONGEST_PASSWORD: usize = 128;
+/// The longest time between two copies of a request.
+const RETRANSMISSION: Span = Span::seconds(3);
+/// How many unusable datagrams are skipped before the request is sent again.
+const STRAYS: usize = 8;
+
+pub struct Server {
+    pub address: HostPort,
+    pub secret: Zeroizing<Vec<u8>>,
+    pub timeout: Span,
+    pub accept_unsigned: bool,
+}
+
+pub struct Question {
+    pub user: String,
+    pub password: Zeroizing<String>,
+    pub nas_identifier: String,
+    /// The `State` of the challenge that this answers.
+    pub state: Option<Vec<u8>>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Answer {
+    pub verdict: Verdict,
+    /// The text of `Reply-Message`, on one line.
+    pub message: String,
+    pub state: Option<Vec<u8>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    Accept,
+    Reject,
+    Challenge,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+pub enum RadiusError {
+    #[error(transparent)]
+    Service(#[from] ServiceError),
+    #[error(
+        "it did not answer in time; a server also stays silent if the shared secret is wrong, or if this node is not among its clients"
+    )]
+    Silent,
+    #[error("its answer was made with another shared secret; enter the same one on both sides")]
+    WrongSecret,
+    #[error("its answer has no Message-Authenticator; update the server, or set accept_unsigned for it")]
+    Unsigned,
+    #[error("its answer is no RADIUS answer to this request")]
+    Malformed,
+    #[error("the user name or the password does not fit into a request")]
+    DoesNotFit,
+}
+
+/// Asks one server. Every copy of the request is the same packet, so the server checks it once. `random` must be unpredictable
+/// and new.
+pub async fn ask(
+    services: &dyn Services,
+    server: &Server,
+    question: &Question,
+    random: [u8; 17],
+) -> Result<Answer, RadiusError> {
+    let request = AccessRequest::new(question, &server.secret, random)?;
+    let mut socket = services.udp(&server.address).await?;
+    let copies = server.timeout.0.div_ceil(RETRANSMISSION.0).max(2);
+    let mut cause = RadiusError::Silent;
+    for _ in 0..copies {
+        socket.send(request.bytes()).await?;
+        for _ in 0..STRAYS {
+            let datagram = match socket.receive(Span(server.timeout.0 / copies)).await {
+                Err(ServiceError::Late) => break,
+                other => other?,
+            };
+            match request.read(&datagram, server) {
+                // Anybody can send these, so the real answer may still follow.
+                Err(stray @ (RadiusError::Malformed | RadiusError::WrongSecret)) => cause = stray,
+                other => return other,
+            }
+        }
+    }
+    Err(cause)
+}

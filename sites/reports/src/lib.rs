@@ -1,0 +1,55 @@
+//! The reports: tables about users and what happened to them, made from the history and its census, and their forms as files.
+//!
+//! Invariant: a report holds the census and one page of the history in memory, besides its own rows. This crate reads no clock and
+//! knows neither pages nor the directory.
+
+mod actions;
+mod calendar;
+mod csv;
+mod daily;
+mod query;
+mod rankings;
+mod scan;
+mod table;
+mod user_list;
+mod users;
+mod xlsx;
+
+pub use calendar::{Calendar, Day, NotADay, Period};
+pub use daily::{DayCount, by_day, last_backup};
+pub use query::Query;
+pub use table::{Cell, Rows, Table};
+pub use xlsx::XlsxError;
+
+use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::ports::history::{History, HistoryError};
+use passquorum_domain::types::ids::KeyedHash;
+use user_list::UserList;
+
+/// Returns the keys under which the sign-ins of a user at the staff's sites are counted.
+pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
+
+/// Makes some rows of a report.
+pub async fn report(
+    (history, sign_in_keys): (&dyn History, SignInKeys<'_>),
+    config: &RealmConfig,
+    query: &Query,
+    rows: Rows,
+) -> Result<Table, HistoryError> {
+    let roster = UserList::new(config, query, history.users().await?, sign_in_keys);
+    let mut table = Table::new(query.kind, rows, Calendar::of(config), roster.counted());
+    table.missed = roster.missed();
+    match query.kind {
+        ReportKind::Policies => users::policies(&roster, &mut table),
+        ReportKind::ServedUsers => users::served(&roster, &mut table),
+        ReportKind::MustRegister => users::must_register(&roster, &mut table),
+        ReportKind::ExpiringPasswords => users::expiring(&roster, &mut table),
+        ReportKind::Registrations => actions::registrations(history, &roster, &mut table).await?,
+        ReportKind::UserActions => actions::of_users(history, &roster, &mut table).await?,
+        ReportKind::HelpdeskActions => actions::of_operators(history, &roster, &mut table).await?,
+        ReportKind::Operators => rankings::operators(history, &roster, &mut table).await?,
+        ReportKind::MostLocked => rankings::most_locked(history, &roster, &mut table).await?,
+        ReportKind::MostHelped => rankings::most_helped(history, &roster, &mut table).await?,
+    }
+    Ok(table)
+}

@@ -1,0 +1,44 @@
+//! What a reader asks for: a report, its period, and the users that it covers.
+
+use crate::calendar::{Day, Period};
+use passquorum_domain::config::{PeriodDirection, ReportKind};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
+use std::fmt;
+
+/// Policy, domain and OU are those of the user at the latest census, not those at the time of an action.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Query {
+    pub kind: ReportKind,
+    pub period: Period,
+    pub policy: Option<PolicyId>,
+    pub connection: Option<ConnectionId>,
+    /// Only users in this OU or below it.
+    pub unit: Option<DistinguishedName>,
+    /// Only this user, as the one whom an action concerns or as its operator.
+    pub person: Option<KeyedHash>,
+}
+
+/// The report's title, with its period if it has one.
+impl fmt::Display for Query {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.kind.title())?;
+        self.kind.direction().map_or(Ok(()), |_| write!(f, ", {} to {}", self.period.first, self.period.last))
+    }
+}
+
+impl Query {
+    /// A report about all users, over some days that end or begin with `day`.
+    #[must_use]
+    pub fn around(kind: ReportKind, day: Day, days: u16) -> Self {
+        let period = match kind.direction() {
+            Some(PeriodDirection::Future) => Period::beginning(day, days),
+            Some(PeriodDirection::Past) | None => Period::ending(day, days),
+        };
+        Self { kind, period, policy: None, connection: None, unit: None, person: None }
+    }
+
+    pub(crate) fn selects_users(&self) -> bool {
+        self.policy.is_some() || self.connection.is_some() || self.unit.is_some()
+    }
+}

@@ -1,0 +1,133 @@
+//! The census as one report sees it: the users that its query selects, and their names as the realm lets pages show them.
+
+use crate::SignInKeys;
+use crate::calendar::Calendar;
+use crate::query::Query;
+use crate::table::Cell;
+use passquorum_domain::config::{PersonalData, RealmConfig};
+use passquorum_domain::ports::history::{CountedUser, Entry, Selection};
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
+use passquorum_domain::types::time::Timestamp;
+use std::collections::{BTreeMap, HashMap};
+use std::sync::OnceLock;
+
+pub(crate) struct UserList<'a> {
+    pub(crate) config: &'a RealmConfig,
+    pub(crate) query: &'a Query,
+    /// Each user, and whether the query selects them.
+    users: HashMap<KeyedHash, (CountedUser, bool)>,
+    /// The latest census of each domain. A user whom it did not find has left.
+    counted: BTreeMap<ConnectionId, Timestamp>,
+    sign_in_keys: SignInKeys<'a>,
+    /// The user of each such key. Only a report that meets an unknown key pays for this.
+    signing_in: OnceLock<HashMap<KeyedHash, KeyedHash>>,
+}
+
+/// A census visits only the domains that a policy names.
+fn is_served(config: &RealmConfig, connection: ConnectionId) -> bool {
+    config.policies.iter().flat_map(|policy| &policy.scope).any(|scope| scope.connection == connection)
+}
+
+impl<'a> UserList<'a> {
+    pub(crate) fn new(
+        config: &'a RealmConfig,
+        query: &'a Query,
+        users: Vec<CountedUser>,
+        sign_in_keys: SignInKeys<'a>,
+    ) -> Self {
+        let mut counted = BTreeMap::new();
+        for user in users.iter().filter(|user| is_served(config, user.connection)) {
+            let latest = counted.entry(user.connection).or_insert(user.seen);
+            *latest = user.seen.max(*latest);
+        }
+        let selected = |user: CountedUser| {
+            let is_in = |unit| user.unit.as_ref().is_some_and(|own| own.is_within(unit));
+            let is_selected = query.policy.is_none_or(|policy| user.policy == Some(policy))
+                && query.connection.is_none_or(|connection| user.connection == connection)
+                && query.unit.as_ref().is_none_or(is_in);
+            (user.subject, (user, is_selected))
+        };
+        Self {
+            config,
+            query,
+            users: users.into_iter().map(selected).collect(),
+            counted,
+            sign_in_keys,
+            signing_in: OnceLock::new(),
+        }
+    }
+
+    pub(crate) fn counted(&self) -> Vec<(String, Timestamp)> {
+        let named =
+            |(id, at): (&ConnectionId, &Timestamp)| Some((self.config.connection(*id)?.alias.clone(), *at));
+        self.counted.iter().filter_map(named).collect()
+    }
+
+    /// The domains of which the latest census has no user.
+    pub(crate) fn missed(&self) -> Vec<String> {
+        let latest = self.counted.values().max();
+        let served =
+            self.config.connections.iter().filter(|connection| is_served(self.config, connection.id));
+        let missed =
+            served.filter(|connection| latest.is_some() && self.counted.get(&connection.id) != latest);
+        missed.map(|connection| connection.alias.clone()).collect()
+    }
+
+    /// The selected users who are still in the directory, by name.
+    pub(crate) fn present(&self) -> Vec<&CountedUser> {
+        let is_meant = |user: &&CountedUser| {
+            self.counted.get(&user.connection) == Some(&user.seen)
+                && self.query.person.is_none_or(|person| user.subject == person)
+        };
+        let selected = self.users.values().filter_map(|(user, is_selected)| is_selected.then_some(user));
+        let mut users: Vec<_> = selected.filter(is_meant).collect();
+        users.sort_by_cached_key(|user| (user.name.to_lowercase(), user.subject));
+        users
+    }
+
+    pub(crate) fn selection(&self, events: &[&'static str]) -> Selection {
+        let bounds = Calendar::of(self.config).bounds(self.query.period);
+        Selection {
+            from: bounds.start,
+            until: bounds.end,
+            events: events.to_vec(),
+            person: self.query.person,
+        }
+    }
+
+    /// The user whom an entry concerns, if the query selects them. A user without a census has no policy, domain or OU.
+    pub(crate) fn subject_of(&self, entry: &Entry) -> Option<KeyedHash> {
+        let is_selected =
+            |subject: &KeyedHash| self.users.get(subject).is_some_and(|(_, selected)| *selected);
+        entry.subject.filter(|subject| !self.query.selects_users() || is_selected(subject))
+    }
+
+    pub(crate) fn name(&self, subject: KeyedHash) -> Cell {
+        let name =
+            |subject| Some(self.config.general.personal_data.account(&self.users.get(subject)?.0.name));
+        let of_staff = || {
+            let keys =
+                |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
+            let users = self.signing_in.get_or_init(|| self.users.keys().flat_map(keys).collect());
+            Some(Cell::Text(format!("{} (sign-in of staff)", name(users.get(&subject)?)?)))
+        };
+        let known = name(&subject).map(Cell::text).or_else(of_staff);
+        known.unwrap_or_else(|| Cell::Text(format!("Unknown user {subject}")))
+    }
+
+    pub(crate) fn policy(&self, subject: KeyedHash) -> Cell {
+        let policy = self.users.get(&subject).and_then(|(user, _)| self.config.policy(user.policy?));
+        Cell::text(policy.map_or("", |policy| &policy.name))
+    }
+
+    pub(crate) fn unit(&self, subject: KeyedHash) -> Cell {
+        let unit = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
+        Cell::text(unit.map_or("", |unit| unit.as_str()))
+    }
+
+    /// An entry's note. It is free text with names, so it cannot be masked.
+    pub(crate) fn note(&self, entry: &Entry) -> Cell {
+        let is_shown = self.config.general.personal_data == PersonalData::Shown;
+        Cell::text(entry.note.as_deref().filter(|_| is_shown).unwrap_or_default())
+    }
+}

@@ -1,0 +1,63 @@
+//! Reports about the present, from the census alone.
+
+use crate::table::{Cell, Table};
+use crate::user_list::UserList;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::history::{CountedUser, Registration};
+use passquorum_domain::types::ids::PolicyId;
+use std::collections::BTreeMap;
+
+const COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
+
+fn row(roster: &UserList<'_>, user: &CountedUser) -> Vec<Cell> {
+    let registration = match (user.policy, user.registration) {
+        (None, _) => "No policy serves the user",
+        (_, Registration::Missing) => "Must register",
+        (_, Registration::Outdated) => "Must update",
+        (_, Registration::Current) => "Registered",
+    };
+    vec![
+        roster.name(user.subject),
+        roster.policy(user.subject),
+        Cell::text(registration),
+        roster.unit(user.subject),
+    ]
+}
+
+pub(crate) fn policies(roster: &UserList<'_>, table: &mut Table) {
+    table.name_columns(&["Policy", "Users", "Registered", "Must update", "Must register"]);
+    let mut counts: BTreeMap<(PolicyId, Registration), u64> = BTreeMap::new();
+    for key in roster.present().into_iter().filter_map(|user| Some((user.policy?, user.registration))) {
+        *counts.entry(key).or_default() += 1;
+    }
+    let is_meant = |policy: &&ManagementPolicy| roster.query.policy.is_none_or(|meant| meant == policy.id);
+    table.fill(roster.config.policies.iter().filter(is_meant), |policy| {
+        let numbers = [Registration::Current, Registration::Outdated, Registration::Missing]
+            .map(|registration| counts.get(&(policy.id, registration)).copied().unwrap_or_default());
+        let head = [Cell::text(&policy.name), Cell::Number(numbers.iter().sum())];
+        head.into_iter().chain(numbers.map(Cell::Number)).collect()
+    });
+}
+
+pub(crate) fn served(roster: &UserList<'_>, table: &mut Table) {
+    table.name_columns(&COLUMNS);
+    table.fill(roster.present(), |user| row(roster, user));
+}
+
+pub(crate) fn must_register(roster: &UserList<'_>, table: &mut Table) {
+    table.name_columns(&COLUMNS);
+    let must = |user: &&CountedUser| user.policy.is_some() && user.registration != Registration::Current;
+    table.fill(roster.present().into_iter().filter(must), |user| row(roster, user));
+}
+
+pub(crate) fn expiring(roster: &UserList<'_>, table: &mut Table) {
+    table.name_time_column("Expires");
+    table.name_columns(&COLUMNS);
+    let period = table.calendar.bounds(roster.query.period);
+    let served = roster.present().into_iter().filter(|user| user.policy.is_some());
+    let dated = served.filter_map(|user| Some((user.password_expires?, user)));
+    let mut due: Vec<_> = dated.filter(|(expires, _)| period.contains(expires)).collect();
+    due.sort_by_key(|(expires, _)| *expires);
+    table
+        .fill(due, |(expires, user)| std::iter::once(Cell::Time(expires)).chain(row(roster, user)).collect());
+}

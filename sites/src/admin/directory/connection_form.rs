@@ -1,0 +1,171 @@
+//! Builds and reads the form of a domain connection. The access account's password is sealed as it is read.
+
+use crate::admin::form::described;
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Control, Section};
+use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, Problem, WRITE_A_BASE};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_sites_engine::configuration::settings::connection as settings;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
+use serde::Serialize;
+
+/// The form, empty for a new connection.
+pub(crate) fn sections(present: Option<&DomainConnection>) -> Vec<Section> {
+    let inputs = match present {
+        Some(connection) => described::inputs("", settings::DOMAIN, connection),
+        None => described::inputs("", settings::DOMAIN, &NEW),
+    };
+    let mut sections = vec![Section::new("Domain", "", inputs)];
+    match present.map(|connection| &connection.endpoint) {
+        Some(DirectoryEndpoint::Embedded) => {}
+        Some(DirectoryEndpoint::Ldaps(ldaps)) => sections.extend(ldaps_sections(Some(ldaps))),
+        None => sections.extend(ldaps_sections(None)),
+    }
+    sections
+}
+
+/// The form's defaults for a new connection.
+#[derive(Serialize)]
+struct New {
+    profile_attribute: &'static str,
+}
+
+const NEW: New = New { profile_attribute: "comment" };
+
+fn ldaps_sections(present: Option<&LdapsSettings>) -> [Section; 3] {
+    let inputs = |settings| described::inputs("", settings, &present);
+    let base = present.map_or("", |ldaps| ldaps.base.as_str()).to_owned();
+    let mut controllers = inputs(settings::CONTROLLERS);
+    controllers.push(described::own("", &settings::BASE, Control::Line(base)));
+    controllers.extend(inputs(settings::SITES));
+    let mut account = inputs(settings::ACCOUNT);
+    account.push(described::own("", &settings::PASSWORD, Control::Secret(None)));
+    [
+        Section::new("Domain controllers", "", controllers),
+        Section::new("Trust", "", inputs(settings::TRUST)),
+        Section::new("Access account", "", account),
+    ]
+}
+
+/// Reads the connection from the form. Invalid values are recorded as problems in `fields`.
+pub(crate) fn read(
+    ports: &Ports,
+    fields: &mut Fields,
+    id: ConnectionId,
+    present: Option<&DomainConnection>,
+) -> Result<DomainConnection, Failure> {
+    let endpoint = match present.map(|connection| &connection.endpoint) {
+        Some(DirectoryEndpoint::Embedded) => DirectoryEndpoint::Embedded,
+        Some(DirectoryEndpoint::Ldaps(ldaps)) => {
+            DirectoryEndpoint::Ldaps(ldaps_of(ports, fields, id, Some(ldaps))?)
+        }
+        None => DirectoryEndpoint::Ldaps(ldaps_of(ports, fields, id, None)?),
+    };
+    let before = present.cloned().unwrap_or_else(|| DomainConnection {
+        id,
+        alias: String::new(),
+        endpoint: DirectoryEndpoint::Embedded,
+        profile_attribute: String::new(),
+        former_profile_attribute: None,
+    });
+    Ok(DomainConnection { id, endpoint, ..described::read(fields, "", settings::DOMAIN, &before) })
+}
+
+/// Gives a connection another id, and seals its access account's password again for that id.
+pub(crate) fn under(
+    ports: &Ports,
+    mut connection: DomainConnection,
+    id: ConnectionId,
+) -> Result<DomainConnection, Failure> {
+    if let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint {
+        let before = connection.id;
+        let clear = ports.vault.open(Purpose::ServiceAccount, before.0.as_bytes(), &ldaps.bind_password)?;
+        ldaps.bind_password = ports.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), &clear)?;
+    }
+    connection.id = id;
+    Ok(connection)
+}
+
+fn ldaps_of(
+    ports: &Ports,
+    fields: &mut Fields,
+    id: ConnectionId,
+    present: Option<&LdapsSettings>,
+) -> Result<LdapsSettings, Failure> {
+    let base = DistinguishedName::parse(fields.raw("base"));
+    let base = match (base, present) {
+        (Ok(base), _) => base,
+        (Err(_), present) => {
+            fields.refuse("base", WRITE_A_BASE);
+            present.map_or_else(any_name, |ldaps| Ok(ldaps.base.clone()))?
+        }
+    };
+    let before = LdapsSettings {
+        base,
+        bind_password: password(ports, fields, id, present)?,
+        servers: Vec::new(),
+        authorities: present.map(|ldaps| ldaps.authorities.clone()).unwrap_or_default(),
+        bind_name: String::new(),
+        push_sites: Vec::new(),
+    };
+    let plain = [settings::CONTROLLERS, settings::SITES, settings::TRUST, settings::ACCOUNT].concat();
+    Ok(described::read(fields, "", &plain, &before))
+}
+
+/// A placeholder for an invalid base DN. The edit that contains it is refused.
+fn any_name() -> Result<DistinguishedName, Failure> {
+    DistinguishedName::parse("DC=invalid").map_err(Failure::internal)
+}
+
+fn password(
+    ports: &Ports,
+    fields: &mut Fields,
+    id: ConnectionId,
+    present: Option<&LdapsSettings>,
+) -> Result<Sealed, Failure> {
+    // The placeholder for a missing password is never saved, since a problem is recorded with it.
+    let nothing = Sealed(Blob::from(Vec::new()));
+    if fields.raw("bind_password").is_empty() {
+        return Ok(present.map(|ldaps| ldaps.bind_password.clone()).unwrap_or_else(|| {
+            fields.refuse("bind_password", "enter the password of the access account");
+            nothing
+        }));
+    }
+    match Password::parse(fields.raw("bind_password").to_owned()) {
+        Ok(password) => {
+            Ok(ports.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
+        }
+        Err(error) => {
+            fields.refuse("bind_password", &error.to_string());
+            Ok(nothing)
+        }
+    }
+}
+
+/// Maps the configuration's problems with this connection to the form's inputs.
+pub(crate) fn located(problems: Vec<Problem>) -> Vec<Problem> {
+    problems.into_iter().map(|problem| Problem { field: input_of(&problem.field), ..problem }).collect()
+}
+
+fn input_of(field: &str) -> String {
+    let path =
+        field.strip_prefix("connections[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
+    path.split('[').next().unwrap_or(path).to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_problem_with_one_of_the_servers_belongs_to_the_servers() {
+        assert_eq!(input_of("connections[3].servers[1]"), "servers");
+        assert_eq!(input_of("connections[3].alias"), "alias");
+        assert_eq!(input_of("base"), "base");
+    }
+}

@@ -1,0 +1,137 @@
+//! Shows what legacy clients find in the directory: whether the container is up to date, what takes up its space, and
+//! every service connection point, including foreign ones. Administrators can remove points here.
+
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::Notice;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::extract::Query;
+use axum::response::{IntoResponse, Redirect, Response};
+use http::StatusCode;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::projections::points::{ListedPoint, Verdict};
+use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::legacy::{
+    self, LegacyError, MirrorReport, Rebuild, Removal, Unread,
+};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::locale::text;
+use serde::Deserialize;
+
+const PART: &str = "/admin/directory";
+
+#[derive(Template)]
+#[template(path = "admin/directory.html")]
+struct DirectoryPage {
+    page: Page,
+    part: &'static str,
+    notice: Notice,
+    mirror: MirrorReport,
+    rows: Vec<Row>,
+    unread: Vec<Unread>,
+}
+
+struct Row {
+    domain: String,
+    dn: DistinguishedName,
+    urls: String,
+    age: String,
+    verdict: &'static str,
+    removable: bool,
+}
+
+impl From<ListedPoint> for Row {
+    fn from(point: ListedPoint) -> Self {
+        Self {
+            age: point.age.map_or_else(
+                || "not known".to_owned(),
+                |seconds| text::in_words(Span::seconds(seconds)).to_string(),
+            ),
+            urls: point.urls.join(" "),
+            verdict: point.verdict.words(),
+            removable: !matches!(point.verdict, Verdict::Kept | Verdict::Stale),
+            domain: point.domain,
+            dn: point.dn,
+        }
+    }
+}
+
+/// The query parameter that names the completed action after a redirect.
+#[derive(Deserialize)]
+pub(crate) struct CompletedQuery {
+    done: Option<String>,
+}
+
+pub(crate) async fn page(
+    context: AdminContext,
+    Query(query): Query<CompletedQuery>,
+) -> Result<Response, PageError> {
+    let notice = match query.done.as_deref() {
+        Some("removed") => Notice::Good("The service connection point was removed.".to_owned()),
+        Some("rebuilt") => {
+            Notice::Good("The container was removed. The leader creates it again within seconds.".to_owned())
+        }
+        _ => Notice::None,
+    };
+    show(&context, StatusCode::OK, notice).await
+}
+
+async fn show(context: &AdminContext, status: StatusCode, notice: Notice) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
+    let state = ports.current().await?;
+    let mirror = legacy::mirror(ports, &state).await;
+    let listing = legacy::points(ports, &state).await;
+    let rows = listing.points.into_iter().map(Row::from).collect();
+    let page = context.page("Legacy clients")?;
+    render_as(status, &DirectoryPage { page, part: PART, notice, mirror, rows, unread: listing.unread })
+}
+
+fn done(what: &str) -> Response {
+    Redirect::to(&format!("{PART}?done={what}")).into_response()
+}
+
+async fn refuse(context: &AdminContext, error: &LegacyError) -> Result<Response, PageError> {
+    let why = format!("Nothing was removed: {error}. {}", error.code().remedy());
+    show(context, StatusCode::CONFLICT, Notice::Bad(why)).await
+}
+
+/// Removes one service connection point.
+pub(crate) async fn remove(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
+    if form.text("sure") != Some("yes") {
+        let why = "Nothing was removed: tick the box first.".to_owned();
+        return show(&context, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why)).await;
+    }
+    let dn = DistinguishedName::parse(form.text("dn").unwrap_or_default());
+    let dn = dn.map_err(|_| Failure::bad_input("The form does not name a service connection point."))?;
+    let state = ports.current().await?;
+    let removal = match Removal::find(ports, &state, &dn).await {
+        Ok(removal) => removal,
+        Err(error) => return refuse(&context, &error).await,
+    };
+    let note = format!("{}, by {}", removal.note(), context.staff.display_name);
+    ports.record(context.staff.actor(), AuditEvent::PointRemoved, None, &note).await?;
+    match removal.carry_out().await {
+        Ok(()) => Ok(done("removed")),
+        Err(error) => refuse(&context, &error).await,
+    }
+}
+
+/// Removes the container, so that the leader creates it again.
+pub(crate) async fn rebuild(context: AdminContext, _: Checked) -> Result<Response, PageError> {
+    let ports = &context.app.ports;
+    let state = ports.current().await?;
+    let rebuild = match Rebuild::find(ports, &state).await {
+        Ok(rebuild) => rebuild,
+        Err(error) => return refuse(&context, &error).await,
+    };
+    let note = format!("by {}", context.staff.display_name);
+    ports.record(context.staff.actor(), AuditEvent::MirrorRebuilt, None, &note).await?;
+    match rebuild.carry_out().await {
+        Ok(()) => Ok(done("rebuilt")),
+        Err(error) => refuse(&context, &error).await,
+    }
+}

@@ -1,0 +1,16 @@
+//! What the forms of all pages share: their inputs, reading what was posted, and confirming and saving an edit.
+
+pub(super) mod checkboxes;
+pub(super) mod confirm;
+pub(super) mod custom;
+pub(super) mod described;
+pub(super) mod duration;
+pub(super) mod edit;
+pub(super) mod fields;
+pub(super) mod groups;
+pub(super) mod inputs;
+pub(super) mod lockout_warnings;
+pub(super) mod lookup;
+pub(super) mod scope_form;
+pub(super) mod translations;
+pub(super) mod upload;

@@ -1,0 +1,238 @@
+//! Builds and reads the inputs of a custom activity. Each of its fields is a row, and empty rows take new fields.
+
+use super::fields::Fields;
+use super::inputs::Input;
+use super::translations;
+use super::translations::Languages;
+use passquorum_domain::policy::workflow::{
+    ControlKind, CustomActivity, FormControl, Identifier, TextBounds, UserAttribute,
+};
+use passquorum_domain::types::translations::Translations;
+use std::collections::BTreeSet;
+
+/// Empty rows after the last field.
+const MORE: usize = 2;
+
+const KINDS: [(&str, &str); 5] = [
+    ("text", "A line of text"),
+    ("secret", "A secret line, sent only to the command"),
+    ("choice", "A choice"),
+    ("checkbox", "A checkbox"),
+    ("label", "No input: users only read the label"),
+];
+
+const SCRIPT: &str = "Written in Rhai, at most 20000 characters. pre_load(run) may show(text). post_load(run) and pre_executing(run) may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.form contains what the user entered. run.values contains the values that were set before. run.time (from feature level 6) contains the date, weekday, hour and minute in UTC. Administrators see the output of print(text) on the page Scripts and in a dry run: print no secrets.";
+
+fn row(at: &str, number: usize) -> String {
+    format!("{at}.field.{number}")
+}
+
+pub(in crate::admin) fn inputs(at: &str, activity: &CustomActivity, languages: &Languages) -> Vec<Input> {
+    let mut inputs = vec![Input::line(
+        format!("{at}.name"),
+        "Heading",
+        "The name on its page and in the designer. 1 to 100 characters.",
+        &activity.name,
+    )];
+    inputs.extend(languages.lines(&format!("{at}.names"), "Heading", &activity.names));
+    inputs.push(Input::text(
+        format!("{at}.instruction"),
+        "Instruction",
+        "Tells users what to do. An empty line starts a new paragraph.",
+        &activity.instruction,
+    ));
+    let instructions = format!("{at}.instructions");
+    inputs.extend(languages.paragraphs(&instructions, "Instruction", &activity.instructions));
+    let rows =
+        (activity.controls.len() + MORE).min(CustomActivity::MOST_CONTROLS.max(activity.controls.len()));
+    for number in 0..rows {
+        let control = activity.controls.get(number);
+        inputs.extend(control_inputs(&row(at, number), number + 1, control, languages));
+    }
+    inputs.extend([
+        Input::text(format!("{at}.script"), "Script", SCRIPT, &activity.script),
+        attributes(format!("{at}.reads"), "User attributes for script and command", &activity.reads),
+        Input::line(
+            format!("{at}.command"),
+            "Command",
+            "A name from [commands] in the node.toml of every node that is not in the perimeter. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the page Scripts: write no secrets there. Leave empty for no command.",
+            activity.command.as_ref().map_or("", Identifier::as_str),
+        ),
+    ]);
+    inputs
+}
+
+/// The input for the user attributes that a script receives.
+pub(crate) fn attributes(name: String, label: &str, reads: &BTreeSet<UserAttribute>) -> Input {
+    Input::lines(
+        name,
+        label,
+        &format!("One per line. You can use: {}.", UserAttribute::NAMES.join(", ")),
+        reads,
+    )
+}
+
+fn control_inputs(
+    at: &str,
+    number: usize,
+    control: Option<&FormControl>,
+    languages: &Languages,
+) -> Vec<Input> {
+    let (kind, bounds, options) = match control.map(|control| &control.kind) {
+        None => ("text", TextBounds::default(), [].as_slice()),
+        Some(ControlKind::Text(bounds)) => ("text", *bounds, [].as_slice()),
+        Some(ControlKind::Secret(bounds)) => ("secret", *bounds, [].as_slice()),
+        Some(ControlKind::Choice(options)) => ("choice", TextBounds::default(), options.as_slice()),
+        Some(ControlKind::Checkbox) => ("checkbox", TextBounds::default(), [].as_slice()),
+        Some(ControlKind::Label) => ("label", TextBounds::default(), [].as_slice()),
+    };
+    let name = |input: &str| format!("{at}.{input}");
+    let label = |what: &str| format!("Field {number}: {what}");
+    let none = Translations::default();
+    let labels = control.map_or(&none, |control| &control.labels);
+    let mut inputs = vec![Input::line(
+        name("label"),
+        &label("label"),
+        "The text that users see at this field. Leave empty for no field.",
+        control.map_or("", |control| &control.label),
+    )];
+    inputs.extend(languages.lines(&name("labels"), &label("label"), labels));
+    inputs.extend([
+        Input::line(
+            name("id"),
+            &label("name in scripts"),
+            "Small letters, digits and underscores.",
+            control.map_or("", |control| control.id.as_str()),
+        ),
+        Input::choice(name("kind"), &label("type of input"), "", kind, &KINDS),
+        Input::check(
+            name("required"),
+            &label("required"),
+            "",
+            control.is_some_and(|control| control.required),
+        ),
+        Input::number(name("least"), &label("minimum length"), "For a text or a secret.", bounds.least),
+        Input::number(name("most"), &label("maximum length"), "At most 256.", bounds.most),
+        Input::lines(name("options"), &label("options"), "For a choice. One per line.", options),
+    ]);
+    // Every row has these inputs, so that a field keeps its translations when a removal moves it up.
+    let none = Translations::default();
+    let options = control.map_or(&none, |control| &control.options);
+    inputs.extend(languages.lists(&name("options"), &label("options"), options));
+    inputs
+}
+
+/// Reads [`inputs`] back.
+pub(in crate::admin) fn read(fields: &mut Fields, at: &str) -> CustomActivity {
+    let mut controls = Vec::new();
+    let mut number = 0;
+    while !fields.raw(&format!("{}.kind", row(at, number))).is_empty() {
+        controls.extend(read_control(fields, &row(at, number)));
+        number += 1;
+    }
+    let command = fields.text(&format!("{at}.command"));
+    CustomActivity {
+        name: fields.text(&format!("{at}.name")),
+        names: translations::read(fields, &format!("{at}.names")),
+        instruction: fields.paragraphs(&format!("{at}.instruction")),
+        instructions: translations::read(fields, &format!("{at}.instructions")),
+        controls,
+        reads: fields.parsed_lines(&format!("{at}.reads")).into_iter().collect(),
+        script: fields.paragraphs(&format!("{at}.script")),
+        command: if command.is_empty() { None } else { identifier(fields, &format!("{at}.command")) },
+    }
+}
+
+fn read_control(fields: &mut Fields, at: &str) -> Option<FormControl> {
+    let name = |input: &str| format!("{at}.{input}");
+    let label = fields.text(&name("label"));
+    if label.is_empty() && fields.text(&name("id")).is_empty() {
+        return None;
+    }
+    let usual = TextBounds::default();
+    let bounds = TextBounds {
+        least: fields.number(&name("least"), usual.least),
+        most: fields.number(&name("most"), usual.most),
+    };
+    let kind = match fields.raw(&name("kind")) {
+        "secret" => ControlKind::Secret(bounds),
+        "choice" => ControlKind::Choice(fields.lines(&name("options"))),
+        "checkbox" => ControlKind::Checkbox,
+        "label" => ControlKind::Label,
+        _ => ControlKind::Text(bounds),
+    };
+    let options = match kind {
+        ControlKind::Choice(_) => translations::read_lists(fields, &name("options")),
+        _ => Translations::default(),
+    };
+    Some(FormControl {
+        id: identifier(fields, &name("id"))?,
+        label,
+        labels: translations::read(fields, &name("labels")),
+        required: fields.is_checked(&name("required")),
+        kind,
+        options,
+    })
+}
+
+/// Reads an identifier for scripts. A placeholder replaces an invalid one, so that its row stays on the page.
+pub(crate) fn identifier(fields: &mut Fields, name: &str) -> Option<Identifier> {
+    fields
+        .text(name)
+        .parse()
+        .or_else(|problem: passquorum_domain::policy::workflow::NoIdentifier| {
+            fields.refuse(name, &problem.to_string());
+            "unnamed".parse()
+        })
+        .ok()
+}
+
+/// Maps the path of an activity's field, as validation reports it, to the name of its input.
+pub(in crate::admin) fn input_at(path: &str) -> String {
+    path.replace("controls[", "field.").replace(']', "")
+}
+
+#[cfg(test)]
+pub(in crate::admin) mod tests {
+    use super::*;
+    use passquorum_domain::types::language::Language;
+
+    fn german(text: &str) -> Translations {
+        [(Language::german(), text)].into()
+    }
+
+    /// A custom activity with every kind of field.
+    pub(in crate::admin) fn full() -> CustomActivity {
+        let bounds = TextBounds { least: 4, most: 12 };
+        let options = vec!["Red".to_owned(), "Blue".to_owned()];
+        let kinds = [
+            ControlKind::Text(bounds),
+            ControlKind::Secret(bounds),
+            ControlKind::Choice(options),
+            ControlKind::Checkbox,
+            ControlKind::Label,
+        ];
+        let in_german = Translations([(Language::german(), vec!["Rot".into(), "Blau".into()])].into());
+        let control = |(number, kind)| FormControl {
+            id: format!("field_{number}").parse().unwrap(),
+            label: format!("Field {number}"),
+            labels: german("Feld"),
+            required: number % 2 == 0,
+            options: match kind {
+                ControlKind::Choice(_) => in_german.clone(),
+                _ => Translations::default(),
+            },
+            kind,
+        };
+        CustomActivity {
+            name: "Badge".into(),
+            names: german("Ausweis"),
+            instruction: "One.\n\nTwo.\n".into(),
+            instructions: german("Eins.\n\nZwei.\n"),
+            controls: (0..).zip(kinds).map(control).collect(),
+            reads: ["mail", "department"].map(|name| name.parse().unwrap()).into(),
+            script: "fn post_load(run) {\n    set(\"a\", 1);\n}\n".into(),
+            command: Some("new_badge".parse().unwrap()),
+        }
+    }
+}

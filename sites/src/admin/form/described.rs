@@ -1,0 +1,213 @@
+//! Builds and reads the inputs of settings, using only their descriptions.
+
+use super::duration;
+use super::fields::Fields;
+use super::inputs::{Control, Input};
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::configuration::settings::{Entry, Named, Setting, fields_of};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value};
+
+/// The name of an input: the path of its setting, as the configuration's validation reports it.
+fn name(at: &str, field: &str) -> String {
+    if at.is_empty() { field.to_owned() } else { format!("{at}.{field}") }
+}
+
+/// The inputs for the settings of the object at the path `at`. Skips settings for which the form has its own control.
+pub(crate) fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) -> Vec<Input> {
+    let values = fields_of(object);
+    settings.iter().flat_map(|setting| inputs_of(at, setting, values.get(setting.field))).collect()
+}
+
+/// The input of one setting, with a control that the caller supplies.
+pub(crate) fn own(at: &str, setting: &Setting, control: Control) -> Input {
+    let how = match (&control, setting.entry) {
+        (Control::Secret(_), _) => "If one is stored, leave empty to keep it.",
+        (Control::File { .. }, _) => "Choose no file to keep the current one.",
+        (_, Entry::Lines) => "One per line.",
+        (_, Entry::NumberOrNone) => "Leave empty for no limit.",
+        (_, Entry::Seconds) => "In s, min, hours or days.",
+        _ => "",
+    };
+    Input::new(name(at, setting.field), setting.label, setting.hint, control).saying(how)
+}
+
+fn inputs_of(at: &str, setting: &Setting, value: Option<&Value>) -> Vec<Input> {
+    let text = || value.map(shown).unwrap_or_default();
+    let control = match setting.entry {
+        Entry::Own => return Vec::new(),
+        Entry::Line | Entry::LineOrNone => Control::Line(text()),
+        Entry::Lines | Entry::Block => Control::Lines(text()),
+        Entry::Paragraphs => Control::Text(text()),
+        Entry::Number | Entry::NumberOrNone => Control::Number(text()),
+        Entry::Seconds => Control::Line(duration::shown(whole_seconds(value))),
+        Entry::Check => Control::Check(value.and_then(Value::as_bool).unwrap_or_default()),
+        Entry::Choice(options) => {
+            let first = options.first().map(|first| first.value);
+            let value = value.and_then(Value::as_str).or(first).unwrap_or_default().to_owned();
+            let options = options.iter().map(|one| (one.value.to_owned(), one.label.to_owned())).collect();
+            Control::Choice { value, options }
+        }
+        Entry::Several(members) => {
+            let chosen = value.and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
+            let at = name(at, setting.field);
+            let input = |member: &Named| {
+                let is_chosen = chosen.iter().any(|one| one == member.value);
+                Input::check(name(&at, member.value), member.label, member.hint, is_chosen)
+            };
+            return members.iter().map(input).collect();
+        }
+    };
+    vec![own(at, setting, control)]
+}
+
+fn shown(value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::String(text) => text.clone(),
+        Value::Array(items) => items.iter().map(shown).collect::<Vec<_>>().join("\n"),
+        other => other.to_string(),
+    }
+}
+
+fn whole_seconds(value: Option<&Value>) -> u64 {
+    value.and_then(Value::as_u64).unwrap_or_default() / 1000
+}
+
+/// Returns the object with the entered values. An invalid value leaves its setting unchanged and is recorded as a
+/// problem in `fields`.
+pub(crate) fn read<T>(fields: &mut Fields, at: &str, settings: &[Setting], present: &T) -> T
+where
+    T: Clone + Serialize + DeserializeOwned,
+{
+    let build = |values| serde_json::from_value(Value::Object(values));
+    read_as(fields, at, settings, fields_of(present), build).unwrap_or_else(|| present.clone())
+}
+
+/// Like [`read`], for an object that `build` creates from its fields. Returns `None` if `build` fails even with the
+/// present values.
+pub(crate) fn read_as<T>(
+    fields: &mut Fields,
+    at: &str,
+    settings: &[Setting],
+    mut values: Map<String, Value>,
+    build: impl Fn(Map<String, Value>) -> serde_json::Result<T>,
+) -> Option<T> {
+    let mut entered = values.clone();
+    for setting in settings {
+        enter(fields, at, setting, &mut entered);
+    }
+    if let Ok(read) = build(entered.clone()) {
+        return Some(read);
+    }
+    // Some value does not fit its type. Try each one alone, to report the problem at the right input.
+    for setting in settings {
+        let mut tried = values.clone();
+        put(&mut tried, setting.field, entered.get(setting.field).cloned());
+        match build(tried.clone()) {
+            Ok(_) => values = tried,
+            Err(error) => {
+                let list = entered.get(setting.field).and_then(Value::as_array);
+                let of_entry = list.into_iter().flatten().enumerate().find_map(|(index, item)| {
+                    let mut alone = values.clone();
+                    put(&mut alone, setting.field, Some(Value::Array(vec![item.clone()])));
+                    let error = build(alone).err()?;
+                    Some(format!("entry {} cannot be read: {error}", index + 1))
+                });
+                let message = match setting.entry {
+                    Entry::Number | Entry::NumberOrNone | Entry::Seconds => "use a smaller number".to_owned(),
+                    _ => of_entry.unwrap_or_else(|| error.to_string()),
+                };
+                fields.refuse(&name(at, setting.field), &message);
+            }
+        }
+    }
+    build(values).ok()
+}
+
+fn put(values: &mut Map<String, Value>, field: &str, value: Option<Value>) {
+    match value {
+        Some(value) => drop(values.insert(field.to_owned(), value)),
+        None => drop(values.remove(field)),
+    }
+}
+
+/// Stores the entered value of one setting in `values`.
+fn enter(fields: &mut Fields, at: &str, setting: &Setting, values: &mut Map<String, Value>) {
+    let input = name(at, setting.field);
+    let present = values.get(setting.field);
+    let value = match setting.entry {
+        Entry::Own => return,
+        Entry::Line => Some(fields.text(&input).into()),
+        Entry::LineOrNone => Some(fields.text(&input)).filter(|text| !text.is_empty()).map(Value::from),
+        Entry::Lines => Some(fields.lines(&input).into()),
+        Entry::Block => {
+            let typed = fields.raw(&input).replace("\r\n", "\n").trim().to_owned();
+            let stored = present.and_then(Value::as_str).filter(|stored| stored.trim() == typed);
+            Some(stored.map_or(typed.as_str(), |stored| stored).into())
+        }
+        Entry::Paragraphs => Some(fields.text(&input).replace("\r\n", "\n").into()),
+        Entry::Number => {
+            let present = present.and_then(Value::as_u64).unwrap_or_default();
+            Some(fields.number(&input, present).into())
+        }
+        Entry::NumberOrNone => fields.optional_number::<u64>(&input).map(Value::from),
+        Entry::Seconds => {
+            let present = Span(present.and_then(Value::as_u64).unwrap_or_default());
+            Some(fields.seconds(&input, present).0.into())
+        }
+        Entry::Check => Some(fields.is_checked(&input).into()),
+        Entry::Choice(options) => {
+            let chosen = options.iter().find(|option| option.value == fields.raw(&input)).or(options.first());
+            chosen.map(|option| option.value.into())
+        }
+        Entry::Several(members) => {
+            let chosen = members.iter().filter(|member| fields.is_checked(&name(&input, member.value)));
+            Some(chosen.map(|member| member.value).collect())
+        }
+    };
+    put(values, setting.field, value);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::inputs::Section;
+    use super::*;
+    use crate::admin::form::fields::posted;
+    use passquorum_domain::config::RealmConfig;
+    use passquorum_sites_engine::configuration::settings::general::{MONITORING, ORGANISATION};
+    use passquorum_sites_engine::visitor::Form;
+
+    #[test]
+    fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
+        let general = RealmConfig::empty().general;
+        let settings = [ORGANISATION, MONITORING].concat();
+        let typed = [
+            ("g.organisation", "Corp"),
+            ("g.session", "soon"),
+            ("g.monitors", "10.0.0.1\nnonsense"),
+            ("g.logging", "debug"),
+        ];
+        let pairs: Vec<_> =
+            typed.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+        let mut fields = Fields::new(Form::from(pairs));
+        let read = read(&mut fields, "g", &settings, &general);
+        assert_eq!((read.organisation.as_str(), read.session), ("Corp", general.session));
+        assert_eq!((read.monitors.len(), read.logging.len()), (0, 1));
+        let problems = fields.take_problems();
+        let named: Vec<_> = problems.iter().map(|problem| problem.field.as_str()).collect();
+        assert_eq!(named, ["g.session", "g.monitors"]);
+        assert!(problems[1].message.starts_with("entry 2 cannot be read: "), "{problems:?}");
+    }
+
+    #[test]
+    fn a_form_that_is_sent_back_untouched_changes_nothing() {
+        let mut general = RealmConfig::empty().general;
+        general.session.0 = 61_500;
+        let settings = [ORGANISATION, MONITORING].concat();
+        let mut fields = posted(&[Section::new("", "", inputs("g", &settings, &general))]);
+        assert_eq!(read(&mut fields, "g", &settings, &general), general);
+        assert!(fields.take_problems().is_empty());
+    }
+}

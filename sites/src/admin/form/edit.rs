@@ -1,0 +1,377 @@
+//! The only way in which the site edits the configuration. A form names the revision that it is based on. The site
+//! shows what would change, and saves it once the administrator confirms. If the edit is refused, the site shows the
+//! form again with its problems or with what changed meanwhile.
+
+use super::confirm::EditPreview;
+use super::fields::{Fields, Step, refill};
+use super::inputs::{Control, Section, element_id, mark};
+use super::{confirm, lockout_warnings};
+use crate::admin::context::AdminContext;
+use crate::page_error::PageError;
+use crate::staff;
+use crate::staff::not_permitted;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::response::{IntoResponse, Redirect, Response};
+use http::StatusCode;
+use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig, differences, summary};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::Revision;
+use passquorum_sites_engine::configuration::editing::{self, Draft, EditRefusal, EditSource, Passwords};
+use passquorum_sites_engine::configuration::{saving, scripts};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::profiles::former_profiles;
+use passquorum_sites_engine::staff::sign_in;
+use std::sync::Arc;
+
+pub(crate) const MERGED: &str = "The configuration has changed since you opened the form. Those changes stay, because they do not conflict with yours.";
+
+pub(crate) fn refused(refusal: EditRefusal) -> Result<Verdict, Failure> {
+    match refusal {
+        EditRefusal::Stale(present) => Ok(Verdict::Stale(present)),
+        EditRefusal::Invalid(problems) => Ok(Verdict::Invalid(problems)),
+        EditRefusal::Level { needs, level } => {
+            let message = format!(
+                "this needs feature level {needs}, and the realm is at level {level}; finish the upgrade first ({})",
+                ErrorCode::UpgradeUnfinished
+            );
+            Ok(Verdict::Invalid(vec![Problem { field: String::new(), message }]))
+        }
+        EditRefusal::NoRealm => Err(Rejection::NoRealm.into()),
+        EditRefusal::Failed(failure) => Err(failure),
+    }
+}
+
+/// An edit as it was sent.
+pub(crate) struct Edit {
+    /// The revision that the editor saw.
+    pub(crate) base: Revision,
+    pub(crate) change: ConfigChange,
+    /// The problems found while parsing the form.
+    pub(crate) problems: Vec<Problem>,
+    pub(crate) step: Step,
+    /// Whether the edit restores earlier settings unchanged.
+    pub(crate) is_kept: bool,
+    /// What the administrator has asked to know before confirming.
+    pub(crate) notes: Vec<String>,
+    /// Whether it may be saved on top of later revisions that changed other fields.
+    pub(crate) merges: bool,
+}
+
+impl Edit {
+    /// Lets the edit merge with later revisions. A form with numbered sections must be read with [`AdminContext::seen`].
+    pub(crate) fn merging(self) -> Self {
+        Self { merges: true, ..self }
+    }
+
+    /// Creates an edit from a form. Call it after all fields are read, since it takes their problems.
+    pub(crate) fn new(fields: &mut Fields, change: ConfigChange) -> Result<Self, Failure> {
+        let base = fields.raw("revision").parse().map(Revision);
+        let base =
+            base.map_err(|_| Failure::bad_input("The form does not say which revision it is based on."))?;
+        let (problems, step) = (fields.take_problems(), Step::of(fields));
+        Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new(), merges: false })
+    }
+}
+
+/// How an edit ended.
+pub(crate) enum Verdict {
+    /// The edit was saved as this revision.
+    Saved(Revision),
+    /// Nothing was changed: it would not be valid.
+    Invalid(Vec<Problem>),
+    /// Nothing was changed: the configuration has changed meanwhile. This is the present one.
+    Stale(Arc<RealmConfig>),
+    /// Nothing was changed: the administrator must confirm these effects first.
+    Unconfirmed(EditPreview),
+    /// Nothing was changed: the administrator went back to the form.
+    Back,
+}
+
+/// Redirects after a save.
+pub(crate) fn saved(path: &str, revision: Revision) -> Response {
+    Redirect::to(&format!("{path}?saved={revision}")).into_response()
+}
+
+/// The message at the top of a page about the last action.
+#[derive(Default)]
+pub(crate) enum Notice {
+    #[default]
+    None,
+    /// An edit was saved as this revision.
+    Saved(Revision),
+    /// The administrator returned to a form without saving it.
+    Unsaved,
+    /// The action succeeded.
+    Good(String),
+    /// The action failed.
+    Bad(String),
+}
+
+impl Notice {
+    /// The notice after a save.
+    pub(crate) fn after(saved: Option<Revision>) -> Self {
+        saved.map_or(Self::None, Self::Saved)
+    }
+}
+
+/// A page with one form.
+pub(crate) struct Editor {
+    pub(crate) title: String,
+    /// The part of the site it belongs to; one of the navigation's paths.
+    pub(crate) part: &'static str,
+    /// Where the form is sent.
+    pub(crate) action: String,
+    pub(crate) sections: Vec<Section>,
+    /// Links to related pages.
+    pub(crate) related: Vec<(String, String)>,
+    /// Buttons beside the form: the URL, the label, and whether the action is destructive.
+    pub(crate) buttons: Vec<(String, &'static str, bool)>,
+}
+
+#[derive(Template)]
+#[template(path = "admin/edit.html")]
+struct EditPage {
+    page: Page,
+    part: &'static str,
+    editor: Editor,
+    /// Whether the administrator may submit the form.
+    may_save: bool,
+    /// Whether the form shows typed values that are not saved.
+    is_unsaved: bool,
+    revision: Revision,
+    notice: Notice,
+    /// Problems with the ids of their inputs, where there is one.
+    problems: Vec<(String, String)>,
+    stale: Option<Vec<ObjectDifference>>,
+}
+
+impl Editor {
+    /// Whether files are sent with the form.
+    fn takes_files(&self) -> bool {
+        let mut inputs = self.sections.iter().flat_map(|section| &section.inputs);
+        inputs.any(|input| matches!(input.control, Control::File { .. }))
+    }
+
+    /// Shows the form for editing.
+    pub(crate) fn show(
+        mut self,
+        context: &AdminContext,
+        revision: Revision,
+        mut notice: Notice,
+    ) -> Result<Response, PageError> {
+        for input in self.sections.iter_mut().flat_map(|section| &mut section.inputs) {
+            if matches!(input.control, Control::Check(false)) && context.ticked == Some(&input.id()) {
+                input.control = Control::Check(true);
+                notice = Notice::Good(format!("“{}” is ticked for you. Nothing is saved yet.", input.label));
+            }
+        }
+        self.render(context, StatusCode::OK, revision, notice, &[], None)
+    }
+
+    /// Shows the form after the action of a button beside it was refused.
+    pub(crate) fn refuse(
+        self,
+        context: &AdminContext,
+        revision: Revision,
+        why: String,
+    ) -> Result<Response, PageError> {
+        self.render(context, StatusCode::CONFLICT, revision, Notice::Bad(why), &[], None)
+    }
+
+    /// Proposes the edit and responds with the result. `locate` maps the configuration's problems to the form's inputs.
+    pub(crate) async fn save(
+        self,
+        context: &AdminContext,
+        fields: &Fields,
+        edit: Edit,
+        locate: impl Fn(Vec<Problem>) -> Vec<Problem>,
+    ) -> Result<Response, PageError> {
+        let here = self.action.clone();
+        self.save_and_go(&here, context, fields, edit, locate).await
+    }
+
+    /// Like [`Self::save`], but leads to another page after a save.
+    pub(crate) async fn save_and_go(
+        mut self,
+        path: &str,
+        context: &AdminContext,
+        fields: &Fields,
+        edit: Edit,
+        locate: impl Fn(Vec<Problem>) -> Vec<Problem>,
+    ) -> Result<Response, PageError> {
+        let verdict = context.propose(&edit, &self.title).await?;
+        if !matches!(verdict, Verdict::Saved(_)) {
+            refill(&mut self.sections, fields);
+            confirm::seal(context, &mut self.sections, fields)?;
+        }
+        match verdict {
+            Verdict::Saved(revision) => Ok(saved(path, revision)),
+            Verdict::Unconfirmed(outlook) => {
+                let carried = confirm::carried(&self.sections, fields);
+                let where_to = (self.part, self.action.as_str());
+                confirm::page(context, where_to, &self.title, (edit.base, outlook), carried)
+            }
+            Verdict::Back => self.show(context, edit.base, Notice::Unsaved),
+            Verdict::Invalid(problems) => {
+                let problems = locate(problems);
+                mark(&mut self.sections, &problems);
+                let status = StatusCode::UNPROCESSABLE_ENTITY;
+                self.render(context, status, edit.base, Notice::None, &problems, None)
+            }
+            Verdict::Stale(present) => {
+                let (differences, mut problems) = compare(&present, edit.change);
+                problems.extend(edit.problems);
+                let problems = locate(problems);
+                mark(&mut self.sections, &problems);
+                let stale = Some(differences);
+                self.render(context, StatusCode::CONFLICT, present.revision, Notice::None, &problems, stale)
+            }
+        }
+    }
+
+    /// Makes the sections that the administrator may not change read-only, and removes the buttons and links that they
+    /// may not use. Returns whether they may save.
+    fn lock(&mut self, page: &Page) -> bool {
+        let may_save = page.sends(&self.action);
+        for section in &mut self.sections {
+            section.is_locked = !may_save || (section.is_reserved && !page.rights.are_full());
+        }
+        self.buttons.retain(|(path, ..)| page.sends(path));
+        self.related.retain(|(path, _)| page.opens(path));
+        may_save
+    }
+
+    fn render(
+        mut self,
+        context: &AdminContext,
+        status: StatusCode,
+        revision: Revision,
+        notice: Notice,
+        problems: &[Problem],
+        stale: Option<Vec<ObjectDifference>>,
+    ) -> Result<Response, PageError> {
+        let page = context.page(self.title.clone())?;
+        let is_unsaved = matches!(notice, Notice::Unsaved) || !problems.is_empty() || stale.is_some();
+        let problems = self.summary(problems);
+        let may_save = self.lock(&page);
+        let part = self.part;
+        render_as(
+            status,
+            &EditPage { page, part, editor: self, may_save, is_unsaved, revision, notice, problems, stale },
+        )
+    }
+
+    fn summary(&self, problems: &[Problem]) -> Vec<(String, String)> {
+        let input = |name: &str| {
+            self.sections.iter().flat_map(|section| &section.inputs).find(|input| input.name == name)
+        };
+        let entry = |problem: &Problem| match input(&problem.field) {
+            Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
+            None if problem.field.is_empty() => (String::new(), problem.message.clone()),
+            None => (String::new(), problem.to_string()),
+        };
+        problems.iter().map(entry).collect()
+    }
+}
+
+/// Applies a change to the present configuration, and returns the differences or the problems.
+pub(crate) fn compare(present: &RealmConfig, change: ConfigChange) -> (Vec<ObjectDifference>, Vec<Problem>) {
+    match present.with(change) {
+        Ok(yours) => (differences(present, &yours), Vec::new()),
+        Err(problems) => (Vec::new(), problems),
+    }
+}
+
+impl AdminContext {
+    /// Refuses an edit that exceeds the administrator's rights, and names the parts that they may not change.
+    pub(crate) async fn permit(&self, present: &RealmConfig, next: &RealmConfig) -> Result<(), Failure> {
+        let beyond = self.rights.exceeded_by(present, next);
+        if beyond.is_empty() {
+            return Ok(());
+        }
+        let named = summary(&beyond);
+        let failure = not_permitted(&self.app, &self.staff, &format!("Change of {named}")).await;
+        Err(match failure.code {
+            ErrorCode::Forbidden => failure.saying(format!(
+                "Nothing was changed: your role on this site does not let you change {named}."
+            )),
+            _ => failure,
+        })
+    }
+
+    /// The differences and warnings that replacing `present` with `next` would cause.
+    pub(crate) async fn outlook(
+        &self,
+        present: &RealmConfig,
+        next: &RealmConfig,
+    ) -> Result<EditPreview, Failure> {
+        let mut warnings: Vec<_> = self.loss(present, next).await?.map(str::to_owned).into_iter().collect();
+        warnings
+            .extend(lockout_warnings::lockout(self, &present.general.factors, &next.general.factors).await?);
+        warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, present, next).await);
+        warnings.extend(scripts::not_allowed(&self.app.ports, present, next));
+        warnings.extend(saving::warnings(&self.app.ports, present, next).await);
+        Ok(EditPreview { differences: differences(present, next), warnings, notes: Vec::new() })
+    }
+
+    /// Warns if the administrator would lose their own full role or access by this edit.
+    async fn loss(&self, present: &RealmConfig, next: &RealmConfig) -> Result<Option<&'static str>, Failure> {
+        if present.administrators == next.administrators || !self.rights.are_full() {
+            return Ok(None);
+        }
+        let then = sign_in::rights(&self.app.ports, next, &self.staff).await?;
+        Ok(match (then.is_none(), then.are_full()) {
+            (true, _) => Some("With this you yourself may not use this site any more."),
+            (false, false) => Some("With this you yourself lose the full role, and cannot take it back."),
+            (false, true) => None,
+        })
+    }
+
+    /// Proposes an edit if it is confirmed. `note` describes it in the audit.
+    pub(crate) async fn propose(&self, edit: &Edit, note: &str) -> Result<Verdict, Failure> {
+        if edit.step == Step::Back {
+            // If a sealed secret has expired, ask for it as soon as the administrator returns to the form.
+            let is_whole = edit.problems.is_empty();
+            return Ok(if is_whole { Verdict::Back } else { Verdict::Invalid(edit.problems.clone()) });
+        }
+        let ports = &self.app.ports;
+        let wanted = editing::Edit {
+            problems: edit.problems.clone(),
+            source: if edit.is_kept { EditSource::Earlier } else { EditSource::New },
+            ..editing::Edit::new(edit.base, edit.change.clone(), Passwords::SealedHere)
+        };
+        let drafted = async {
+            let wanted = if edit.merges { editing::merged(ports, wanted).await? } else { wanted };
+            Draft::of(ports, wanted).await
+        };
+        let draft = match drafted.await {
+            Ok(draft) => draft,
+            Err(refusal) => return refused(refusal),
+        };
+        if let Some(next) = &draft.next {
+            self.permit(&draft.present, next).await?;
+            staff::fresh::permit_edit(&self.app, &self.staff, &draft.present, next).await?;
+        }
+        let judged = match draft.judge(ports).await {
+            Ok(judged) => judged,
+            Err(refusal) => return refused(refusal),
+        };
+        let is_merged = judged.present.revision != edit.base;
+        // A confirmation that is sent twice must not make an empty revision.
+        if edit.step != Step::Confirmed
+            || (is_merged && differences(&judged.present, &judged.next).is_empty())
+        {
+            let mut outlook = self.outlook(&judged.present, &judged.next).await?;
+            outlook.warnings.extend(judged.key_left_out());
+            let notes = edit.notes.iter().cloned().chain(is_merged.then(|| MERGED.to_owned())).collect();
+            return Ok(Verdict::Unconfirmed(EditPreview { notes, ..outlook }));
+        }
+        let note = format!("{note}, by {}", self.staff.display_name);
+        judged
+            .commit(ports, self.staff.actor(), &note)
+            .await
+            .map_or_else(refused, |revision| Ok(Verdict::Saved(revision)))
+    }
+}

@@ -1,0 +1,261 @@
+//! Parses the values of a posted form. Each invalid value is recorded as a problem of its field, so that the page can
+//! show all problems at once.
+
+use super::duration;
+use super::inputs::{Control, Input, Section};
+use passquorum_domain::config::Problem;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::visitor::{Form, csrf};
+use std::fmt::Display;
+use std::str::FromStr;
+
+/// The fields of one form. Not `Debug`: one of them may be a password.
+pub(crate) struct Fields {
+    form: Form,
+    problems: Vec<Problem>,
+}
+
+impl Fields {
+    pub(crate) fn new(form: Form) -> Self {
+        Self { form, problems: Vec::new() }
+    }
+
+    /// What was typed; empty when the field is not there.
+    pub(crate) fn raw(&self, name: &str) -> &str {
+        self.form.text(name).unwrap_or("")
+    }
+
+    /// What was typed, without the space around it.
+    pub(crate) fn text(&self, name: &str) -> String {
+        self.raw(name).trim().to_owned()
+    }
+
+    /// A text of several lines, or an empty string if it is only whitespace. The final newline stays: texts from files
+    /// have one, and an untouched text must not count as an edit.
+    pub(crate) fn paragraphs(&self, name: &str) -> String {
+        let typed = self.raw(name).replace("\r\n", "\n");
+        if typed.trim().is_empty() { String::new() } else { typed }
+    }
+
+    /// Adds the present values of reserved sections, which the browser does not send when they are read-only. A value
+    /// that was sent anyway stays, so that its change is refused.
+    pub(crate) fn add_reserved(&mut self, sections: &[Section]) {
+        for input in sections.iter().filter(|section| section.is_reserved).flat_map(|section| &section.inputs)
+        {
+            if self.form.text(&input.name).is_none() {
+                self.add(input);
+            }
+        }
+    }
+
+    /// Adds the present values of sections that are missing from the post. Another administrator has added these
+    /// sections since the form was shown.
+    pub(crate) fn add_unseen(&mut self, sections: &[Section]) {
+        for section in sections {
+            if section.inputs.iter().all(|input| self.form.text(&input.name).is_none()) {
+                section.inputs.iter().for_each(|input| self.add(input));
+            }
+        }
+    }
+
+    fn add(&mut self, input: &Input) {
+        self.form = std::mem::take(&mut self.form).with(&input.name, input.untouched());
+    }
+
+    /// Whether a box is ticked.
+    pub(crate) fn is_checked(&self, name: &str) -> bool {
+        self.raw(name) == "on"
+    }
+
+    /// All posted fields except the CSRF token and the step, for a form that sends them again.
+    pub(crate) fn sent(&self) -> Vec<(String, String)> {
+        let sent = self.form.iter().filter(|(name, _)| ![csrf::FIELD, Step::FIELD].contains(name));
+        sent.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    }
+
+    /// The names of the ticked boxes with this prefix, in the form's order. The prefix is stripped.
+    pub(crate) fn ticked(&self, beginning: &str) -> Vec<String> {
+        let ticked = self.form.iter().filter(|(_, value)| *value == "on");
+        ticked.filter_map(|(name, _)| name.strip_prefix(beginning)).map(str::to_owned).collect()
+    }
+
+    /// The names and values of the fields with this prefix. The prefix is stripped.
+    pub(crate) fn beginning(&self, beginning: &str) -> Vec<(String, String)> {
+        let fields = self.form.iter();
+        let named = fields.filter_map(|(name, value)| Some((name.strip_prefix(beginning)?, value)));
+        named.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    }
+
+    /// Parses a whole number. If it is invalid, records a problem and returns `fallback`.
+    pub(crate) fn number<T: FromStr>(&mut self, name: &str, fallback: T) -> T {
+        self.raw(name).trim().parse().unwrap_or_else(|_| {
+            self.refuse(name, "use a whole number");
+            fallback
+        })
+    }
+
+    /// Parses a whole number. An empty field gives `None`.
+    pub(crate) fn optional_number<T: FromStr>(&mut self, name: &str) -> Option<T> {
+        let typed = self.raw(name).trim();
+        let number = typed.parse().ok();
+        if number.is_none() && !typed.is_empty() {
+            self.refuse(name, "use a whole number, or leave it empty");
+        }
+        number
+    }
+
+    /// Parses a length of time. An unchanged one keeps its milliseconds.
+    pub(crate) fn seconds(&mut self, name: &str, present: Span) -> Span {
+        match duration::seconds(self.raw(name)) {
+            Some(typed) if typed == present.0 / 1000 => present,
+            Some(typed) => Span::seconds(typed),
+            None => {
+                self.refuse(name, "use a whole number and a unit, such as 30 s, 15 min, 8 hours or 90 days");
+                present
+            }
+        }
+    }
+
+    /// The lines that are not empty.
+    pub(crate) fn lines(&self, name: &str) -> Vec<String> {
+        self.raw(name).lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect()
+    }
+
+    /// Parses one DN per line.
+    pub(crate) fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
+        // The search for a short name has already said what is wrong.
+        if self.problems.iter().any(|problem| problem.field == name) {
+            return self.lines(name).iter().filter_map(|line| DistinguishedName::parse(line).ok()).collect();
+        }
+        self.read_lines(name, |line| {
+            DistinguishedName::parse(line).map_err(|error| format!("is not a distinguished name: {error}"))
+        })
+    }
+
+    /// Replaces what was typed.
+    pub(crate) fn set(&mut self, name: &str, value: String) {
+        self.form = std::mem::take(&mut self.form).with(name, Some(value));
+    }
+
+    /// Parses one value per line.
+    pub(crate) fn parsed_lines<T: FromStr<Err: Display>>(&mut self, name: &str) -> Vec<T> {
+        self.read_lines(name, |line| line.parse().map_err(|error: T::Err| format!("cannot be read: {error}")))
+    }
+
+    /// Parses one value per line with `read`.
+    pub(crate) fn read_lines<T>(&mut self, name: &str, read: impl Fn(&str) -> Result<T, String>) -> Vec<T> {
+        let mut things = Vec::new();
+        for (number, line) in (1..).zip(self.lines(name)) {
+            match read(&line) {
+                Ok(thing) => things.push(thing),
+                Err(problem) => self.refuse(name, &format!("entry {number} {problem}")),
+            }
+        }
+        things
+    }
+
+    /// Records a problem with a field.
+    pub(crate) fn refuse(&mut self, name: &str, message: &str) {
+        self.problems.push(Problem { field: name.to_owned(), message: message.to_owned() });
+    }
+
+    /// Whether everything could be read so far.
+    pub(crate) fn is_readable(&self) -> bool {
+        self.problems.is_empty()
+    }
+
+    /// Every problem so far.
+    pub(crate) fn take_problems(&mut self) -> Vec<Problem> {
+        std::mem::take(&mut self.problems)
+    }
+}
+
+/// How an edit was sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Step {
+    /// From its form: show what it would change first.
+    Sent,
+    /// From the confirmation page.
+    Confirmed,
+    /// The administrator went back: show the form again with the typed values.
+    Back,
+}
+
+impl Step {
+    pub(crate) const FIELD: &str = "stage";
+
+    /// Reads the step from the button that was pressed.
+    pub(crate) fn of(fields: &Fields) -> Self {
+        match fields.raw(Self::FIELD) {
+            "confirmed" => Self::Confirmed,
+            "back" => Self::Back,
+            _ => Self::Sent,
+        }
+    }
+}
+
+impl Input {
+    fn fill(&mut self, fields: &Fields) {
+        match &mut self.control {
+            Control::Line(value)
+            | Control::Number(value)
+            | Control::Lines(value)
+            | Control::Text(value)
+            | Control::File { value, .. }
+            | Control::Choice { value, .. } => fields.raw(&self.name).clone_into(value),
+            Control::Check(checked) => *checked = fields.is_checked(&self.name),
+            Control::Secret(_) => {}
+        }
+    }
+}
+
+/// Fills the inputs with the posted values, except secrets.
+pub(crate) fn refill(sections: &mut [Section], fields: &Fields) {
+    sections.iter_mut().flat_map(|section| &mut section.inputs).for_each(|input| input.fill(fields));
+}
+
+/// The fields that a browser sends if the form is left unchanged.
+#[cfg(test)]
+pub(crate) fn posted(sections: &[Section]) -> Fields {
+    let inputs = sections.iter().flat_map(|section| &section.inputs);
+    let pairs: Vec<_> = inputs.filter_map(|input| Some((input.name.clone(), input.untouched()?))).collect();
+    Fields::new(Form::from(pairs))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admin::form::inputs::mark;
+
+    #[test]
+    fn what_was_typed_comes_back_but_a_secret_does_not() {
+        let inputs = vec![
+            Input::line("name", "Name", "", "old"),
+            Input::check("on", "On", "", true),
+            Input::new("password", "Password", "", Control::Secret(None)),
+        ];
+        let mut sections = [Section::new("S", "", inputs)];
+        let form = Form::parse(b"name=new&password=planted").unwrap();
+        refill(&mut sections, &Fields::new(form));
+        let problem = Problem { field: "name".into(), message: "too short".into() };
+        mark(&mut sections, &[problem]);
+        let [section] = &sections;
+        assert!(matches!(&section.inputs[0].control, Control::Line(value) if value == "new"));
+        assert_eq!(section.inputs[0].problem.as_deref(), Some("too short"));
+        assert!(matches!(section.inputs[1].control, Control::Check(false)));
+        assert!(matches!(section.inputs[2].control, Control::Secret(None)));
+    }
+
+    #[test]
+    fn every_unreadable_field_is_named_and_the_rest_is_kept() {
+        let posted = b"threshold=five&duration=+60+&groups=CN%3Da,DC%3Dx%0D%0A%0D%0Anonsense%0D%0A&on=on";
+        let mut fields = Fields::new(Form::parse(posted).unwrap());
+        assert_eq!(fields.number("threshold", 3u32), 3);
+        assert_eq!(fields.seconds("duration", Span(0)), Span::seconds(60));
+        assert_eq!(fields.distinguished_names("groups").len(), 1);
+        assert!(fields.is_checked("on") && !fields.is_checked("off"));
+        let named: Vec<_> = fields.take_problems().into_iter().map(|problem| problem.field).collect();
+        assert_eq!(named, ["threshold", "groups"]);
+    }
+}

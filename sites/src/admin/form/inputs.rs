@@ -1,0 +1,255 @@
+//! An edit form as data: sections of inputs, each with its value and what is wrong with it. One template shows them all.
+
+use passquorum_domain::config::{DomainConnection, Problem, RealmConfig};
+use passquorum_domain::ports::ObjectKind;
+use passquorum_domain::types::ids::ConnectionId;
+
+/// A group of inputs under one heading.
+pub(crate) struct Section {
+    pub(crate) title: String,
+    pub(crate) note: String,
+    pub(crate) inputs: Vec<Input>,
+    /// Whether only administrators with the full role may change it, on any page.
+    pub(crate) is_reserved: bool,
+    /// Whether it is read-only for this administrator.
+    pub(crate) is_locked: bool,
+    /// Whether it shows only its title until the administrator opens it.
+    is_folded: bool,
+    /// The tab that shows it. Empty if it is always shown.
+    pub(crate) tab: &'static str,
+}
+
+pub(crate) struct Input {
+    pub(crate) name: String,
+    pub(crate) label: String,
+    pub(crate) hint: String,
+    pub(crate) control: Control,
+    pub(crate) problem: Option<String>,
+    /// What the directory offers for it while the administrator types.
+    pub(crate) lookup: Option<Lookup>,
+    /// Whether it is folded away at the end of its section.
+    pub(crate) is_rare: bool,
+}
+
+/// The kind of an input, with its value.
+pub(crate) enum Control {
+    /// One line.
+    Line(String),
+    /// A whole number.
+    Number(String),
+    /// One entry per line.
+    Lines(String),
+    /// Paragraphs.
+    Text(String),
+    /// A box to tick.
+    Check(bool),
+    /// One of a list.
+    Choice {
+        /// The selected value.
+        value: String,
+        /// The value and label of each option.
+        options: Vec<(String, String)>,
+    },
+    /// A file.
+    File {
+        /// The content of the chosen file, in base64.
+        value: String,
+        /// The file types that the browser offers.
+        kinds: &'static str,
+    },
+    /// A secret, which is never shown. If one was just typed, this holds it sealed for this browser.
+    Secret(Option<String>),
+}
+
+impl Section {
+    pub(crate) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
+        let (title, note) = (title.into(), note.into());
+        Self { title, note, inputs, is_reserved: false, is_locked: false, is_folded: false, tab: "" }
+    }
+
+    pub(crate) fn in_tab(self, tab: &'static str) -> Self {
+        Self { tab, ..self }
+    }
+
+    /// Folds away the inputs that few realms need.
+    pub(crate) fn with_rare(mut self, is_rare: impl Fn(&Input) -> bool) -> Self {
+        for input in &mut self.inputs {
+            input.is_rare = is_rare(input);
+        }
+        self
+    }
+
+    pub(crate) fn rare(&self) -> Vec<&Input> {
+        self.inputs.iter().filter(|input| input.is_rare).collect()
+    }
+
+    /// The rare inputs are shown if one of them has a problem.
+    pub(crate) fn shows_rare(&self) -> bool {
+        self.rare().iter().any(|input| input.problem.is_some())
+    }
+
+    /// Folds a section that has no effect while its first input is empty.
+    pub(crate) fn folded(self) -> Self {
+        Self { is_folded: true, ..self }
+    }
+
+    /// A folded section opens once it is turned on or has a problem.
+    pub(crate) fn is_closed(&self) -> bool {
+        let is_on = self.inputs.first().and_then(Input::untouched).is_some_and(|value| !value.is_empty());
+        self.is_folded && !is_on && self.inputs.iter().all(|input| input.problem.is_none())
+    }
+
+    /// Reserves the section for administrators with the full role.
+    pub(crate) fn reserved(self) -> Self {
+        Self { is_reserved: true, ..self }
+    }
+}
+
+impl Input {
+    pub(crate) fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
+        let (label, hint) = (label.to_owned(), hint.to_owned());
+        Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
+    }
+
+    pub(crate) fn looking_up(self, lookup: Lookup) -> Self {
+        Self { lookup: Some(lookup), ..self }
+    }
+
+    /// Whether it holds the text of another input in another language.
+    pub(crate) fn is_translation(&self) -> bool {
+        self.name.rsplit('.').nth(1).is_some_and(|of| ["names", "descriptions"].contains(&of))
+    }
+
+    /// Adds a sentence to the hint.
+    pub(crate) fn saying(mut self, sentence: &str) -> Self {
+        if !self.hint.is_empty() && !sentence.is_empty() {
+            self.hint.push(' ');
+        }
+        self.hint.push_str(sentence);
+        self
+    }
+
+    /// One line.
+    pub(crate) fn line(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
+        Self::new(name, label, hint, Control::Line(value.to_owned()))
+    }
+
+    /// A whole number.
+    pub(crate) fn number(name: impl Into<String>, label: &str, hint: &str, value: impl ToString) -> Self {
+        Self::new(name, label, hint, Control::Number(value.to_string()))
+    }
+
+    /// One entry per line.
+    pub(crate) fn lines(
+        name: impl Into<String>,
+        label: &str,
+        hint: &str,
+        values: impl IntoIterator<Item = impl ToString>,
+    ) -> Self {
+        let values: Vec<String> = values.into_iter().map(|value| value.to_string()).collect();
+        Self::new(name, label, hint, Control::Lines(values.join("\n")))
+    }
+
+    /// Paragraphs.
+    pub(crate) fn text(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
+        Self::new(name, label, hint, Control::Text(value.to_owned()))
+    }
+
+    /// A list to choose from.
+    pub(crate) fn choice(
+        name: impl Into<String>,
+        label: &str,
+        hint: &str,
+        value: &str,
+        options: &[(impl ToString, impl ToString)],
+    ) -> Self {
+        let options = options.iter().map(|(key, label)| (key.to_string(), label.to_string())).collect();
+        let control = Control::Choice { value: value.to_owned(), options };
+        Self::new(name, label, hint, control)
+    }
+
+    /// A checkbox.
+    pub(crate) fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
+        Self::new(name, label, hint, Control::Check(checked))
+    }
+
+    /// A file of one of these kinds.
+    pub(crate) fn file(name: impl Into<String>, label: &str, hint: &str, kinds: &'static str) -> Self {
+        Self::new(name, label, hint, Control::File { value: String::new(), kinds })
+    }
+
+    /// An id for the markup, without the dots and brackets of a name.
+    pub(crate) fn id(&self) -> String {
+        element_id(&self.name)
+    }
+
+    /// The value that a browser sends if the input is left unchanged.
+    pub(crate) fn untouched(&self) -> Option<String> {
+        match &self.control {
+            Control::Line(value)
+            | Control::Number(value)
+            | Control::Lines(value)
+            | Control::Text(value)
+            | Control::File { value, .. }
+            | Control::Choice { value, .. } => Some(value.clone()),
+            Control::Check(checked) => checked.then(|| "on".to_owned()),
+            Control::Secret(_) => None,
+        }
+    }
+}
+
+/// The markup id of a field.
+pub(crate) fn element_id(name: &str) -> String {
+    let plain = name.chars().map(|c| if c.is_ascii_alphanumeric() { c } else { '-' });
+    std::iter::once('f').chain(std::iter::once('-')).chain(plain).collect()
+}
+
+/// Puts each problem beside its input.
+pub(crate) fn mark(sections: &mut [Section], problems: &[Problem]) {
+    for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
+        input.problem = problems
+            .iter()
+            .find(|problem| problem.field == input.name)
+            .map(|problem| problem.message.clone());
+    }
+}
+
+/// What an input asks for.
+#[derive(Clone, Copy)]
+pub(crate) enum Lookup {
+    User,
+    /// Groups or OUs of one domain, or of any.
+    Objects(ObjectKind, Option<ConnectionId>),
+}
+
+impl Lookup {
+    pub(crate) fn groups(connection: ConnectionId) -> Self {
+        Self::Objects(ObjectKind::Group, Some(connection))
+    }
+
+    pub(crate) fn ous(connection: ConnectionId) -> Self {
+        Self::Objects(ObjectKind::Ou, Some(connection))
+    }
+
+    /// Its name in pages and requests.
+    pub(crate) fn kind(&self) -> &'static str {
+        match self {
+            Self::User => "user",
+            Self::Objects(ObjectKind::Group, _) => "group",
+            Self::Objects(ObjectKind::Ou, _) => "OU",
+        }
+    }
+
+    /// The id of its domain. Empty for any domain.
+    pub(crate) fn domain(&self) -> String {
+        match self {
+            Self::Objects(_, Some(connection)) => connection.to_string(),
+            _ => String::new(),
+        }
+    }
+
+    pub(super) fn domains(self, config: &RealmConfig) -> impl Iterator<Item = &DomainConnection> {
+        let wanted = self.domain();
+        config.connections.iter().filter(move |one| wanted.is_empty() || one.id.to_string() == wanted)
+    }
+}

@@ -1,0 +1,164 @@
+//! Finds users, groups and OUs in the directory by their names: for the suggestions while an administrator types, and
+//! for the short names in a form that is saved.
+//!
+//! Invariants: only administrators with the full role get suggestions of users. Names travel in the body of a request, never in its
+//! URL.
+
+use super::fields::Fields;
+use super::inputs::{Lookup, Section};
+use crate::admin::context::AdminContext;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::Json;
+use futures::future::join_all;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, PersonQuery};
+use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::staff::permission::Permission;
+use passquorum_sites_engine::visitor::Form;
+use serde::Serialize;
+
+/// The most suggestions or candidates from one domain.
+const MAX_SUGGESTIONS: u32 = 10;
+/// The most short names that one form may hold. Each costs a search.
+const MOST_SHORT: usize = 50;
+
+#[derive(Serialize)]
+pub(crate) struct Suggestion {
+    /// What the input gets.
+    value: String,
+    /// The name of a user. Empty for groups and OUs.
+    name: String,
+}
+
+/// Suggests users, groups or OUs. Administrators of a policy get groups only, since they enter nothing else.
+pub(crate) async fn suggest(
+    context: AdminContext,
+    Checked(form): Checked,
+) -> Result<Json<Vec<Suggestion>>, PageError> {
+    let kinds = [
+        ("group", true),
+        ("OU", context.rights.permit(Permission::LookUp, None)),
+        ("user", context.rights.are_full()),
+    ];
+    let allowed: Vec<_> = kinds.into_iter().filter_map(|(kind, may)| may.then_some(kind)).collect();
+    suggest_among(&context.app.ports, &allowed, &form).await
+}
+
+/// Suggests what the form asks for, if that is one of these kinds.
+pub(crate) async fn suggest_among(
+    ports: &Ports,
+    kinds: &[&str],
+    form: &Form,
+) -> Result<Json<Vec<Suggestion>>, PageError> {
+    let domain = form.text("domain").and_then(|id| id.parse().ok());
+    let lookup = match form.text("kind").filter(|kind| kinds.contains(kind)) {
+        Some("group") => Lookup::Objects(ObjectKind::Group, domain),
+        Some("OU") => Lookup::Objects(ObjectKind::Ou, domain),
+        Some("user") => Lookup::User,
+        _ => return Err(Failure::bad_input("The request names nothing that you can search for.").into()),
+    };
+    let text = form.text("text").unwrap_or("").trim();
+    // The limits of a search for users suit groups and OUs too.
+    let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
+    let config = ports.current_config().await?;
+    let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, (text, &people)));
+    let mut found = answered(join_all(searches).await).map_err(Failure::from)?;
+    found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
+    Ok(Json(found))
+}
+
+/// The results of all domains. A domain that fails counts only if no other has a result.
+fn answered<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, DirectoryError> {
+    let failed = results.iter().find_map(|result| result.as_ref().err().cloned());
+    let found: Vec<T> = results.into_iter().flatten().flatten().collect();
+    failed.filter(|_| found.is_empty()).map_or(Ok(found), Err)
+}
+
+async fn suggestions(
+    ports: &Ports,
+    domain: &DomainConnection,
+    lookup: Lookup,
+    (text, people): (&str, &PersonQuery),
+) -> Result<Vec<Suggestion>, DirectoryError> {
+    let directory = ports.directories.open(domain.id).await?;
+    let Lookup::Objects(kind, _) = lookup else {
+        let users =
+            directory.search(people, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| Suggestion {
+                value: format!("{}\\{}", domain.alias, found.record.account),
+                name: found.record.display_name,
+            });
+        return Ok(users.collect());
+    };
+    let query = |is_whole| ObjectQuery { kind, name: text.to_owned(), is_whole };
+    let mut found = directory.objects(&query(false), MAX_SUGGESTIONS).await?;
+    if found.len() >= MAX_SUGGESTIONS as usize {
+        // Longer names must not crowd out the one that was typed in full.
+        let whole = directory.objects(&query(true), MAX_SUGGESTIONS).await?;
+        found.retain(|dn| !whole.contains(dn));
+        found.extend(whole);
+    }
+    Ok(found.iter().map(|dn| Suggestion { value: dn.to_string(), name: String::new() }).collect())
+}
+
+/// Replaces each short name of a group or OU in a form by its distinguished name. A name that does not mean exactly one
+/// object is a problem of its field. Call it before the fields are read.
+pub(crate) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Section], fields: &mut Fields) {
+    let mut searches = 0;
+    for input in sections.iter().flat_map(|section| &section.inputs) {
+        let Some(lookup @ Lookup::Objects(kind, _)) = input.lookup else { continue };
+        let mut lines = fields.lines(&input.name);
+        if lines.iter().all(|line| line.contains('=')) {
+            continue;
+        }
+        for line in lines.iter_mut().filter(|line| !line.contains('=')) {
+            searches += 1;
+            if searches > MOST_SHORT {
+                let why =
+                    format!("save at most {MOST_SHORT} short names at a time, or use distinguished names");
+                fields.refuse(&input.name, &why);
+                break;
+            }
+            match only(ports, config, (lookup, kind), line).await {
+                Ok(dn) => *line = dn.to_string(),
+                Err(why) => fields.refuse(&input.name, &why),
+            }
+        }
+        fields.set(&input.name, lines.join("\n"));
+    }
+}
+
+/// The only object with exactly this name. A part of a name is never taken: a wrong group could get a role.
+pub(crate) async fn only(
+    ports: &Ports,
+    config: &RealmConfig,
+    (lookup, kind): (Lookup, ObjectKind),
+    name: &str,
+) -> Result<DistinguishedName, String> {
+    let what = lookup.kind();
+    let find = |is_whole| async move {
+        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX).collect(), is_whole };
+        let mut found = Vec::new();
+        for domain in lookup.domains(config) {
+            found.extend(ports.directories.open(domain.id).await?.objects(&query, MAX_SUGGESTIONS).await?);
+        }
+        Ok::<_, DirectoryError>(found)
+    };
+    let failed =
+        |error| format!("the service could not look for {name} ({error}); enter its distinguished name");
+    let listed = |found: &[DistinguishedName]| {
+        found.iter().map(DistinguishedName::as_str).collect::<Vec<_>>().join("; ")
+    };
+    match find(true).await.map_err(failed)?.as_slice() {
+        [one] => Ok(one.clone()),
+        [] => Err(match find(false).await.map_err(failed)?.as_slice() {
+            [] => format!("no {what} has the name {name}; check its spelling, or enter a distinguished name"),
+            like => format!("no {what} has the name {name}; these are similar: {}", listed(like)),
+        }),
+        several => {
+            Err(format!("more than one {what} has the name {name}; enter one of these: {}", listed(several)))
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! The inputs for the translations of a text: one for each language of this node's pages, and one for each other
+//! language that already has a translation.
+
+use super::fields::Fields;
+use super::inputs::Input;
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::translations::Translations;
+use passquorum_sites_engine::app::App;
+use std::collections::BTreeMap;
+
+/// The languages that texts may be translated into, with their names.
+#[derive(Clone, Default)]
+pub(crate) struct Languages(BTreeMap<Language, String>);
+
+const HINT: &str = "A translation. If you leave it empty, users read the text above.";
+const LIST_HINT: &str =
+    "One per line, in the same order as above. If you leave it empty, users read the texts above.";
+
+/// A text, or a list of them, in one language.
+pub(crate) struct Translation<T = String> {
+    pub(crate) tag: Language,
+    /// The name of the language.
+    pub(crate) language: String,
+    pub(crate) text: T,
+}
+
+impl Languages {
+    /// The languages of this node's pages.
+    pub(crate) fn of(app: &App) -> Self {
+        let named = |texts: &passquorum_sites_engine::locale::Texts| {
+            (texts.language().clone(), texts.text("language-name"))
+        };
+        Self(app.settings.locales.all().map(named).collect())
+    }
+
+    /// The tag and name of each language.
+    pub(crate) fn to_choose(&self) -> impl Iterator<Item = (String, String)> {
+        self.0.iter().map(|(tag, name)| (tag.to_string(), name.clone()))
+    }
+
+    /// One entry for each of these languages and for each other language in `texts`. Missing translations are empty.
+    pub(crate) fn each<T: Clone + Default>(&self, texts: &Translations<T>) -> Vec<Translation<T>> {
+        let mut all = self.0.clone();
+        for tag in texts.0.keys() {
+            all.entry(tag.clone()).or_insert_with(|| tag.to_string());
+        }
+        let translation = |(tag, language)| {
+            let text = texts.0.get(&tag).cloned().unwrap_or_default();
+            Translation { tag, language, text }
+        };
+        all.into_iter().map(translation).collect()
+    }
+
+    /// A single-line input for each language.
+    pub(crate) fn lines(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
+        self.inputs(at, label, texts, |name, label, text| Input::line(name, label, HINT, text))
+    }
+
+    /// A text area for each language.
+    pub(crate) fn paragraphs(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
+        self.inputs(at, label, texts, |name, label, text| Input::text(name, label, HINT, text))
+    }
+
+    /// A list input for each language.
+    pub(crate) fn lists(&self, at: &str, label: &str, texts: &Translations<Vec<String>>) -> Vec<Input> {
+        self.inputs(at, label, texts, |name, label, list| Input::lines(name, label, LIST_HINT, list))
+    }
+
+    fn inputs<T: Clone + Default>(
+        &self,
+        at: &str,
+        label: &str,
+        texts: &Translations<T>,
+        input: fn(String, &str, &T) -> Input,
+    ) -> Vec<Input> {
+        let one = |Translation { tag, language, text }| {
+            input(format!("{at}.{tag}"), &format!("{label} in {language} ({tag})"), &text)
+        };
+        self.each(texts).into_iter().map(one).collect()
+    }
+}
+
+/// Reads lines or paragraphs back.
+pub(crate) fn read(fields: &mut Fields, at: &str) -> Translations {
+    read_each(fields, at, |fields, name| fields.paragraphs(name).trim_matches(' ').to_owned())
+}
+
+/// Reads lists back.
+pub(crate) fn read_lists(fields: &mut Fields, at: &str) -> Translations<Vec<String>> {
+    read_each(fields, at, |fields, name| fields.lines(name))
+}
+
+fn read_each<T>(fields: &mut Fields, at: &str, read: fn(&Fields, &str) -> T) -> Translations<T> {
+    let mut texts = BTreeMap::new();
+    for (tag, text) in fields.beginning(&format!("{at}.")) {
+        let name = format!("{at}.{tag}");
+        match tag.parse::<Language>() {
+            _ if text.trim().is_empty() => {}
+            Ok(language) => drop(texts.insert(language, read(fields, &name))),
+            Err(error) => fields.refuse(&name, &error.to_string()),
+        }
+    }
+    Translations(texts)
+}

@@ -1,0 +1,76 @@
+//! Reads a form that may contain files (`multipart/form-data`, RFC 7578) into an ordinary form. The value of a file is
+//! its content in base64, so that pages which pass a form on also pass on its files.
+
+use crate::admin;
+use crate::extract::source::form_limit;
+use crate::extract::{Checked, Visit, bounded};
+use crate::page_error::PageError;
+use axum::body::Body;
+use axum::extract::{FromRequest, FromRequestParts as _, Multipart, Request};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use http::header;
+use http::request::Parts;
+use passquorum_domain::config::Logo;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::visitor::{Form, csrf};
+
+/// The form, its CSRF token checked.
+pub(crate) struct Upload(pub(crate) Form);
+
+impl FromRequest<App> for Upload {
+    type Rejection = PageError;
+
+    async fn from_request(request: Request, app: &App) -> Result<Self, PageError> {
+        let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
+        if !kind.is_some_and(|kind| kind.starts_with("multipart/form-data")) {
+            let Checked(form) = Checked::from_request(request, app).await?;
+            return Ok(Self(form));
+        }
+        let (mut parts, body) = request.into_parts();
+        let visit = Visit::from_request_parts(&mut parts, app).await?;
+        let whole = bounded(body, form_limit(&parts.uri)).await;
+        let whole = whole.map_err(|failure| failure.saying(too_large(&parts)))?;
+        let form = read(Request::from_parts(parts, Body::from(whole.to_vec())), app).await?;
+        csrf::check(&app.ports, visit.browser, form.text(csrf::FIELD))?;
+        Ok(Self(form))
+    }
+}
+
+/// The message for a file that exceeds the size limit of the whole form.
+fn too_large(parts: &Parts) -> String {
+    let sent = parts
+        .headers
+        .get(header::CONTENT_LENGTH)
+        .and_then(|length| length.to_str().ok()?.parse::<u64>().ok());
+    let has = sent.map_or_else(
+        || "This file is too large".to_owned(),
+        |bytes| format!("This file has {}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
+    );
+    if parts.uri.path() == admin::LOOKS {
+        format!("{has}. A logo may have at most {} KiB.", Logo::MOST_BYTES / 1024)
+    } else {
+        format!("{has}. This page accepts at most {} KiB.", form_limit(&parts.uri) / 1024)
+    }
+}
+
+async fn read(request: Request, app: &App) -> Result<Form, Failure> {
+    let broken = |error: String| Failure::bad_input("The form arrived incomplete.").because(error);
+    let mut parts = Multipart::from_request(request, app).await.map_err(|error| broken(error.to_string()))?;
+    let (mut fields, mut files) = (Vec::new(), Vec::new());
+    while let Some(field) = parts.next_field().await.map_err(|error| broken(error.to_string()))? {
+        let name = field.name().unwrap_or_default().to_owned();
+        let is_file = field.file_name().is_some();
+        let content = field.bytes().await.map_err(|error| broken(error.to_string()))?;
+        if is_file {
+            files.push((name, STANDARD.encode(content)));
+        } else {
+            fields
+                .push((name, String::from_utf8(content.into()).map_err(|error| broken(error.to_string()))?));
+        }
+    }
+    // A newly chosen file replaces the one that the form carries. If none is chosen, the carried file stays.
+    let chosen = files.into_iter().filter(|(_, content)| !content.is_empty());
+    Ok(chosen.fold(Form::from(fields), |form, (name, content)| form.with(&name, Some(content))))
+}

@@ -1,0 +1,125 @@
+//! How the pages look: logo, colours, names and help, as one form.
+
+use crate::admin::context::AdminContext;
+use crate::admin::form::described;
+use crate::admin::form::edit::{Edit, Editor, Notice};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Control, Input, Section};
+use crate::admin::form::upload::Upload;
+use crate::admin::{LOOKS, general};
+use crate::page_error::PageError;
+use axum::response::Response;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_domain::config::{ConfigChange, GeneralSettings, Logo, Looks, RealmConfig};
+use passquorum_sites_engine::configuration::settings::general as settings;
+
+const AT: &str = "general.looks";
+const ACCENT: &str = "general.looks.accent";
+const LOGO: &str = "general.looks.logo";
+const NO_LOGO: &str = "general.looks.logo.remove";
+const PICTURES: &str = "image/png,image/jpeg,image/svg+xml";
+
+fn sections(looks: &Looks) -> Vec<Section> {
+    let chosen = Control::File { value: String::new(), kinds: PICTURES };
+    let mut logo = vec![described::own(AT, &settings::LOGO, chosen)];
+    if looks.logo.is_some() {
+        logo.push(Input::check(
+            NO_LOGO,
+            "Remove the logo",
+            "Pages then show the logo of the product.",
+            false,
+        ));
+    }
+    vec![
+        Section::new("Logo", "Shown on every page of every site.", logo),
+        Section::new(
+            "Colours",
+            "Colour of links, buttons and marks, such as #0f5c63. Leave empty for the colour of the product. Matching shades are chosen automatically. Colours with too little contrast are refused.",
+            described::inputs(ACCENT, settings::ACCENT, &looks.accent),
+        ),
+        Section::new("At the bottom of each page", "", described::inputs(AT, settings::FOOTER, looks)),
+    ]
+}
+
+fn read_logo(fields: &mut Fields, present: Option<&Logo>) -> Option<Logo> {
+    let chosen = fields.text(LOGO);
+    if fields.is_checked(NO_LOGO) {
+        return None;
+    }
+    if chosen.is_empty() {
+        return present.cloned();
+    }
+    let picture = STANDARD.decode(chosen);
+    if picture.is_err() {
+        fields.refuse(LOGO, "choose the file again: the upload was incomplete");
+    }
+    picture.ok().map(|picture| Logo::from(without_document_type(picture)))
+}
+
+/// Removes the DOCTYPE that drawing programs write into an SVG file and browsers ignore. A DOCTYPE with its own
+/// declarations stays, so that the picture is refused.
+fn without_document_type(picture: Vec<u8>) -> Vec<u8> {
+    let text = std::str::from_utf8(&picture).ok();
+    let plain = text.and_then(|text| {
+        let (before, after) = text.split_once("<!DOCTYPE svg")?;
+        let (declared, after) = after.split_once('>')?;
+        let is_first = !before.contains("<svg") && !declared.contains(['[', '<']);
+        is_first.then(|| format!("{before}{after}").into_bytes())
+    });
+    plain.unwrap_or(picture)
+}
+
+fn read(fields: &mut Fields, present: &Looks) -> Looks {
+    Looks {
+        logo: read_logo(fields, present.logo.as_ref()),
+        accent: described::read(fields, ACCENT, settings::ACCENT, &present.accent),
+        ..described::read(fields, AT, settings::FOOTER, present)
+    }
+}
+
+pub(crate) fn editor(config: &RealmConfig) -> Editor {
+    Editor {
+        title: "Appearance of the pages".to_owned(),
+        part: general::PART,
+        action: LOOKS.to_owned(),
+        sections: sections(&config.general.looks),
+        related: Vec::new(),
+        buttons: Vec::new(),
+    }
+}
+
+pub(crate) async fn show(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    editor(&config).show(&context, config.revision, Notice::after(context.saved))
+}
+
+pub(crate) async fn save(context: AdminContext, Upload(form): Upload) -> Result<Response, PageError> {
+    let config = context.seen(&form).await?;
+    let mut fields = Fields::new(form);
+    let looks = read(&mut fields, &config.general.looks);
+    let change = ConfigChange::SetGeneral(GeneralSettings { looks, ..config.general.clone() });
+    let edit = Edit::new(&mut fields, change)?.merging();
+    editor(&config).save(&context, &fields, edit, |problems| problems).await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_document_type_of_a_drawing_program_goes_and_one_with_entities_stays() {
+        let taken = |text: &str| String::from_utf8(without_document_type(text.into())).unwrap();
+        let drawn = "<?xml version=\"1.0\"?>\n<!DOCTYPE svg PUBLIC \"-//W3C//DTD SVG 1.1//EN\" \"http://www.w3.org/svg11.dtd\">\n<svg/>";
+        assert_eq!(taken(drawn), "<?xml version=\"1.0\"?>\n\n<svg/>");
+        for kept in [
+            "<!DOCTYPE svg [<!ENTITY a \"b\">]><svg>&a;</svg>",
+            "<svg><!DOCTYPE svg></svg>",
+            "<!DOCTYPE html><svg/>",
+            "<!DOCTYPE svg <script>",
+            "\u{0}<svg/>",
+        ] {
+            assert_eq!(taken(kept), kept);
+        }
+    }
+}

@@ -1,0 +1,344 @@
+//! The texts of mails, by template and language. Administrators can replace a built-in text with their own, and preview
+//! it with example values.
+
+use super::PART;
+use crate::admin::context::AdminContext;
+use crate::admin::form::confirm;
+use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
+use crate::admin::form::fields::{Fields, refill};
+use crate::admin::form::inputs::{Control, Input, Section, element_id, mark};
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render, render_as};
+use askama::Template;
+use axum::extract::{OriginalUri, Path};
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig};
+use passquorum_domain::mail::{
+    MailSettings, MailTemplate, MailText, MailWords, Parameters, built_in_languages, own_or_built_in, words,
+};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::Revision;
+use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::visitor::Form;
+use std::collections::BTreeSet;
+
+const LIST: &str = "/admin/mail/texts";
+
+/// What a mail is for.
+fn about(template: MailTemplate) -> &'static str {
+    match template {
+        MailTemplate::PasswordReset => "To a user who reset the password",
+        MailTemplate::PasswordChanged => "To a user who changed the password",
+        MailTemplate::AccountUnlocked => "To a user whose account was unlocked",
+        MailTemplate::Registered => "To a user who registered",
+        MailTemplate::ProfileChanged => "To a user whose security questions were changed",
+        MailTemplate::TaskDone => "To a user who finished another task",
+        MailTemplate::TaskFailed => "To a user whose task failed",
+        MailTemplate::LockLifted => "To a user whose self-service the helpdesk unlocked",
+        MailTemplate::HelpdeskReset => "To a user whose password the helpdesk reset",
+        MailTemplate::HelpdeskUnlocked => "To a user whose account the helpdesk unlocked",
+        MailTemplate::HelpdeskEnabled => "To a user whose account the helpdesk enabled",
+        MailTemplate::MustChangePassword => {
+            "To a user who must change the password, as the helpdesk requires"
+        }
+        MailTemplate::MustUpdateProfile => {
+            "To a user who must choose new security questions, as the helpdesk requires"
+        }
+        MailTemplate::PasscodeAssigned => "To a user who got a passcode from the helpdesk",
+        MailTemplate::OneTimeCode => "To a user who needs a code to continue",
+        MailTemplate::AdministratorDone => "To administrators: a user finished a task",
+        MailTemplate::AdministratorFailed => "To administrators: a user's task failed",
+        MailTemplate::Test => "Test mail to the administrators",
+        MailTemplate::RegistrationInvitation => "To a user who should register",
+        MailTemplate::RegistrationReminder => "To a user who has still not registered",
+        MailTemplate::UpdateInvitation => "To a user whose security questions no longer meet the policy",
+        MailTemplate::UpdateReminder => "To a user who has still not changed those questions",
+        MailTemplate::PasswordExpiry => "To a user whose password is about to expire",
+        MailTemplate::AddressCode => "To a private mail address that a user wants to register",
+        MailTemplate::PrivateAddressChanged => {
+            "To a user whose private mail address was registered, changed or removed"
+        }
+        MailTemplate::MethodAdded => "To a user who added an app, a passkey, a number or recovery codes",
+        MailTemplate::MethodRemoved => "To a user one of whose methods was removed",
+    }
+}
+
+/// The mails as settings, for the search.
+pub(crate) fn editor() -> Editor {
+    let input = |template: &MailTemplate| {
+        Input::line(template.name(), about(*template), "The subject and the text of this mail.", "")
+    };
+    Editor {
+        title: "Texts of mails".to_owned(),
+        part: PART,
+        action: LIST.to_owned(),
+        sections: vec![Section::new("Texts of mails", "", MailTemplate::ALL.iter().map(input).collect())],
+        related: Vec::new(),
+        buttons: Vec::new(),
+    }
+}
+
+#[derive(Template)]
+#[template(path = "admin/mail_texts.html")]
+struct ListPage {
+    page: Page,
+    part: &'static str,
+    list: &'static str,
+    notice: Notice,
+    sends_mail: bool,
+    rows: Vec<Row>,
+}
+
+struct Row {
+    id: String,
+    name: &'static str,
+    about: &'static str,
+    /// Each language, and whether the text in it is an administrator's.
+    languages: Vec<(Language, bool)>,
+}
+
+/// Lists every mail in the built-in languages, those of the pages and of custom texts, and the one in `?language=`.
+pub(crate) async fn list(
+    context: AdminContext,
+    OriginalUri(uri): OriginalUri,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
+    let mail = config.general.mail.as_ref();
+    let own = || mail.iter().flat_map(|mail| &mail.texts);
+    let mut languages: BTreeSet<Language> = built_in_languages().into();
+    languages.extend(context.app.settings.locales.all().map(|texts| texts.language().clone()));
+    languages.extend(own().map(|text| text.language.clone()));
+    languages.extend(asked.text("language").and_then(|tag| tag.parse().ok()));
+    let row = |template: &MailTemplate| {
+        let is_own =
+            |language: &Language| own().any(|text| text.template == *template && text.language == *language);
+        Row {
+            id: element_id(template.name()),
+            name: template.name(),
+            about: about(*template),
+            languages: languages.iter().map(|language| (language.clone(), is_own(language))).collect(),
+        }
+    };
+    render(&ListPage {
+        page: context.page("Texts of mails")?,
+        part: PART,
+        list: LIST,
+        notice: Notice::after(context.saved),
+        sends_mail: mail.is_some(),
+        rows: MailTemplate::ALL.iter().map(row).collect(),
+    })
+}
+
+#[derive(Template)]
+#[template(path = "admin/mail_text.html")]
+struct TextPage {
+    page: Page,
+    part: &'static str,
+    list: &'static str,
+    path: String,
+    notice: Notice,
+    problems: Vec<(String, String)>,
+    stale: Option<Vec<ObjectDifference>>,
+    revision: Revision,
+    inputs: Vec<Input>,
+    /// The preview with example values. `None` while the text is invalid.
+    example: Option<MailWords>,
+    is_own: bool,
+}
+
+/// The template and language that a page is about, with the configuration.
+struct Subject {
+    template: MailTemplate,
+    language: Language,
+    mail: MailSettings,
+    config: std::sync::Arc<RealmConfig>,
+}
+
+impl Subject {
+    async fn of(context: &AdminContext, template: &str, language: &str) -> Result<Self, Failure> {
+        let not_found = || Failure::new(ErrorCode::NotFound);
+        let template = MailTemplate::ALL.iter().find(|known| known.name() == template).copied();
+        let config = context.config().await?;
+        let mail = config.general.mail.as_deref().cloned().ok_or_else(not_found)?;
+        let language = language.parse().map_err(|_| not_found())?;
+        Ok(Self { template: template.ok_or_else(not_found)?, language, mail, config })
+    }
+
+    fn path(&self) -> String {
+        format!("{LIST}/{}/{}", self.template.name(), self.language)
+    }
+
+    fn is_it(&self, text: &MailText) -> bool {
+        text.template == self.template && text.language == self.language
+    }
+
+    fn is_own(&self) -> bool {
+        self.mail.texts.iter().any(|text| self.is_it(text))
+    }
+
+    /// The settings with this text, or with the built-in text for `None`.
+    fn with(&self, text: Option<MailText>) -> MailSettings {
+        let mut mail = self.mail.clone();
+        let place = mail.texts.iter().position(|text| self.is_it(text));
+        match (text, place.and_then(|place| mail.texts.get_mut(place))) {
+            (Some(text), Some(present)) => *present = text,
+            (Some(text), None) => mail.texts.push(text),
+            (None, _) => mail.texts.retain(|text| !self.is_it(text)),
+        }
+        mail
+    }
+
+    fn change(&self, mail: MailSettings) -> ConfigChange {
+        let mut general = self.config.general.clone();
+        general.mail = Some(Box::new(mail));
+        ConfigChange::SetGeneral(general)
+    }
+
+    fn inputs(&self) -> Vec<Input> {
+        let (subject, body) = own_or_built_in(&self.mail, self.template, &self.language).unwrap_or_default();
+        let known: Vec<_> =
+            self.template.parameters().iter().map(|known| format!("{{{}}}", known.name())).collect();
+        let hint = format!(
+            "At most 4000 characters. The service fills in these placeholders: {}.",
+            known.join(", ")
+        );
+        vec![
+            Input::line("subject", "Subject", "One line. You can use the same placeholders.", subject),
+            Input::text("body", "Text", &hint, body),
+        ]
+    }
+}
+
+/// The result of an attempt to edit the text, for the page to show.
+#[derive(Default)]
+struct Left<'f> {
+    status: StatusCode,
+    notice: Notice,
+    problems: Vec<Problem>,
+    stale: Option<Vec<ObjectDifference>>,
+    typed: Option<(&'f Fields, MailSettings)>,
+}
+
+fn page(
+    context: &AdminContext,
+    subject: &Subject,
+    revision: Revision,
+    left: Left<'_>,
+) -> Result<Response, PageError> {
+    let mut sections = vec![Section::new("", "", subject.inputs())];
+    if let Some((fields, _)) = &left.typed {
+        refill(&mut sections, fields);
+    }
+    mark(&mut sections, &left.problems);
+    let ports = &context.app.ports;
+    let state = ports.consensus.local();
+    let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
+    let values = Parameters::examples(&ports.organisation(), site);
+    let mail = left.typed.as_ref().map_or(&subject.mail, |(_, mail)| mail);
+    let example =
+        left.problems.is_empty().then(|| words(mail, subject.template, Some(&subject.language), &values));
+    let problem = |problem: &Problem| (element_id(&problem.field), problem.message.clone());
+    let template = TextPage {
+        page: context.page(format!("{} ({})", about(subject.template), subject.language))?,
+        part: PART,
+        list: LIST,
+        path: subject.path(),
+        notice: left.notice,
+        problems: left.problems.iter().map(problem).collect(),
+        stale: left.stale,
+        revision,
+        inputs: sections.into_iter().flat_map(|section| section.inputs).collect(),
+        example,
+        is_own: subject.is_own(),
+    };
+    render_as(left.status, &template)
+}
+
+/// The form of one text.
+pub(crate) async fn show(
+    context: AdminContext,
+    Path((template, language)): Path<(String, String)>,
+) -> Result<Response, PageError> {
+    let subject = Subject::of(&context, &template, &language).await?;
+    let left = Left { notice: Notice::after(context.saved), ..Left::default() };
+    page(&context, &subject, subject.config.revision, left)
+}
+
+/// Saves or previews a text.
+pub(crate) async fn save(
+    context: AdminContext,
+    Path((template, language)): Path<(String, String)>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let subject = Subject::of(&context, &template, &language).await?;
+    let mut fields = Fields::new(form);
+    let text = MailText {
+        template: subject.template,
+        language: subject.language.clone(),
+        subject: fields.text("subject"),
+        body: fields.raw("body").replace("\r\n", "\n"),
+    };
+    let mail = subject.with(Some(text));
+    let edit = Edit::new(&mut fields, subject.change(mail.clone()))?;
+    if fields.raw("do") == "preview" {
+        let problems = located(subject.config.with(edit.change).err().unwrap_or_default());
+        let left = Left { problems, typed: Some((&fields, mail)), ..Left::default() };
+        return page(&context, &subject, edit.base, left);
+    }
+    propose(&context, &subject, edit, &fields, &subject.path(), Some(mail)).await
+}
+
+/// Removes an administrator's text, so that the built-in text applies again.
+pub(crate) async fn remove(
+    context: AdminContext,
+    Path((template, language)): Path<(String, String)>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let subject = Subject::of(&context, &template, &language).await?;
+    let mut fields = Fields::new(form);
+    let edit = Edit::new(&mut fields, subject.change(subject.with(None)))?;
+    let action = format!("{}/remove", subject.path());
+    propose(&context, &subject, edit, &fields, &action, None).await
+}
+
+async fn propose(
+    context: &AdminContext,
+    subject: &Subject,
+    edit: Edit,
+    fields: &Fields,
+    action: &str,
+    typed: Option<MailSettings>,
+) -> Result<Response, PageError> {
+    let note = format!("Text of the mail {} ({})", subject.template.name(), subject.language);
+    let typed = typed.map(|mail| (fields, mail));
+    let left = Left { typed, ..Left::default() };
+    match context.propose(&edit, &note).await? {
+        Verdict::Saved(revision) => Ok(saved(&subject.path(), revision)),
+        Verdict::Unconfirmed(differences) => {
+            confirm::page(context, (PART, action), &note, (edit.base, differences), fields.sent())
+        }
+        Verdict::Back => page(context, subject, edit.base, left),
+        Verdict::Invalid(problems) => {
+            let (status, problems) = (StatusCode::UNPROCESSABLE_ENTITY, located(problems));
+            page(context, subject, edit.base, Left { status, problems, ..left })
+        }
+        Verdict::Stale(present) => {
+            let (differences, problems) = compare(&present, edit.change);
+            let (status, stale, problems) = (StatusCode::CONFLICT, Some(differences), located(problems));
+            page(context, subject, present.revision, Left { status, stale, problems, ..left })
+        }
+    }
+}
+
+/// Maps the configuration's problems with the text to its inputs.
+fn located(problems: Vec<Problem>) -> Vec<Problem> {
+    let input = |problem: Problem| match problem.field.rsplit('.').next() {
+        Some(name @ ("subject" | "body")) => Problem { field: name.to_owned(), message: problem.message },
+        _ => problem,
+    };
+    problems.into_iter().map(input).collect()
+}

@@ -1,0 +1,189 @@
+//! The management policies: their list, their forms, their questions and their workflows.
+
+pub(super) mod enforcement_form;
+pub(super) mod helpdesk_form;
+pub(super) mod helpdesk_workflows;
+pub(super) mod password_form;
+pub(super) mod policy_form;
+pub(super) mod policy_list;
+pub(super) mod questions;
+pub(super) mod workflows;
+
+use super::context::AdminContext;
+use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
+use super::form::fields::Fields;
+use super::form::inputs::{Input, Section};
+use super::form::translations::Languages;
+use super::form::{confirm, lookup};
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use axum::extract::Path;
+use axum::response::Response;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::PolicyId;
+use passquorum_sites_engine::configuration::saving::is_everybody;
+use passquorum_sites_engine::failure::Failure;
+use policy_form::{blank, located, people, read, read_people, sections};
+use std::collections::BTreeSet;
+
+pub(super) const PART: &str = "/admin/policies";
+
+/// The box that puts a new policy before the others.
+const FIRST: &str = "first";
+/// A field that the form for a new policy lacks. The form of the previous release has it.
+const OF_LONG_FORM: &str = "lockout.threshold";
+
+pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
+    let path = format!("{PART}/{}", policy.id);
+    Editor {
+        title: config.policy(policy.id).map_or("New policy".to_owned(), |one| format!("Policy {}", one.name)),
+        part: PART,
+        sections: sections(policy, config, languages),
+        related: vec![
+            (format!("{path}/questions"), "Edit the question list".to_owned()),
+            (format!("{path}/workflows"), "Design the workflows".to_owned()),
+        ],
+        buttons: vec![(format!("{path}/remove"), "Remove this policy", true)],
+        action: path,
+    }
+}
+
+/// The form for a new policy. It asks only for the name, the users and the place in the order.
+fn short_editor(policy: &ManagementPolicy, config: &RealmConfig) -> Editor {
+    let mut sections = people(policy, config);
+    let for_all =
+        config.policies.iter().find(|one| one.scope.iter().any(|scope| is_everybody(config, scope)));
+    let hint = match for_all {
+        Some(wide) => format!(
+            "The policy {} serves everybody in its domain. After it, the new policy would serve nobody there.",
+            wide.name
+        ),
+        None => "The first policy that is for a user serves that user.".to_owned(),
+    };
+    let first = Input::check(FIRST, "Put it before the other policies", &hint, for_all.is_some());
+    if !config.policies.is_empty() {
+        sections.push(Section::new("Order", "", vec![first]));
+    }
+    if let Some(section) = sections.first_mut() {
+        "It starts with the usual questions, password rules and workflows. You can change them once it is saved."
+            .clone_into(&mut section.note);
+    }
+    let (title, action) = ("New policy".to_owned(), format!("{PART}/{}", policy.id));
+    Editor { title, part: PART, action, sections, related: Vec::new(), buttons: Vec::new() }
+}
+
+/// The policy with this id, or a new policy with this id and default settings.
+fn present_or_blank(context: &AdminContext, config: &RealmConfig, id: PolicyId) -> ManagementPolicy {
+    config.policy(id).cloned().unwrap_or_else(|| {
+        let mut policy = blank(id, || fresh_uuid(&*context.app.ports.entropy));
+        // A question that another policy has keeps its id, so that users who move to this policy keep their answers.
+        for question in &mut policy.qa.questions {
+            let mut known = config.policies.iter().flat_map(|other| &other.qa.questions);
+            if let Some(same) = known.find(|known| known.text == question.text && known.kind == question.kind)
+            {
+                question.clone_from(same);
+            }
+        }
+        policy
+    })
+}
+
+pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
+    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+}
+
+/// Shows the form for a new policy.
+pub(super) async fn new(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let id = PolicyId(fresh_uuid(&*context.app.ports.entropy));
+    short_editor(&present_or_blank(&context, &config, id), &config).show(
+        &context,
+        config.revision,
+        Notice::None,
+    )
+}
+
+pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    editor(policy, &config, &Languages::of(&context.app)).show(
+        &context,
+        config.revision,
+        Notice::after(context.saved),
+    )
+}
+
+/// Saves a new or an existing policy.
+pub(super) async fn save(
+    context: AdminContext,
+    Path(id): Path<String>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let id = parse(&id)?;
+    let config = context.seen(&form).await?;
+    let (present, languages) = (present_or_blank(&context, &config, id), Languages::of(&context.app));
+    let mut fields = Fields::new(form);
+    let is_short = config.policy(id).is_none() && fields.raw(OF_LONG_FORM).is_empty();
+    let editor =
+        if is_short { short_editor(&present, &config) } else { editor(&present, &config, &languages) };
+    if !context.rights.are_full() {
+        fields.add_reserved(&editor.sections);
+    }
+    lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
+    let policy = if is_short {
+        read_people(&mut fields, &present, &config)
+    } else {
+        read(&mut fields, &present, &config, || fresh_uuid(&*context.app.ports.entropy))
+    };
+    let change = if is_short && fields.is_checked(FIRST) {
+        let mut next = RealmConfig::clone(&config);
+        next.policies.insert(0, policy.clone());
+        ConfigChange::Replace(Box::new(next))
+    } else {
+        ConfigChange::PutPolicy(Box::new(policy.clone()))
+    };
+    let edit = Edit::new(&mut fields, change)?.merging();
+    editor.save(&context, &fields, edit, |problems| located(problems, &policy)).await
+}
+
+pub(super) async fn remove(
+    context: AdminContext,
+    Path(id): Path<String>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let mut fields = Fields::new(form);
+    let edit = Edit::new(&mut fields, ConfigChange::RemovePolicy(policy.id))?;
+    let note = format!("Removed policy {}", policy.name);
+    match context.propose(&edit, &note).await? {
+        Verdict::Saved(revision) => Ok(saved(PART, revision)),
+        Verdict::Back => editor(policy, &config, &Languages::of(&context.app)).show(
+            &context,
+            config.revision,
+            Notice::None,
+        ),
+        Verdict::Unconfirmed(outlook) => {
+            let action = format!("{PART}/{}/remove", policy.id);
+            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+        }
+        Verdict::Invalid(problems) => {
+            let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+            let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
+            editor(policy, &config, &Languages::of(&context.app)).refuse(&context, config.revision, why)
+        }
+        Verdict::Stale(_) => {
+            let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
+            editor(policy, &config, &Languages::of(&context.app)).refuse(&context, config.revision, why)
+        }
+    }
+}
+
+/// The items after the first of each kind. An import may add them. The form has no inputs for them and must keep them.
+pub(super) fn beyond_the_first<T: Clone, K: Ord>(items: &[T], sort: impl Fn(&T) -> K) -> Vec<T> {
+    let mut seen = BTreeSet::new();
+    items.iter().filter(|item| !seen.insert(sort(item))).cloned().collect()
+}

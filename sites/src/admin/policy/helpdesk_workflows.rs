@@ -1,0 +1,126 @@
+//! Shows a policy's helpdesk workflows as sections of its form, and reads them back. Each workflow has one section. An
+//! empty one follows if there is room for another workflow.
+
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{custom, translations};
+use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, TaskOrder};
+use passquorum_domain::policy::workflow::CustomActivity;
+use passquorum_domain::types::ids::WorkflowId;
+use passquorum_domain::types::translations::Translations;
+use uuid::Uuid;
+
+const NOTE: &str = "An operator runs these tasks in one step. The workflow stops at the first task that fails. It may contain tasks that are not allowed above.";
+
+const FIRST: &str = "The operator fills in the form before the first task. Your script and command then check it, as in a custom activity. Save first: the settings of the form then appear below. The script finds the operator's logon name in run.values.operator. The audit records the value of a field named note, or the note that the script sets.";
+
+fn field(index: usize, name: &str) -> String {
+    format!("helpdesk.workflows[{index}].{name}")
+}
+
+fn places(workflows: &[HelpdeskWorkflow]) -> impl Iterator<Item = (usize, Option<&HelpdeskWorkflow>)> {
+    let free = (workflows.len() < HelpdeskWorkflow::MAX_PER_POLICY).then_some(None);
+    workflows.iter().map(Some).chain(free).enumerate()
+}
+
+/// The sections with their values.
+pub(crate) fn sections(workflows: &[HelpdeskWorkflow], languages: &Languages) -> Vec<Section> {
+    let section = |(index, workflow): (usize, Option<&HelpdeskWorkflow>)| {
+        let title = workflow.map_or_else(
+            || "New helpdesk workflow".to_owned(),
+            |workflow| format!("Helpdesk: {}", workflow.name),
+        );
+        Section::new(title, NOTE, inputs(index, workflow, languages))
+            .with_rare(Input::is_translation)
+            .folded()
+    };
+    places(workflows).map(section).collect()
+}
+
+fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languages) -> Vec<Input> {
+    let none = Translations::default();
+    let text = |of: fn(&HelpdeskWorkflow) -> &String| workflow.map_or("", |workflow| of(workflow));
+    let names = workflow.map_or(&none, |workflow| &workflow.names);
+    let descriptions = workflow.map_or(&none, |workflow| &workflow.descriptions);
+    let all: Vec<_> = HelpdeskTask::ALL.iter().map(ToString::to_string).collect();
+    let hint = format!("One per line, in the order in which they run. You can use: {}.", all.join(", "));
+    let tasks = workflow.into_iter().flat_map(|workflow| workflow.tasks.iter());
+    let mut inputs = vec![
+        Input::line(
+            field(index, "name"),
+            "Name",
+            "Leave name and tasks empty for no workflow.",
+            text(|w| &w.name),
+        ),
+        Input::lines(field(index, "tasks"), "Tasks", &hint, tasks),
+        Input::check(
+            field(index, "enabled"),
+            "Offered to operators",
+            "Otherwise no operator can use it.",
+            workflow.is_none_or(|workflow| workflow.enabled),
+        ),
+        Input::line(
+            field(index, "description"),
+            "Description",
+            "Tells operators when to use this workflow.",
+            text(|w| &w.description),
+        ),
+    ];
+    inputs.extend(languages.lines(&field(index, "names"), "Name", names));
+    inputs.extend(languages.lines(&field(index, "descriptions"), "Description", descriptions));
+    let (at, first) = (field(index, "first"), workflow.and_then(|workflow| workflow.first.as_ref()));
+    inputs.push(Input::check(&at, "Start with a custom form", FIRST, first.is_some()));
+    inputs.extend(first.into_iter().flat_map(|first| custom::inputs(&at, first, languages)));
+    inputs
+}
+
+/// Reads [`sections`] back.
+pub(crate) fn read(
+    fields: &mut Fields,
+    present: &[HelpdeskWorkflow],
+    mut fresh: impl FnMut() -> Uuid,
+) -> Vec<HelpdeskWorkflow> {
+    let mut workflows = Vec::new();
+    for (index, before) in places(present) {
+        let (name, at) = (fields.text(&field(index, "name")), field(index, "tasks"));
+        if name.is_empty() && fields.lines(&at).is_empty() {
+            continue;
+        }
+        let named = |line: &str| {
+            let mut all = HelpdeskTask::ALL.into_iter();
+            let found = all.find(|task| task.to_string().eq_ignore_ascii_case(line));
+            found.ok_or_else(|| "is not one of these tasks".to_owned())
+        };
+        let tasks = TaskOrder::try_from(fields.read_lines(&at, named));
+        let tasks = tasks.map_err(|problem| fields.refuse(&at, &problem.to_string())).ok();
+        let Some(tasks) = tasks.or_else(|| before.map(|before| before.tasks.clone())) else { continue };
+        let names = translations::read(fields, &field(index, "names"));
+        let at = field(index, "first");
+        let first = fields.is_checked(&at).then(|| {
+            if before.is_some_and(|before| before.first.is_some()) {
+                custom::read(fields, &at)
+            } else {
+                CustomActivity { name: name.clone(), names: names.clone(), ..CustomActivity::default() }
+            }
+        });
+        workflows.push(HelpdeskWorkflow {
+            id: before.map_or_else(|| WorkflowId(fresh()), |before| before.id),
+            name,
+            names,
+            description: fields.text(&field(index, "description")),
+            descriptions: translations::read(fields, &field(index, "descriptions")),
+            enabled: fields.is_checked(&field(index, "enabled")),
+            tasks,
+            first: first.map(Box::new),
+        });
+    }
+    workflows
+}
+
+/// Maps the path of a problem within a policy to the name of its input. None unless the path is in the form that a
+/// workflow begins with.
+pub(crate) fn input_of(path: &str) -> Option<String> {
+    let (workflow, of_form) = path.strip_prefix("helpdesk.workflows[")?.split_once("].first.")?;
+    Some(format!("helpdesk.workflows[{workflow}].first.{}", custom::input_at(of_form)))
+}

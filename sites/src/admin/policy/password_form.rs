@@ -1,0 +1,249 @@
+//! Builds and reads the inputs of a policy's password rules. A rule without its own checkbox is active once a value is
+//! entered for it.
+
+use super::beyond_the_first;
+use crate::admin::form::described;
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Control, Input};
+use passquorum_domain::policy::password_rules::{
+    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
+    SequenceRule, SymmetryRule,
+};
+use passquorum_sites_engine::configuration::settings::password as settings;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+pub(crate) const DEFAULT_LENGTH: LengthRule = LengthRule { min: 12, max: 128 };
+pub(crate) const DEFAULT_COMPLEXITY: ComplexityRule = ComplexityRule { min_kinds: 3, forbid_names: true };
+
+/// The name prefix of a rule's inputs.
+fn name(rule: &PasswordRule) -> &'static str {
+    match rule {
+        PasswordRule::Length(_) => "length",
+        PasswordRule::Complexity(_) => "complexity",
+        PasswordRule::Repetition(_) => "repetition",
+        PasswordRule::Sequence(_) => "sequence",
+        PasswordRule::Symmetry(_) => "symmetry",
+        PasswordRule::Dictionary(_) => "dictionary",
+        PasswordRule::Properties(_) => "properties",
+        PasswordRule::Breached(_) => "breached",
+    }
+}
+
+/// The rules that the form shows: the first of each kind.
+#[derive(Default)]
+struct Rules<'r> {
+    length: Option<LengthRule>,
+    complexity: Option<ComplexityRule>,
+    repetition: Option<RepetitionRule>,
+    sequence: Option<SequenceRule>,
+    symmetry: Option<SymmetryRule>,
+    dictionary: Option<&'r DictionaryRule>,
+    properties: Option<&'r PropertiesRule>,
+    breached: bool,
+}
+
+impl<'r> Rules<'r> {
+    fn of(rules: &'r [PasswordRule]) -> Self {
+        let mut first = Self::default();
+        for rule in rules.iter().rev() {
+            match rule {
+                PasswordRule::Length(rule) => first.length = Some(*rule),
+                PasswordRule::Complexity(rule) => first.complexity = Some(*rule),
+                PasswordRule::Repetition(rule) => first.repetition = Some(*rule),
+                PasswordRule::Sequence(rule) => first.sequence = Some(*rule),
+                PasswordRule::Symmetry(rule) => first.symmetry = Some(*rule),
+                PasswordRule::Dictionary(rule) => first.dictionary = Some(rule),
+                PasswordRule::Properties(rule) => first.properties = Some(rule),
+                PasswordRule::Breached(BreachedRule {}) => first.breached = true,
+            }
+        }
+        first
+    }
+}
+
+/// The form's defaults.
+const NO_REPETITION: RepetitionRule =
+    RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false };
+const NO_SYMMETRY: SymmetryRule =
+    SymmetryRule { refuse_whole: false, ends: None, part: None, case_sensitive: false };
+static NO_PROPERTIES: PropertiesRule = PropertiesRule { properties: BTreeSet::new(), shortest: 3 };
+
+/// The form's values for the rule about sequences. The rule is active only with a limit.
+#[derive(Clone, Serialize, Deserialize)]
+struct Sequences {
+    longest: Option<u32>,
+    case_sensitive: bool,
+}
+
+impl Sequences {
+    fn of(rule: Option<SequenceRule>) -> Self {
+        Self {
+            longest: rule.map(|rule| rule.longest),
+            case_sensitive: rule.is_some_and(|rule| rule.case_sensitive),
+        }
+    }
+}
+
+pub(crate) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
+    let rules = Rules::of(rules);
+    let switch = |name: &str, label: &str, hint: &str, is_on| vec![Input::check(name, label, hint, is_on)];
+    let anywhere = rules.dictionary.is_none_or(|rule| rule.anywhere);
+    let words = rules.dictionary.map(|rule| rule.words.iter()).into_iter().flatten();
+    let words = words.map(String::as_str).collect::<Vec<_>>().join("\n");
+    let dictionary = DictionaryRule { words: BTreeSet::new(), anywhere };
+    [
+        switch("length", "Limit the length", "", rules.length.is_some()),
+        described::inputs("length", settings::LENGTH, &rules.length.unwrap_or(DEFAULT_LENGTH)),
+        switch("complexity", "Require a mix of characters", "", rules.complexity.is_some()),
+        described::inputs("complexity", settings::COMPLEXITY, &rules.complexity.unwrap_or(DEFAULT_COMPLEXITY)),
+        switch(
+            "breached",
+            "Refuse passwords known from breaches",
+            "Each node checks passwords against its own list (site.breached_passwords in node.toml, made with passquorum breaches build). A node without a list refuses every new password.",
+            rules.breached,
+        ),
+        described::inputs("repetition", settings::REPETITION, &rules.repetition.unwrap_or(NO_REPETITION)),
+        described::inputs("sequence", settings::SEQUENCE, &Sequences::of(rules.sequence)),
+        described::inputs("symmetry", settings::SYMMETRY, &rules.symmetry.unwrap_or(NO_SYMMETRY)),
+        vec![described::own("dictionary", &settings::WORDS, Control::Lines(words)).saying("One per line, or separated by commas.")],
+        described::inputs("dictionary", settings::DICTIONARY, &dictionary),
+        described::inputs("properties", settings::PROPERTIES, rules.properties.unwrap_or(&NO_PROPERTIES)),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+/// Whether an input belongs to a rule that few realms need and that this policy does not have.
+pub(crate) fn is_rare(input: &Input, rules: &[PasswordRule]) -> bool {
+    let of = input.name.split('.').next().unwrap_or_default();
+    !["length", "complexity", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
+}
+
+/// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
+/// stay.
+pub(crate) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {
+    let before = Rules::of(present);
+    let mut rules = Vec::new();
+    if fields.is_checked("length") {
+        let present = before.length.unwrap_or(DEFAULT_LENGTH);
+        rules.push(PasswordRule::Length(described::read(fields, "length", settings::LENGTH, &present)));
+    }
+    if fields.is_checked("complexity") {
+        let present = before.complexity.unwrap_or(DEFAULT_COMPLEXITY);
+        let complexity = described::read(fields, "complexity", settings::COMPLEXITY, &present);
+        rules.push(PasswordRule::Complexity(complexity));
+    }
+    let repetition = described::read(fields, "repetition", settings::REPETITION, &NO_REPETITION);
+    if repetition.in_a_row.or(repetition.anywhere).is_some() {
+        rules.push(PasswordRule::Repetition(repetition));
+    }
+    let sequences = described::read(fields, "sequence", settings::SEQUENCE, &Sequences::of(None));
+    if let Sequences { longest: Some(longest), case_sensitive } = sequences {
+        rules.push(PasswordRule::Sequence(SequenceRule { longest, case_sensitive }));
+    }
+    let symmetry = described::read(fields, "symmetry", settings::SYMMETRY, &NO_SYMMETRY);
+    if symmetry.refuse_whole || symmetry.ends.or(symmetry.part).is_some() {
+        rules.push(PasswordRule::Symmetry(symmetry));
+    }
+    let dictionary = DictionaryRule {
+        words: words(&fields.lines("dictionary.words"), before.dictionary),
+        anywhere: fields.is_checked("dictionary.anywhere"),
+    };
+    if !dictionary.words.is_empty() {
+        rules.push(PasswordRule::Dictionary(dictionary));
+    }
+    let properties = described::read(fields, "properties", settings::PROPERTIES, &NO_PROPERTIES);
+    if !properties.properties.is_empty() {
+        rules.push(PasswordRule::Properties(properties));
+    }
+    if fields.is_checked("breached") {
+        rules.push(PasswordRule::Breached(BreachedRule {}));
+    }
+    rules.extend(beyond_the_first(present, name));
+    rules
+}
+
+/// Splits lines into words. A line that is already a stored word is not split, since an imported word may contain a
+/// comma.
+fn words(lines: &[String], present: Option<&DictionaryRule>) -> BTreeSet<String> {
+    let is_there = |line: &str| present.is_some_and(|rule| rule.words.contains(line));
+    let words = lines.iter().flat_map(|line| {
+        let whole = is_there(line);
+        line.split(move |letter| !whole && matches!(letter, ',' | ';' | '\u{60c}' | '\u{3001}' | '\u{ff0c}'))
+    });
+    words.map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+/// Maps a problem with a rule to its input. `path` is the part after `password_rules`.
+pub(crate) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
+    // The rule about breaches is the only one that has no settings and can still be refused.
+    let Some((index, rest)) = path.strip_prefix('[').and_then(|path| path.split_once(']')) else {
+        return Some("breached".to_owned());
+    };
+    let rule = rules.get(index.parse::<usize>().ok()?)?;
+    let usual = match rule {
+        PasswordRule::Length(_) => "min",
+        PasswordRule::Complexity(_) => "min_kinds",
+        PasswordRule::Repetition(_) => "in_a_row",
+        PasswordRule::Sequence(_) => "longest",
+        PasswordRule::Symmetry(_) => "ends",
+        PasswordRule::Dictionary(_) => "words",
+        PasswordRule::Properties(_) => "shortest",
+        PasswordRule::Breached(_) => return Some("breached".to_owned()),
+    };
+    let input = rest.trim_start_matches('.').split('[').next().filter(|input| !input.is_empty());
+    let input = input.filter(|input| *input != "properties").unwrap_or(usual);
+    Some(format!("{}.{input}", name(rule)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admin::form::fields::posted;
+    use crate::admin::form::inputs::Section;
+    use passquorum_domain::policy::password_rules::UserProperty;
+
+    #[test]
+    fn words_in_one_line_are_several_and_one_that_is_there_stays_whole() {
+        let lines = ["winter, summer;Herbst".to_owned(), "a, b c".to_owned(), " ,".to_owned()];
+        let all = |words: BTreeSet<String>| words.into_iter().collect::<Vec<_>>().join("|");
+        assert_eq!(all(words(&lines, None)), "Herbst|a|b c|summer|winter");
+        let present = DictionaryRule { words: ["a, b c".to_owned()].into(), anywhere: true };
+        assert_eq!(all(words(&lines, Some(&present))), "Herbst|a, b c|summer|winter");
+    }
+
+    #[test]
+    fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
+        let every = vec![
+            PasswordRule::Length(LengthRule { min: 3, max: 4 }),
+            PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),
+            PasswordRule::Repetition(RepetitionRule {
+                in_a_row: None,
+                anywhere: Some(2),
+                case_sensitive: true,
+            }),
+            PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: true }),
+            PasswordRule::Symmetry(SymmetryRule {
+                refuse_whole: false,
+                ends: None,
+                part: Some(4),
+                case_sensitive: false,
+            }),
+            PasswordRule::Dictionary(DictionaryRule {
+                words: ["summer".to_owned(), "Winter".to_owned()].into(),
+                anywhere: false,
+            }),
+            PasswordRule::Properties(PropertiesRule { properties: [UserProperty::Mail].into(), shortest: 5 }),
+            PasswordRule::Breached(BreachedRule {}),
+            PasswordRule::Sequence(SequenceRule { longest: 9, case_sensitive: false }),
+        ];
+        for rules in std::iter::once(Vec::new()).chain((1..=every.len()).map(|count| every[..count].to_vec()))
+        {
+            let mut fields = posted(&[Section::new("", "", inputs(&rules))]);
+            assert_eq!(read(&mut fields, &rules), rules);
+            assert!(fields.take_problems().is_empty());
+        }
+    }
+}

@@ -1,0 +1,322 @@
+//! Builds and reads the form of a management policy. Inputs are named by the paths that the configuration's validation
+//! reports, so that each problem maps to its input.
+
+use super::password_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
+use super::{beyond_the_first, enforcement_form, helpdesk_form, helpdesk_workflows};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::translations::Languages;
+use crate::admin::form::{described, scope_form};
+use passquorum_domain::authentication::lockout::LockoutSettings;
+use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::mail::Notices;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
+use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
+use passquorum_domain::policy::password_rules::PasswordRule;
+use passquorum_domain::policy::qa::QaPolicy;
+use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
+use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
+use passquorum_sites_engine::configuration::settings::general::LOCKOUT;
+use passquorum_sites_engine::configuration::settings::policy as settings;
+use uuid::Uuid;
+
+/// A new policy with default settings.
+pub(crate) fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy {
+    ManagementPolicy {
+        id,
+        name: String::new(),
+        scope: Vec::new(),
+        qa: QaPolicy::proposed(|| QuestionId(fresh())),
+        lockout: LockoutSettings::DEFAULT,
+        notices: Notices::default(),
+        helpdesk: HelpdeskPolicy::default(),
+        enforcement: EnforcementRules::default(),
+        password_rules: vec![
+            PasswordRule::Length(DEFAULT_LENGTH),
+            PasswordRule::Complexity(DEFAULT_COMPLEXITY),
+        ],
+        workflows: Workflow::defaults(|| WorkflowId(fresh())),
+    }
+}
+
+/// The sections with a policy's name and its users.
+pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<Section> {
+    let name = described::inputs("", settings::POLICY, policy);
+    let mut sections = vec![Section::new("Policy", "", name).reserved()];
+    sections.extend(config.connections.iter().map(|connection| {
+        let title = format!("Users in {}", connection.alias);
+        let note = "Enter one name per line. A user who is both allowed and denied is denied. Nested group members are included.";
+        let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
+        let labels = ["Allowed groups", "Allowed OUs", "Denied groups", "Denied OUs"];
+        let inputs = scope_form::inputs(&scope_field(connection.id), connection.id, scope, labels);
+        let denies = scope.is_some_and(|scope| scope.denied_groups.len() + scope.denied_ous.len() > 0);
+        Section::new(title, note, inputs).with_rare(|input| !denies && input.name.contains(".denied_")).reserved()
+    }));
+    sections
+}
+
+/// The form with a policy's values.
+pub(crate) fn sections(
+    policy: &ManagementPolicy,
+    config: &RealmConfig,
+    languages: &Languages,
+) -> Vec<Section> {
+    let rules = Section::new(
+        "Password rules",
+        "They apply in addition to the password rules of the domain, unless a policy on the page Passwords is for the user.",
+        password_form::inputs(&policy.password_rules),
+    );
+    let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));
+    let mail = Section::new(
+        "Mail",
+        "Who gets a mail when a task has ended. Without a mail server the service sends none.",
+        described::inputs("notices", settings::NOTICES, &policy.notices),
+    );
+    let questions = described::inputs("qa", settings::QUESTIONS, &policy.qa);
+    let lockout = Section::new(
+        "Lockout",
+        "Wrong answers are counted across all nodes.",
+        described::inputs("lockout", LOCKOUT, &policy.lockout),
+    );
+    let workflows = policy.workflows.iter().map(|workflow| {
+        Input::check(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
+    });
+    let [operators, denied, tasks, callers] = helpdesk_form::sections(&policy.helpdesk, config);
+    let mut helpdesk = vec![tasks, callers];
+    helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
+    let tabs = [
+        ("Users", people(policy, config)),
+        ("Password rules", vec![rules]),
+        ("Questions", vec![Section::new("Security questions", "", questions)]),
+        ("Lockout", vec![lockout]),
+        ("Workflows", vec![Section::new("Workflows", "What users can start.", workflows.collect())]),
+        ("Helpdesk", helpdesk),
+        ("Operators", vec![operators, denied]),
+        ("Mails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
+    ];
+    let tabs = tabs.into_iter();
+    tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()
+}
+
+/// Reads [`people`] back.
+pub(crate) fn read_people(
+    fields: &mut Fields,
+    present: &ManagementPolicy,
+    config: &RealmConfig,
+) -> ManagementPolicy {
+    let scopes = config
+        .connections
+        .iter()
+        .map(|connection| scope_form::read(fields, &scope_field(connection.id), connection.id));
+    let first = scopes.flatten().collect::<Vec<_>>();
+    let scope = first.into_iter().chain(beyond_the_first(&present.scope, |scope| scope.connection)).collect();
+    ManagementPolicy { scope, ..described::read(fields, "", settings::POLICY, present) }
+}
+
+fn scope_field(connection: ConnectionId) -> String {
+    format!("scope.{connection}")
+}
+
+/// Names a workflow's input by its kind, which is unique in a policy. Custom workflows are named by id.
+fn workflow_field(workflow: &Workflow) -> String {
+    match workflow.kind {
+        WorkflowKind::Custom => format!("workflow.{}", workflow.id),
+        kind => format!("workflow.{kind:?}"),
+    }
+}
+
+/// Reads the policy from the form. An invalid value leaves its setting unchanged and is recorded as a problem in
+/// `fields`. The questions and the workflows' activities are not in this form and stay unchanged.
+pub(crate) fn read(
+    fields: &mut Fields,
+    present: &ManagementPolicy,
+    config: &RealmConfig,
+    fresh: impl FnMut() -> Uuid,
+) -> ManagementPolicy {
+    let offered = |workflow: &Workflow| Workflow {
+        enabled: fields.is_checked(&workflow_field(workflow)),
+        ..workflow.clone()
+    };
+    let workflows = present.workflows.iter().map(offered).collect();
+    ManagementPolicy {
+        qa: described::read(fields, "qa", settings::QUESTIONS, &present.qa),
+        workflows,
+        password_rules: password_form::read(fields, &present.password_rules),
+        lockout: described::read(fields, "lockout", LOCKOUT, &present.lockout),
+        notices: described::read(fields, "notices", settings::NOTICES, &present.notices),
+        helpdesk: helpdesk_form::read(fields, &present.helpdesk, config, fresh),
+        enforcement: enforcement_form::read(fields, config),
+        ..read_people(fields, present, config)
+    }
+}
+
+/// Maps the configuration's problems with this policy to the form's inputs.
+pub(crate) fn located(problems: Vec<Problem>, policy: &ManagementPolicy) -> Vec<Problem> {
+    problems
+        .into_iter()
+        .map(|problem| Problem { field: input_of(&problem.field, policy), ..problem })
+        .collect()
+}
+
+fn input_of(field: &str, policy: &ManagementPolicy) -> String {
+    let path =
+        field.strip_prefix("policies[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
+    let rule = path.strip_prefix("password_rules");
+    let rule = rule.and_then(|rule| password_form::input_of(rule, &policy.password_rules));
+    rule.or_else(|| helpdesk_workflows::input_of(path))
+        .or_else(|| scope_input(path, policy))
+        .unwrap_or_else(|| path.to_owned())
+}
+
+/// Maps the path of a group or an OU to its input. Each domain has its own inputs.
+fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
+    let entry = |at: &str| path.strip_prefix(at)?.strip_prefix('[')?.split_once("].");
+    if let Some((index, part)) = entry("scope") {
+        let scope = policy.scope.get(index.parse::<usize>().ok()?)?;
+        return Some(format!("{}.{}", scope_field(scope.connection), part.split('[').next()?));
+    }
+    let rules = &policy.enforcement;
+    let except =
+        |rule: &Option<ReminderRule>| rule.as_ref().map(|rule| rule.except.clone()).unwrap_or_default();
+    let groups = [
+        ("helpdesk.groups", policy.helpdesk.groups.clone()),
+        ("helpdesk.denied", policy.helpdesk.denied.clone()),
+        ("enforcement.registration.except", except(&rules.registration)),
+        ("enforcement.password_expiry.except", except(&rules.password_expiry)),
+    ];
+    groups.iter().find_map(|(at, groups)| {
+        let (index, _) = entry(at)?;
+        Some(format!("{at}.{}", groups.get(index.parse::<usize>().ok()?)?.connection))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::admin::form::custom::tests::full;
+    use crate::admin::form::fields::posted;
+    use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection};
+    use passquorum_domain::directory::DistinguishedName;
+    use passquorum_domain::policy::helpdesk::{
+        CallerVerification, HelpdeskTask, HelpdeskWorkflow, TaskOrder,
+    };
+    use passquorum_domain::policy::password_rules::{
+        ComplexityRule, DictionaryRule, LengthRule, PropertiesRule, RepetitionRule, SequenceRule,
+        SymmetryRule,
+    };
+    use passquorum_domain::policy::scope::{RoleScope, UserScope};
+
+    fn realm() -> (RealmConfig, ManagementPolicy) {
+        let connection = ConnectionId(Uuid::from_u128(1));
+        let mut config = RealmConfig::empty();
+        config.connections.push(DomainConnection {
+            id: connection,
+            alias: "EXAMPLE".into(),
+            endpoint: DirectoryEndpoint::Embedded,
+            profile_attribute: "comment".into(),
+            former_profile_attribute: None,
+        });
+        let mut number = 0;
+        let mut policy = blank(PolicyId(Uuid::from_u128(2)), || {
+            number += 1;
+            Uuid::from_u128(number)
+        });
+        policy.name = "Everyone".into();
+        policy.scope.push(UserScope {
+            connection,
+            allowed_groups: vec![DistinguishedName::parse("CN=Staff,DC=x").unwrap()],
+            allowed_ous: Vec::new(),
+            denied_groups: Vec::new(),
+            denied_ous: vec![DistinguishedName::parse("OU=Admins,DC=x").unwrap()],
+        });
+        (config, policy)
+    }
+
+    fn workflow() -> HelpdeskWorkflow {
+        HelpdeskWorkflow {
+            id: WorkflowId(Uuid::from_u128(77)),
+            name: "New starter".into(),
+            names: [("de".parse().unwrap(), "Neu hier")].into(),
+            description: "On the first day.".into(),
+            descriptions: [("de".parse().unwrap(), "Am ersten Tag.")].into(),
+            enabled: false,
+            tasks: TaskOrder::try_from(HelpdeskTask::ALL.to_vec()).unwrap(),
+            first: Some(Box::new(full())),
+        }
+    }
+
+    #[test]
+    fn a_form_that_is_sent_back_untouched_changes_nothing() {
+        let (config, policy) = realm();
+        let mut fields = posted(&sections(&policy, &config, &Languages::default()));
+        assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+        assert!(fields.take_problems().is_empty());
+    }
+
+    #[test]
+    fn what_an_import_gave_beyond_the_form_stays() {
+        let (config, mut policy) = realm();
+        policy.scope.push(UserScope { denied_ous: Vec::new(), ..policy.scope[0].clone() });
+        policy.password_rules.push(PasswordRule::Length(LengthRule { min: 9, max: 99 }));
+        policy.lockout.duration.0 = 1_500;
+        let verification = CallerVerification::typing(1, passquorum_domain::types::time::Span(90_500));
+        policy.helpdesk.verification = Some(verification);
+        policy.helpdesk.tasks = HelpdeskTask::ALL.into();
+        policy.helpdesk.workflows = vec![workflow()];
+        let group = DistinguishedName::parse("CN=Guests,DC=x").unwrap();
+        let except = vec![RoleScope { connection: policy.scope[0].connection, group }];
+        policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::on([5, 50]) });
+        let mut fields = posted(&sections(&policy, &config, &Languages::default()));
+        assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+    }
+
+    #[test]
+    fn each_problem_of_the_configuration_finds_its_input() {
+        let (config, mut policy) = realm();
+        policy.name = String::new();
+        policy.lockout.threshold = 0;
+        policy.qa.min_answer_length = 0;
+        policy.enforcement.password_expiry = Some(ReminderRule::on([]));
+        let verification = CallerVerification::typing(9, passquorum_domain::types::time::Span::hours(2));
+        policy.helpdesk.verification = Some(verification);
+        let mut first = full();
+        first.controls[1].label = String::new();
+        first.controls[2].labels = [("de".parse().unwrap(), "")].into();
+        policy.helpdesk.workflows = vec![HelpdeskWorkflow {
+            name: String::new(),
+            names: [("de".parse().unwrap(), "")].into(),
+            first: Some(Box::new(first)),
+            ..workflow()
+        }];
+        policy.password_rules = vec![
+            PasswordRule::Length(LengthRule { min: 9, max: 3 }),
+            PasswordRule::Complexity(ComplexityRule { min_kinds: 9, forbid_names: false }),
+            PasswordRule::Repetition(RepetitionRule {
+                in_a_row: None,
+                anywhere: None,
+                case_sensitive: false,
+            }),
+            PasswordRule::Sequence(SequenceRule { longest: 1, case_sensitive: false }),
+            PasswordRule::Symmetry(SymmetryRule {
+                refuse_whole: true,
+                ends: Some(0),
+                part: Some(999),
+                case_sensitive: false,
+            }),
+            PasswordRule::Dictionary(DictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
+            PasswordRule::Properties(PropertiesRule { properties: [].into(), shortest: 0 }),
+        ];
+        let problems = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
+        let names: Vec<String> = sections(&policy, &config, &Languages::default())
+            .into_iter()
+            .flat_map(|section| section.inputs)
+            .map(|input| input.name)
+            .collect();
+        let located = located(problems, &policy);
+        assert_eq!(located.len(), 19);
+        for problem in located {
+            assert!(names.contains(&problem.field), "{} has no input", problem.field);
+        }
+    }
+}

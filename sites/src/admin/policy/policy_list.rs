@@ -1,0 +1,267 @@
+//! The ordered list of management policies. Administrators can move or copy a policy, count its users, and ask which
+//! policy serves a user and why.
+
+use super::{PART, parse};
+use crate::admin::context::AdminContext;
+use crate::admin::form::confirm;
+use crate::admin::form::edit::{Edit, Notice, Verdict, saved};
+use crate::admin::form::fields::Fields;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::extract::Path;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::fresh_uuid;
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::profiles::user_count::{self, UserCount};
+use passquorum_sites_engine::users::explained;
+use passquorum_sites_engine::users::explained::{Decided, PolicyExplanation};
+use passquorum_sites_engine::visitor::Form;
+use std::time::Duration;
+
+/// The time limit for a count. Browsers and load balancers do not wait much longer.
+const COUNTING: Duration = Duration::from_secs(20);
+
+#[derive(Template)]
+#[template(path = "admin/policies.html")]
+struct ListPage {
+    page: Page,
+    part: &'static str,
+    notice: Notice,
+    revision: Revision,
+    /// Whether there is a domain whose users a policy could serve.
+    has_domain: bool,
+    rows: Vec<Row>,
+    beside: Beside,
+}
+
+impl ListPage {
+    fn is_served(&self, policies: &[Decided]) -> bool {
+        policies.iter().any(|decided| decided.serves)
+    }
+}
+
+/// A user name that the administrator asked about, with the explanation.
+struct PolicyLookup {
+    name: String,
+    answer: Result<PolicyExplanation, Message>,
+}
+
+/// The count of one policy's users.
+struct Counted {
+    name: String,
+    at: String,
+    /// How long it took, in seconds.
+    took: String,
+    count: UserCount,
+    users: u64,
+    registered: u64,
+    profile_only: u64,
+    /// The objects that the policy names but that do not exist in its domains.
+    gone: Vec<String>,
+}
+
+/// What the page shows beside the list.
+enum Beside {
+    None,
+    Asked(PolicyLookup),
+    Counted(Counted),
+}
+
+struct Row {
+    id: PolicyId,
+    name: String,
+    questions: usize,
+    workflows: String,
+    threshold: u32,
+    /// Whether the policy is known to serve no user.
+    is_idle: bool,
+}
+
+impl Row {
+    fn of(policy: &ManagementPolicy, idle: &[PolicyId]) -> Self {
+        let enabled: Vec<_> =
+            policy.workflows.iter().filter(|workflow| workflow.enabled).map(|w| w.name.as_str()).collect();
+        Self {
+            id: policy.id,
+            name: policy.name.clone(),
+            questions: policy.qa.questions.len(),
+            workflows: enabled.join(", "),
+            threshold: policy.lockout.threshold,
+            is_idle: idle.contains(&policy.id),
+        }
+    }
+}
+
+fn page(
+    context: &AdminContext,
+    config: &RealmConfig,
+    status: StatusCode,
+    notice: Notice,
+    beside: Beside,
+) -> Result<Response, PageError> {
+    let shown = context.page("Policies")?;
+    let seen = config.policies.iter().filter(|policy| shown.opens(format!("{PART}/{}", policy.id)));
+    let idle = config.idle_policies(context.app.ports.consensus.local().statistics());
+    let idle: Vec<_> = idle.into_iter().map(|policy| policy.id).collect();
+    let page = ListPage {
+        part: PART,
+        notice,
+        revision: config.revision,
+        has_domain: !config.connections.is_empty(),
+        rows: seen.map(|policy| Row::of(policy, &idle)).collect(),
+        page: shown,
+        beside,
+    };
+    render_as(status, &page)
+}
+
+pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    page(&context, &config, StatusCode::OK, Notice::after(context.saved), Beside::None)
+}
+
+/// Shows which policy serves a user, and why.
+pub(crate) async fn explain(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let name = form.text("name").unwrap_or("").trim().to_owned();
+    let (status, answer) = match LoginName::parse(&name) {
+        Ok(parsed) => (StatusCode::OK, Ok(explained::explain(&context.app.ports, &parsed).await?)),
+        Err(_) => (StatusCode::UNPROCESSABLE_ENTITY, Err(text::NAME_INVALID.into())),
+    };
+    let config = context.config().await?;
+    let name = name.chars().take(LoginName::MAX).collect();
+    page(&context, &config, status, Notice::None, Beside::Asked(PolicyLookup { name, answer }))
+}
+
+/// Counts the users of one policy, as far as it gets within [`COUNTING`].
+pub(crate) async fn count(
+    context: AdminContext,
+    Path(id): Path<String>,
+    _: Checked,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let _place = context.app.sources.count_users()?;
+    let ports = &context.app.ports;
+    let begun = ports.now();
+    let count = match user_count::within(COUNTING, ports, &config, policy.id).await {
+        Ok(count) => count,
+        Err(why) => {
+            let notice = Notice::Bad(format!(
+                "The users were not counted. {} {}",
+                why.what(),
+                why.remedy(Site::Admin)
+            ));
+            return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, Beside::None);
+        }
+    };
+    let Some(count) = count else {
+        let notice =
+            Notice::Bad(format!("The users could not be counted within {} seconds.", COUNTING.as_secs()));
+        return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, Beside::None);
+    };
+    let ended = ports.now();
+    let of_it = count.policies.iter().find(|one| one.id == policy.id);
+    let (users, registered) = of_it.map_or((0, 0), |one| (one.users, one.registered));
+    let profile_only = of_it.map_or(0, |one| one.profile_only);
+    let gone = of_it.into_iter().flat_map(|one| &one.gone).map(ToString::to_string).collect();
+    let took = Duration::from_millis(ended.0.saturating_sub(begun.0)).as_secs_f64();
+    let (name, at, took) = (policy.name.clone(), text::utc(ended), format!("{took:.1}"));
+    let counted = Counted { name, at, took, count, users, registered, profile_only, gone };
+    page(&context, &config, StatusCode::OK, Notice::None, Beside::Counted(counted))
+}
+
+/// Puts a policy one place earlier.
+pub(crate) async fn earlier(
+    context: AdminContext,
+    Path(id): Path<String>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    change(&context, (&id, "earlier"), form, |config, place| {
+        config.policies.swap(place, place.checked_sub(1)?);
+        Some("Moved up")
+    })
+    .await
+}
+
+/// Puts a policy one place later.
+pub(crate) async fn later(
+    context: AdminContext,
+    Path(id): Path<String>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    change(&context, (&id, "later"), form, |config, place| {
+        let next = place.checked_add(1).filter(|next| *next < config.policies.len())?;
+        config.policies.swap(place, next);
+        Some("Moved down")
+    })
+    .await
+}
+
+/// Inserts a copy after a policy. The copy serves no user until it gets a scope. It has the same questions, so that
+/// users who move to it keep their profiles.
+pub(crate) async fn clone(
+    context: AdminContext,
+    Path(id): Path<String>,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    let entropy = context.app.ports.entropy.clone();
+    change(&context, (&id, "clone"), form, move |config, place| {
+        let mut copy = config.policies.get(place)?.clone();
+        copy.id = PolicyId(fresh_uuid(&*entropy));
+        copy.name = format!("Copy of {}", copy.name).chars().take(100).collect();
+        copy.scope.clear();
+        for workflow in &mut copy.workflows {
+            workflow.id = WorkflowId(fresh_uuid(&*entropy));
+        }
+        config.policies.insert(place.saturating_add(1), copy);
+        Some("Copied")
+    })
+    .await
+}
+
+/// Applies `edit` to the list of policies. If `edit` returns `None`, it only shows the list again.
+async fn change(
+    context: &AdminContext,
+    (id, verb): (&str, &str),
+    form: Form,
+    edit: impl FnOnce(&mut RealmConfig, usize) -> Option<&'static str>,
+) -> Result<Response, PageError> {
+    let config = context.config().await?;
+    let id = parse(id)?;
+    let found = config.policies.iter().enumerate().find(|(_, policy)| policy.id == id);
+    let (place, policy) = found.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let mut changed = RealmConfig::clone(&config);
+    let Some(done) = edit(&mut changed, place) else {
+        return page(context, &config, StatusCode::OK, Notice::None, Beside::None);
+    };
+    let mut fields = Fields::new(form);
+    let edit = Edit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
+    let note = format!("{done}: policy {}", policy.name);
+    match context.propose(&edit, &note).await? {
+        Verdict::Saved(revision) => Ok(saved(PART, revision)),
+        Verdict::Back => page(context, &config, StatusCode::OK, Notice::None, Beside::None),
+        Verdict::Unconfirmed(outlook) => {
+            let action = format!("{PART}/{id}/{verb}");
+            confirm::page(context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+        }
+        Verdict::Invalid(problems) => {
+            let why = problems.first().map(ToString::to_string).unwrap_or_default();
+            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why), Beside::None)
+        }
+        Verdict::Stale(present) => {
+            let why =
+                "The configuration changed in the meantime, so nothing was done. This page shows the current state.".to_owned();
+            page(context, &present, StatusCode::CONFLICT, Notice::Bad(why), Beside::None)
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! The entry point ("door") through which a visitor uses the Self-Service site. Only the first segment of the path
+//! decides it. So one browser can use all doors side by side, and every node knows the door of a request.
+
+use passquorum_domain::policy::workflow::WorkflowKind;
+
+/// An entry point of the Self-Service site. Pages link only to pages of the same door.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum EntryPoint {
+    /// A browser.
+    Browser,
+    /// The small window of a logon screen. No link leads out of it.
+    Logon,
+    /// The logon screen of a legacy client, which offers only *Forgot My Password*.
+    OldLogon,
+}
+
+impl EntryPoint {
+    pub(crate) const ALL: [Self; 3] = [Self::Browser, Self::Logon, Self::OldLogon];
+
+    /// The door that a path belongs to.
+    pub(crate) fn of(path: &str) -> Self {
+        Self::ALL.into_iter().find(|door| path.starts_with(door.home())).unwrap_or(Self::Browser)
+    }
+
+    /// The front page.
+    pub(crate) const fn home(self) -> &'static str {
+        match self {
+            Self::Browser => "/self-service/",
+            Self::Logon => "/logon/",
+            Self::OldLogon => "/logon-old/",
+        }
+    }
+
+    /// The front page without its last slash, as people type it.
+    pub(crate) const fn typed(self) -> &'static str {
+        match self {
+            Self::Browser => "/self-service",
+            Self::Logon => "/logon",
+            Self::OldLogon => "/logon-old",
+        }
+    }
+
+    /// The path of the present step.
+    pub(crate) const fn step(self) -> &'static str {
+        match self {
+            Self::Browser => "/self-service/step",
+            Self::Logon => "/logon/step",
+            Self::OldLogon => "/logon-old/step",
+        }
+    }
+
+    /// Whether its pages are for a small window.
+    pub(crate) fn is_small(self) -> bool {
+        self != Self::Browser
+    }
+
+    /// The only task of this door, if it is limited to one.
+    pub(crate) fn only(self) -> Option<WorkflowKind> {
+        (self == Self::OldLogon).then_some(WorkflowKind::ForgotPassword)
+    }
+
+    /// Whether this door offers a task.
+    pub(crate) fn offers(self, task: WorkflowKind) -> bool {
+        self.only().is_none_or(|only| only == task)
+    }
+}

@@ -1,0 +1,46 @@
+//! The HTML attributes that control how a browser treats the input in a field.
+
+use passquorum_sites_engine::visitor::step_form::Typing;
+
+/// The attributes of an input.
+pub(crate) struct InputAttributes {
+    pub(crate) kind: &'static str,
+    pub(crate) direction: &'static str,
+    /// What a password manager may fill in.
+    pub(crate) complete: &'static str,
+    /// The on-screen keyboard of a phone, if it is not the default.
+    pub(crate) keys: Option<&'static str>,
+    pub(crate) capitals: &'static str,
+    pub(crate) is_checked: bool,
+    /// Whether the page offers to hide what is typed.
+    pub(crate) is_masked: bool,
+}
+
+impl InputAttributes {
+    pub(crate) fn of(typing: &Typing) -> Self {
+        let secret = Self {
+            kind: "password",
+            direction: "auto",
+            complete: "off",
+            keys: None,
+            capitals: "none",
+            is_checked: false,
+            is_masked: false,
+        };
+        let (password, text) = (Self { direction: "ltr", ..secret }, Self { kind: "text", ..secret });
+        let digits = Self { direction: "ltr", keys: Some("numeric"), ..text };
+        match typing {
+            Typing::Words => Self { capitals: "sentences", is_checked: true, ..text },
+            Typing::Secret => secret,
+            Typing::Answer => Self { is_masked: true, ..text },
+            Typing::Password => Self { complete: "current-password", ..password },
+            Typing::NewPassword => Self { complete: "new-password", ..password },
+            Typing::MailAddress => Self { kind: "email", complete: "email", direction: "ltr", ..text },
+            Typing::Code => Self { complete: "one-time-code", ..digits },
+            Typing::Passcode => {
+                Self { complete: "one-time-code", capitals: "characters", direction: "ltr", ..text }
+            }
+            Typing::Number => digits,
+        }
+    }
+}
