@@ -1,7 +1,18 @@
 #!/usr/bin/env python3
 """Lets a release's program write `data/` of its golden files: write_data.py PROGRAM FOLDER"""
 
-import base64, hmac, http.client, json, re, shutil, socket, struct, subprocess, sys, tempfile, time
+import base64
+import hmac
+import http.client
+import json
+import re
+import shutil
+import socket
+import struct
+import subprocess
+import sys
+import tempfile
+import time
 from pathlib import Path
 
 program, golden = sys.argv[1], Path(sys.argv[2])
@@ -60,7 +71,7 @@ def register_app():
 
 
 def is_ready():
-    return subprocess.run([program, "history", "verify", "--dir", node], capture_output=True).returncode == 0
+    return subprocess.run([program, "history", "verify", "--dir", node], check=False, capture_output=True).returncode == 0
 
 
 def extent():
