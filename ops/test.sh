@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
 # Runs every check of the project, from a fresh Debian 12 machine with a Rust toolchain to the end-to-end tests
-# on the real rig. Stops at the first step that fails; prints how long each took. Needs root for the rig.
+# on the real rig. Ends with the time of each step and the slowest tests. Needs root for the rig.
+#
+#   ops/test.sh               everything
+#   ops/test.sh --since REV   skips the slow suites whose inputs are as at REV (ops/changed-inputs.sh), and names them
 #
 # Cargo.lock is held against RustSec's advisories. They come from GitHub, or else from ADVISORY_DB: a folder with a copy of that
 # database (github.com/RustSec/advisory-db), a clone or only its files. Without either the end says that it was left out.
@@ -9,6 +12,24 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 readonly deny_version=0.19.0
 readonly fresh_seeds=25
+readonly test_log=target/test.log
+
+skipped=()
+if (($# == 2)) && [[ $1 == --since ]]; then
+    if ! git rev-parse --verify --quiet "$2^{commit}" >/dev/null; then
+        echo "ops/test.sh: this clone has no revision $2; name a commit or a branch, such as main" >&2
+        exit 64
+    fi
+    for suite in windows laptop login-screen planted-bugs; do
+        changed=$(ops/changed-inputs.sh "$2" "$suite")
+        if [[ -z $changed ]]; then skipped+=("$suite"); fi
+    done
+    echo "== skipped, since their inputs are as at $2: ${skipped[*]:-nothing}"
+elif (($# != 0)); then
+    echo "usage: ops/test.sh [--since REV]" >&2
+    exit 64
+fi
+is_skipped() { [[ " ${skipped[*]} " == *" $1 "* ]]; }
 
 # Every process that descends from this run carries the mark in its environment, daemons too.
 export PASSQUORUM_TEST_RUN="$$-$RANDOM$RANDOM"
@@ -26,8 +47,20 @@ leftovers() {
     done
 }
 
+steps=() failed=()
+summary() {
+    echo "== steps: seconds, and seconds of processor time. Work in the background counts for the step in which it ends"
+    printf '%s\n' "${steps[@]}"
+    echo "== slowest tests, in seconds"
+    sed -n 's/^test \([^ ]*\) \.\.\. .*<\([0-9]*\)\.[0-9]*s>$/\2 \1/p' "$test_log" | sort --numeric-sort --reverse |
+        awk 'NR <= 20 { printf "%6d  %s\n", $1, $2 }'
+}
+
 finish() {
     local code=$? left
+    summary
+    if [[ -n ${current:-} ]]; then failed+=("$current"); fi
+    if ((${#failed[@]} > 0 && code == 0)); then code=1; fi
     # An end by a signal comes here with the status of whatever ran last.
     if [[ -z ${completed:-} ]] && ((code == 0)); then code=1; fi
     left=$(leftovers)
@@ -38,12 +71,14 @@ finish() {
         ((code != 0)) || code=1
     fi
     if ((code == 0)); then
-        echo "== all passed in $SECONDS s${without_upgrade:+, WITHOUT the test of an upgrade}${without_advisories:+, WITHOUT a look at advisories}"
+        echo "== all passed in $SECONDS s${skipped[*]:+, WITHOUT: ${skipped[*]}}${without_upgrade:+, WITHOUT the test of an upgrade}${without_advisories:+, WITHOUT a look at advisories}"
     else
-        echo "== FAILED${current:+ in: $current}, after $SECONDS s" >&2
+        echo "== FAILED ${failed[*]:+in: $(printf '%s, ' "${failed[@]}")}after $SECONDS s" >&2
     fi
     exit "$code"
 }
+mkdir -p target
+: >"$test_log"
 trap finish EXIT
 
 # Prints how many seconds of processor time the processes took that this shell has waited for.
@@ -62,7 +97,7 @@ step() {
     shift
     echo "== $current"
     "$@"
-    echo "== $current: $((SECONDS - start)) s, $(($(processor_time) - processor)) s of processor time"
+    steps+=("$(printf '%6d %6d  %s' $((SECONDS - start)) $(($(processor_time) - processor)) "$current")")
     current=''
 }
 
@@ -141,7 +176,7 @@ seeds() {
 simulation() {
     local code=0
     wait "$simulation_tested" || code=$?
-    cat target/simulation.log
+    tee --append "$test_log" <target/simulation.log
     return "$code"
 }
 
@@ -158,28 +193,32 @@ upgrade() {
     elif ((code != 0)); then
         return "$code"
     fi
-    cargo test "${tested[@]}" --test operations -- "$upgrade_test"
+    run_tests --test operations -- "$upgrade_test"
 }
 
 step 'install the rig' ops/rig/install.sh
 step 'format' cargo fmt --all --check
+step 'lint the scripts' ops/lint-scripts.sh
 export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # All is built at once, and so each dependency once. The simulation needs bugs that it can plant, so the other programs have their
 # places too, where nobody plants any. What ships is built without them.
 tested=(--workspace --locked)
 build() {
     cargo test "${tested[@]}" --no-run
-    cargo test "${tested[@]}" --test simulation --test e2e --no-run
+    cargo test "${tested[@]}" --test simulation --test e2e --test laptop --test window --no-run
 }
 
-# Each end-to-end test waits most of its time, so more of them are begun than there are processors. No comment has an example to
-# run, and --tests saves the minute that it takes to find that out.
-tests() {
-    local code=0
-    cargo test "${tested[@]}" --test e2e -- --test-threads 4 || code=$?
-    cargo test "${tested[@]}" --tests --no-fail-fast -- --skip "$upgrade_test" || code=$?
-    return "$code"
+# The test harness reports times only if it takes the toolchain for a nightly one. The compiler must not, so the runner says it.
+timed_tests=(cargo --config 'target."cfg(unix)".runner = ["env", "RUSTC_BOOTSTRAP=1"]' test "${tested[@]}" --no-fail-fast)
+with_times=(-Zunstable-options --report-time)
+
+# A failed test does not keep the later steps from running.
+run_tests() {
+    "${timed_tests[@]}" "$@" "${with_times[@]}" | tee --append "$test_log" || failed+=("$current")
 }
+
+skips=(--skip "$upgrade_test")
+if is_skipped planted-bugs; then skips+=(--skip _caught); fi
 
 # Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
 windows() {
@@ -191,14 +230,21 @@ prepare_seeds >target/fresh-seeds.log 2>&1 &
 seeds_tried=$!
 aside ops/previous-release.sh &
 previous_built=$!
-CROSS_LINT=yes aside ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
-windows_built=$!
+if ! is_skipped windows; then
+    CROSS_LINT=yes aside ops/windows.sh build target/windows/early >target/windows.log 2>&1 &
+    windows_built=$!
+fi
 prepare_deny &
 deny_prepared=$!
-aside cargo test "${tested[@]}" --test simulation >target/simulation.log 2>&1 &
+aside "${timed_tests[@]}" --test simulation -- "${skips[@]}" "${with_times[@]}" >target/simulation.log 2>&1 &
 simulation_tested=$!
-step 'test' tests
-step 'filter, agent and client for Windows' windows
+# Each end-to-end test waits most of its time, so more of them are begun than there are processors.
+step 'end to end' run_tests --test e2e -- --test-threads 4
+# No comment has an example to run, and --tests saves the minute that it takes to find that out.
+step 'all other tests' run_tests --tests -- "${skips[@]}"
+is_skipped laptop || step 'laptop' run_tests --test laptop --
+is_skipped login-screen || step 'login screen' run_tests --test window --
+is_skipped windows || step 'filter, agent and client for Windows' windows
 step 'upgrade from the release before' upgrade
 step 'simulation' simulation
 step 'fresh seeds of the simulation' seeds
