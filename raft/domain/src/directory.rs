@@ -345,6 +345,8 @@ pub struct DomainPasswordRules {
 pub struct DomainPasswordAges {
     pub least: Option<Span>,
     pub most: Option<Span>,
+    /// Whether the controller can check a reset against the password history. It always checks a change.
+    pub resets_obey_history: bool,
 }
 
 /// Which object set the rules.

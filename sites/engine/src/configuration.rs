@@ -5,6 +5,7 @@ pub mod delegation;
 pub mod editing;
 pub mod history;
 pub mod legacy;
+mod password_warnings;
 pub mod saving;
 pub mod scripts;
 pub mod sealed_passwords;

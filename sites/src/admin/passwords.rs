@@ -47,6 +47,8 @@ struct Row {
     link: String,
     name: String,
     mode: PolicyMode,
+    /// Whether earlier policies are for all of its users.
+    is_overridden: bool,
     scope: Vec<String>,
     rules: Vec<String>,
     /// How many of the audit's records say that it would have refused a password.
@@ -77,6 +79,7 @@ fn rows(config: &RealmConfig, state: &State) -> Vec<Row> {
         link,
         name: policy.name.clone(),
         mode: policy.mode,
+        is_overridden: config.is_overridden(policy),
         scope,
         rules: for_administrators(policy),
         would_refuse: state

@@ -1,6 +1,7 @@
 //! The realm's settings for passwords: password policies, word lists, and the domains whose controllers enforce them.
 
 mod check;
+mod precedence;
 
 pub use check::PasswordFault;
 

@@ -32,6 +32,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
             policy.name, earlier.name
         ))
     }));
+    told.extend(super::password_warnings::of(present, next));
     told.extend(useless_passkeys(ports, present, next).await);
     let is_new = |issuer: &&Issuer| present.unassured_issuers().all(|known| known != *issuer);
     let unassured = next.unassured_issuers().filter(is_new).map(projections::factors::unassured);

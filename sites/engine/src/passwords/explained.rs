@@ -105,11 +105,17 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
     let mut listed: Vec<_> = policy.with_domain(Some(&domain)).into_iter().map(in_force).collect();
     let own_most = policy.age().and_then(|age| age.days_for(Some(u32::MAX))).map(Span::days);
     let own_shortest = policy.age().and_then(|age| age.most_days).map(Span::days);
-    let DomainPasswordAges { least, most } = ages;
+    let DomainPasswordAges { least, most, resets_obey_history } = ages;
     let ends_sooner = own_shortest.is_some_and(|own| most.is_none_or(|most| own < most));
     listed.extend(wording::greatest_age(policy).map(|text| rule(&ours, text, true, ends_sooner)));
-    let history =
-        (domain.history > 0).then(|| (format!("None of the last {} passwords", domain.history), true));
+    let history = (domain.history > 0).then(|| {
+        let except = match (resets_obey_history, least) {
+            (false, _) => ", except on a reset",
+            (true, Some(_)) => ", except on a reset to a temporary password or before the minimum age",
+            (true, None) => ", except on a reset to a temporary password",
+        };
+        (format!("None of the last {} passwords{except}", domain.history), true)
+    });
     let least = least.map(|least| (format!("Can be changed after {}", in_days(least)), true));
     let most = most.map(|most| {
         (format!("Must be changed after {}", in_days(most)), own_most.is_none_or(|own| most <= own))

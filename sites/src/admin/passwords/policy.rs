@@ -37,13 +37,16 @@ fn place_of(config: &RealmConfig, id: PolicyId) -> Option<usize> {
     config.general.passwords.policies.iter().position(|policy| policy.id == id)
 }
 
-/// The stored policy, or a new one. As in the replaced product, a new one is for whole domains and is off.
+/// The stored policy, or a new one. As in the replaced product, a new one is for whole domains and is off. It replaces
+/// the rules in force, so it begins with them.
 fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
     let stored = config.general.passwords.policies.iter().find(|policy| policy.id == id);
     stored.cloned().unwrap_or_else(|| {
         let whole = |connection| PasswordScope { connection, ous: Vec::new(), groups: Vec::new() };
         let scope = config.connections.iter().map(|connection| whole(connection.id)).collect();
-        PasswordPolicy { id, mode: PolicyMode::Off, scope, ..PasswordPolicy::none() }
+        let in_force = config.connections.iter().find_map(|one| config.general_password_policy(one.id));
+        let rules = in_force.map(|policy| policy.rules).unwrap_or_default();
+        PasswordPolicy { id, mode: PolicyMode::Off, scope, rules, ..PasswordPolicy::none() }
     })
 }
 
