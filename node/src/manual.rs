@@ -23,6 +23,7 @@ pub(crate) const PAGES: &[ManualPage] = &[
     page!("languages"),
     page!("legacy-clients", "/admin/directory"),
     page!("mail", "/admin/mail"),
+    page!("methods"),
     page!("nodes", "/admin/nodes", "/admin/instances"),
     page!("offline-reset"),
     page!("openid"),

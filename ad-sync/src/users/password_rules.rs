@@ -43,7 +43,11 @@ pub(crate) async fn ages(connection: &Connection, guid: ObjectGuid) -> Result<Do
     let least = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?;
     let most = age(connection, pso.as_ref(), ["msDS-MaximumPasswordAge", "maxPwdAge"]).await?;
     let span = |ticks: i64| Span(ticks.unsigned_abs() / 10_000);
-    Ok(DomainPasswordAges { least: least.map(span), most: most.map(span), resets_obey_history: connection.offers_policy_hints() })
+    Ok(DomainPasswordAges {
+        least: least.map(span),
+        most: most.map(span),
+        resets_obey_history: connection.offers_policy_hints(),
+    })
 }
 
 /// An age of the PSO in units of 100 ns, or that of the domain if the PSO cannot be read.

@@ -13,6 +13,8 @@ pub struct Facts<'a> {
     pub lists: &'a WordLists,
     /// Whether the new password is on the list of breached passwords.
     pub is_breached: bool,
+    /// Whether it is a common password.
+    pub is_common: bool,
     /// The present password, if the user has given it.
     pub present: Option<&'a str>,
     /// The age of the present password, if the user changes it by choice.
@@ -25,7 +27,15 @@ impl<'a> Facts<'a> {
     /// The facts about a user of whose earlier passwords nothing is known.
     #[must_use]
     pub fn of(owner: &'a Owner, lists: &'a WordLists) -> Self {
-        Self { owner, lists, is_breached: false, present: None, age: None, used_before: None }
+        Self {
+            owner,
+            lists,
+            is_breached: false,
+            is_common: false,
+            present: None,
+            age: None,
+            used_before: None,
+        }
     }
 }
 

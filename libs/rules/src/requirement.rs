@@ -61,6 +61,7 @@ pub enum Requirement {
     NotUsedBefore(u32),
     /// The present password is at least this many days old.
     MinAge(u32),
+    NotCommon,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -150,6 +151,7 @@ impl Requirement {
             Self::NoWords(rule) => !finds(rule, password, facts),
             Self::NoProperties(rule) => !finds(&rule.dictionary(facts.owner), password, facts),
             Self::NotBreached => !facts.is_breached,
+            Self::NotCommon => !facts.is_common,
             Self::NotSimilar(most) => facts.present.is_none_or(|present| {
                 at_most(patterns::shared(&read(&false), characters(present, false)), *most)
             }),
@@ -172,6 +174,7 @@ impl Requirement {
             }
             Self::NoWords(_)
             | Self::NotBreached
+            | Self::NotCommon
             | Self::NotSimilar(_)
             | Self::NotUsedBefore(_)
             | Self::MinAge(_) => None,
@@ -213,6 +216,7 @@ impl Rule {
             ],
             Self::Dictionary(rule) => vec![Some(R::NoWords(rule.clone()))],
             Self::Properties(rule) => vec![Some(R::NoProperties(rule.clone()))],
+            Self::Common(_) => vec![Some(R::NotCommon)],
             Self::Breached(BreachedRule {}) => vec![Some(R::NotBreached)],
             Self::Similarity(rule) => vec![Some(R::NotSimilar(rule.longest))],
             Self::History(rule) => vec![Some(R::NotUsedBefore(rule.remembered))],

@@ -27,6 +27,7 @@ pub enum Rule {
     Similarity(SimilarityRule),
     History(HistoryRule),
     Age(AgeRule),
+    Common(CommonRule),
 }
 
 /// Bounds on the number of characters (Unicode scalar values).
@@ -205,6 +206,11 @@ impl PropertiesRule {
 #[serde(deny_unknown_fields)]
 pub struct BreachedRule {}
 
+/// Refuses what is on the sites' built-in list of common passwords, also with digits or symbols appended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CommonRule {}
+
 /// How much of the present password a new one may keep.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -269,13 +275,15 @@ impl Rule {
             Self::Similarity(_) => "similarity",
             Self::History(_) => "history",
             Self::Age(_) => "age",
+            Self::Common(_) => "common",
         }
     }
 
-    /// Whether a domain controller can check it. A controller's filter learns nothing about earlier passwords.
+    /// Whether a domain controller can check it. A controller's filter learns nothing about earlier passwords, and has no
+    /// list of common ones.
     #[must_use]
     pub fn can_hold_everywhere(&self) -> bool {
-        !matches!(self, Self::Similarity(_) | Self::History(_) | Self::Age(_))
+        !matches!(self, Self::Similarity(_) | Self::History(_) | Self::Age(_) | Self::Common(_))
     }
 }
 

@@ -16,10 +16,12 @@ use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, CallerVerification};
+use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::password_rules::{
     BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
     SequenceRule, SymmetryRule, UserProperty,
 };
+use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::*;
@@ -29,6 +31,7 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::translations::Translations;
+use passquorum_domain::types::utc::Date;
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
@@ -386,6 +389,8 @@ fn policy() -> impl Strategy<Value = Placed> {
                 notices,
                 helpdesk,
                 enforcement,
+                methods: None,
+                safeguards: Default::default(),
             });
             (policy, scopes, groups)
         },
@@ -451,6 +456,15 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                 policy.helpdesk.denied.clone_from(&policy.helpdesk.groups);
                 if let Some(rule) = &mut policy.enforcement.registration {
                     rule.except.clone_from(&policy.helpdesk.groups);
+                } else if policy.notices.user {
+                    Preset::Strict.apply(&mut policy, false);
+                    policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);
+                    if let Some(MethodList { privileged: Some(privileged), questions_until, .. }) =
+                        &mut policy.methods
+                    {
+                        privileged.groups.clone_from(&policy.helpdesk.groups);
+                        *questions_until = Date::try_from("2027-03-31".to_owned()).ok();
+                    }
                 }
                 policy
             };

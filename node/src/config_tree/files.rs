@@ -6,7 +6,9 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
+use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::password_rules::PasswordRule;
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, Revision};
 use passquorum_domain::webhook::Webhook;
@@ -109,6 +111,10 @@ pub(super) struct PolicyFile {
     pub(super) helpdesk: HelpdeskPolicy,
     #[serde(default, skip_serializing_if = "EnforcementRules::is_usual")]
     pub(super) enforcement: EnforcementRules,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) methods: Option<MethodList>,
+    #[serde(default, skip_serializing_if = "Safeguards::is_usual")]
+    pub(super) safeguards: Safeguards,
 }
 
 /// `policies/NAME/password.toml`.

@@ -455,6 +455,8 @@ impl<'a> Reader<'a> {
             notices: file.notices,
             helpdesk: file.helpdesk,
             enforcement: file.enforcement,
+            methods: file.methods,
+            safeguards: file.safeguards,
         })
     }
 

@@ -155,6 +155,8 @@ impl Writer<'_> {
             notices: policy.notices,
             helpdesk: policy.helpdesk.clone(),
             enforcement: policy.enforcement.clone(),
+            methods: policy.methods.clone(),
+            safeguards: policy.safeguards.clone(),
         };
         self.put(format!("{folder}/policy.toml"), POLICY, &notation::POLICY, &file)
     }

@@ -23,6 +23,7 @@ pub mod log_rule;
 mod logon;
 mod looks;
 mod mail;
+mod method_list;
 mod offline;
 pub mod passwords;
 mod personal_data;

@@ -189,6 +189,8 @@ pub(crate) mod tests {
             notices: crate::mail::Notices::default(),
             helpdesk: crate::policy::helpdesk::HelpdeskPolicy::default(),
             enforcement: crate::policy::enforcement::EnforcementRules::default(),
+            methods: None,
+            safeguards: Default::default(),
             workflows: Workflow::defaults(|| {
                 number += 1;
                 WorkflowId(Uuid::from_u128(number))

@@ -2,22 +2,28 @@
 //!
 //! [`workflow`] is what they can do, step by step. [`qa`] has the security questions, whose answers are kept in a
 //! [`profile`]. [`password_policy`], [`password_rules`] and [`generated_password`] are about new passwords.
-//! [`helpdesk`] is what operators may do for the users.
+//! [`methods`] is the list by which they prove who they are. A new policy can begin with a [`preset`]. [`safeguards`] hold
+//! whatever they prove. [`helpdesk`] is what operators may do for the users.
 
 pub mod enforcement;
 pub mod generated_password;
 pub mod helpdesk;
+pub mod methods;
 pub mod password_policy;
 pub mod password_rules;
+pub mod preset;
 pub mod profile;
 pub mod qa;
+pub mod safeguards;
 pub mod scope;
 pub mod workflow;
 
 use self::enforcement::EnforcementRules;
 use self::helpdesk::HelpdeskPolicy;
+use self::methods::MethodList;
 use self::password_rules::PasswordRule;
 use self::qa::QaPolicy;
+use self::safeguards::Safeguards;
 use self::scope::UserScope;
 use self::workflow::{Activity, NotificationEvent, Workflow, WorkflowKind};
 use crate::authentication::lockout::LockoutSettings;
@@ -54,6 +60,11 @@ pub struct ManagementPolicy {
     /// Which users it invites to register, and whom it reminds of what.
     #[serde(default, with = "document::only", skip_serializing_if = "EnforcementRules::is_usual")]
     pub enforcement: EnforcementRules,
+    /// Without a list each workflow has its own methods.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub methods: Option<MethodList>,
+    #[serde(default, with = "document::only", skip_serializing_if = "Safeguards::is_usual")]
+    pub safeguards: Safeguards,
 }
 
 impl ManagementPolicy {
@@ -65,12 +76,21 @@ impl ManagementPolicy {
     /// The factors that prove a user in a workflow or at the helpdesk. One may come several times.
     pub fn factors(&self) -> impl Iterator<Item = &workflow::Factor> {
         let callers = self.helpdesk.caller_factors.iter().filter(|_| self.helpdesk.verification.is_some());
-        self.enabled_activities().flat_map(Activity::factors).chain(callers)
+        let listed = self.methods.iter().flat_map(MethodList::factors);
+        self.enabled_activities().flat_map(Activity::factors).chain(listed).chain(callers)
     }
 
     /// The lowest feature level that allows this policy.
     pub(crate) fn needs(&self) -> FeatureLevel {
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
+        if self.methods.is_some()
+            || !self.safeguards.is_usual()
+            || self.helpdesk.passcode_hours.is_some()
+            || self.password_policy().refuses_common()
+            || activities.clone().any(Activity::is_of_eighth_level)
+        {
+            return FeatureLevel::EIGHTH;
+        }
         let is_later = self.helpdesk.is_of_seventh_level() || activities.any(Activity::is_of_seventh_level);
         if is_later { FeatureLevel::SEVENTH } else { FeatureLevel::START }
     }
@@ -111,7 +131,14 @@ impl ManagementPolicy {
             Activity::SubscribeToNotifications(settings) => Some(&settings.offered),
             _ => None,
         });
-        offered.flatten().copied().collect()
+        let is_about_resets = |event: &NotificationEvent| {
+            matches!(event, NotificationEvent::Password | NotificationEvent::Helpdesk)
+        };
+        offered
+            .flatten()
+            .copied()
+            .filter(|event| !(self.safeguards.require_notification && is_about_resets(event)))
+            .collect()
     }
 
     /// The custom workflow with this id, if it is enabled.

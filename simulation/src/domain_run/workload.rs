@@ -56,6 +56,8 @@ fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
         notices: passquorum_domain::mail::Notices::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
+        methods: None,
+        safeguards: Default::default(),
         workflows: Workflow::defaults(|| WorkflowId(uuid(rng))),
     };
     RealmConfig { policies: vec![everyone], ..RealmConfig::empty() }

@@ -77,6 +77,8 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
         notices: Notices::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
+        methods: None,
+        safeguards: Default::default(),
         workflows: Workflow::defaults(|| {
             number += 1;
             WorkflowId(Uuid::from_u128(number))

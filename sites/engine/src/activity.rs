@@ -20,6 +20,7 @@ mod hooks;
 mod kinds;
 mod mail_code;
 pub mod new_password;
+mod policy_methods;
 mod private_address;
 mod register_methods;
 mod reset_password;
@@ -30,20 +31,21 @@ mod subscribe;
 mod unlock_account;
 
 pub use captcha::Check;
+pub(crate) use choose_method::used_recovery_code;
 pub use form::form;
 pub use kinds::{blank, kinds};
 
 use crate::configuration::settings::Setting;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, StepView, Values, Verdict};
+use crate::run::{Context, StepView, Values, Verdict, update};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use hooks::SubmitOutcome;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::policy::workflow::{Activity, EditProfile, RegisterMethods, RegistrationGoal};
 use passquorum_domain::types::language::Language;
 
 /// One kind of activity. The type of its settings implements this.
@@ -103,6 +105,8 @@ fn handler(activity: &Activity) -> &dyn ActivityHandler {
         Activity::AuthenticateWithMailCode(settings) => settings,
         Activity::AuthenticationMethods(settings) => settings,
         Activity::AuthenticateWithFactor(settings) => settings,
+        Activity::AuthenticateWithPolicyMethods(settings) => settings,
+        Activity::RegisterPolicyMethods(settings) => settings,
         Activity::RegisterMethods(settings) => settings,
         Activity::EditProfile(settings) => settings,
         Activity::RegisterPrivateAddress(settings) => settings,
@@ -115,6 +119,29 @@ fn handler(activity: &Activity) -> &dyn ActivityHandler {
         Activity::Captcha(settings) => settings,
         Activity::Custom(settings) => &**settings,
         Activity::RestartOnError(settings) => settings,
+    }
+}
+
+fn no_page() -> Failure {
+    Failure::internal("a run stands at an activity that has no page")
+}
+
+/// Whether the user skips an activity. If that cannot be found out they do not, and the step reports the reason.
+pub(crate) async fn is_needless(
+    context: &Context<'_>,
+    activity: &Activity,
+    used_recovery_code: bool,
+) -> bool {
+    match activity {
+        Activity::EditProfile(EditProfile { only_when_out_of_date: true, .. }) => {
+            update::satisfies(context).await
+        }
+        Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::PassListAgain, .. }) => {
+            // A user who may not change their methods here must still get their password.
+            let may_have_lost_device = used_recovery_code && context.clearance().await.is_ok();
+            !may_have_lost_device && choose_method::can_pass_list(context).await.unwrap_or(false)
+        }
+        _ => false,
     }
 }
 

@@ -31,19 +31,24 @@ const BUILT_IN: [(&str, &str); 3] = [
 
 /// The names, descriptions and questions of a new realm. Its configuration has them in English. As long as no administrator changes them,
 /// pages show them in the visitor's language.
-const USUAL: [Key; 20] = [
+const USUAL: [Key; 25] = [
     Key("usual-forgot"),
     Key("usual-forgot-about"),
+    Key("usual-forgot-by-methods"),
     Key("usual-unlock"),
     Key("usual-unlock-about"),
+    Key("usual-unlock-by-methods"),
     Key("usual-change"),
     Key("usual-change-about"),
     Key("usual-register"),
     Key("usual-register-about"),
+    Key("usual-register-by-methods"),
     Key("usual-profile"),
     Key("usual-profile-about"),
+    Key("usual-profile-by-methods"),
     Key("usual-passcode"),
     Key("usual-passcode-about"),
+    Key("usual-passcode-by-methods"),
     Key("usual-notifications"),
     Key("usual-notifications-about"),
     Key("usual-question-school"),

@@ -4,7 +4,7 @@
 //! neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
 
 use crate::failure::Failure;
-use crate::locale::text;
+use crate::locale::{Key, text};
 use crate::ports::Ports;
 use passquorum_domain::authentication::mail_code::{CodeMail, MailCodeText};
 use passquorum_domain::config::RealmConfig;
@@ -66,6 +66,20 @@ pub struct NotifiedTask<'a> {
     pub kind: WorkflowKind,
     pub name: &'a str,
     pub language: Option<&'a Language>,
+}
+
+/// Fails if the policy allows no reset without an email to the user, and they would get none.
+pub fn required(
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    notices: Notices,
+    record: &UserRecord,
+) -> Result<(), Failure> {
+    let is_notified = || config.general.mail.is_some() && notices.user && address(record).is_some();
+    if !policy.safeguards.require_notification || is_notified() {
+        return Ok(());
+    }
+    Err(Failure::new(ErrorCode::Forbidden).saying(Key("reset-needs-notification")))
 }
 
 impl Notice {

@@ -37,7 +37,7 @@ use crate::failure::Failure;
 use crate::locale::{Texts, text};
 use crate::methods::guard::{Clearance, RunProofs};
 use crate::methods::{Claim, Position, guard};
-use crate::notify::{Notice, NotifiedTask};
+use crate::notify::{self, Notice, NotifiedTask};
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::revocation::Revocation;
@@ -108,7 +108,7 @@ impl Stage {
             return Err(ended());
         }
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
-        let (mut activities, names, notices) = match (began_with(state, progress), progress.ending) {
+        let (mut activities, names, notices) = match (began_with(app, state, progress), progress.ending) {
             (Some(kept), _) => kept,
             // The page about the outcome needs no activities.
             (None, Some(_)) => Default::default(),
@@ -264,13 +264,13 @@ pub fn task_changed() -> Failure {
 type Began = (Vec<Activity>, Translations, Option<Notices>);
 
 /// Finds the workflow as it was when the run started. Returns none if that revision is no longer stored.
-fn began_with(state: &State, progress: &Progress) -> Option<Began> {
+fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
     let Plan { revision, workflow } = progress.plan?;
     let present = state.config().filter(|config| config.revision == revision);
     let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
     let policy = config.policy(progress.policy)?;
     let workflow = policy.workflows.iter().find(|kept| kept.id == workflow)?;
-    let activities = after_passcode::steps(policy, workflow, state.level());
+    let activities = after_passcode::steps(&app.ports, config, policy, workflow, state.level());
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
@@ -387,6 +387,16 @@ impl<'a> Context<'a> {
     /// The note for the audit: the typed name and the origin.
     pub fn note(&self) -> String {
         format!("{:?} from {}", self.progress.typed, self.origin)
+    }
+
+    /// Fails if the policy allows no reset without an email to the user, and they would get none.
+    pub(crate) async fn require_notification(&self, user: &UserRef) -> Result<(), Failure> {
+        let policy = self.policy()?;
+        if !policy.safeguards.require_notification {
+            return Ok(());
+        }
+        let record = self.directory(user).await?.read(user).await?;
+        notify::required(self.config(), policy, self.stage.notices.unwrap_or(policy.notices), &record)
     }
 
     /// Prepares the mails about the outcome of an action.

@@ -14,6 +14,7 @@ use passquorum_domain::directory::{
     ClientController, DistinguishedName, LoginName, ObjectGuid, UserRecord, UserRef, implicit_upn,
 };
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry, VaultError};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -175,6 +176,7 @@ pub async fn serving<'c, 'w>(
     for (policy, matched, decision) in decisions(config, matches).await? {
         match decision {
             ScopeDecision::Allowed(_) => return Ok(Some((policy, matched))),
+            ScopeDecision::Protected(_) => return Ok(None),
             // Do not go on to a later policy: it may demand weaker proofs than this one.
             ScopeDecision::Undecided(part) => {
                 tracing::error!(
@@ -197,7 +199,12 @@ pub async fn likely<'c>(
     matches: &DirectoryMatches,
 ) -> Result<Option<&'c ManagementPolicy>, DirectoryError> {
     let mut decided = decisions(config, matches).await?.into_iter();
-    let may = |decision| matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
+    let may = |decision| {
+        matches!(
+            decision,
+            ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_) | ScopeDecision::Protected(_)
+        )
+    };
     Ok(decided.find_map(|(policy, _, decision)| may(decision).then_some(policy)))
 }
 
@@ -216,7 +223,25 @@ pub async fn decisions<'c, 'w>(
             }
         }
     }
+    // Only the first policy that allows the user can serve them.
+    let first = decided.iter_mut().find(|(_, _, decision)| matches!(decision, ScopeDecision::Allowed(_)));
+    if let Some((policy, matched, decision)) = first
+        && let ScopeDecision::Allowed(part) = decision.clone()
+        && is_excluded(&policy.safeguards, matched).await?
+    {
+        *decision = ScopeDecision::Protected(part);
+    }
     Ok(decided)
+}
+
+async fn is_excluded(safeguards: &Safeguards, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
+    let DirectoryMatch { record, directory } = matched;
+    if !safeguards.exclude_protected || !directory.is_protected(&record.user).await? {
+        return Ok(false);
+    }
+    let here = safeguards.protected_groups.iter().filter(|scope| scope.connection == record.user.connection);
+    let groups = once_each(here.map(|scope| &scope.group));
+    Ok(groups.is_empty() || directory.belonging(record, &groups, &[]).await?.to.is_empty())
 }
 
 async fn decisions_by(
@@ -251,7 +276,7 @@ fn weight(decision: &ScopeDecision) -> u8 {
         ScopeDecision::NotNamed => 0,
         ScopeDecision::Denied(_) => 1,
         ScopeDecision::Undecided(_) => 2,
-        ScopeDecision::Allowed(_) => 3,
+        ScopeDecision::Allowed(_) | ScopeDecision::Protected(_) => 3,
     }
 }
 

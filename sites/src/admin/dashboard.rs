@@ -123,7 +123,11 @@ fn users(state: &State, config: &RealmConfig, counted: &UserStatistics) -> Users
         let usable = state.all_credentials().filter(|(_, one)| one.kind == kind && one.is_usable());
         usable.map(|(subject, _)| subject).collect::<BTreeSet<_>>().len() as u64
     };
-    let questions = counted.with_questions.map(|users| Share::new("Security questions", users, served));
+    let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
+    let questions = counted
+        .with_questions
+        .filter(|_| uses_questions)
+        .map(|users| Share::new("Security questions", users, served));
     let credentials = CredentialKind::ALL.map(|kind| Share::new(kind, having(kind), served));
     let allowance = config.general.reports.allowance;
     let trend: Vec<_> = counted.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();

@@ -11,6 +11,8 @@ pub(super) mod groups;
 pub(super) mod inputs;
 pub(super) mod lockout_warnings;
 pub(super) mod lookup;
+pub(super) mod preset;
+pub(super) mod requirement;
 pub(super) mod scope_form;
 pub(super) mod translations;
 pub(super) mod upload;

@@ -1,5 +1,6 @@
 //! The part of the fuzz targets that needs this module's own forms.
 
+use super::policy::methods_form::MethodsContext;
 use super::form::duration;
 use super::form::fields::Fields;
 use super::form::translations::Languages;
@@ -34,7 +35,7 @@ pub(crate) fn fields(form: Form) {
     let mut fields = Fields::new(form);
     let policy = policy_form::read(&mut fields, &present, &config, || Uuid::from_u128(4));
     fields.take_problems();
-    policy_form::sections(&policy, &config, &Languages::default());
+    policy_form::sections(&policy, &config, &Languages::default(), &MethodsContext::default());
     if let Err(problems) = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))) {
         policy_form::located(problems, &policy);
     }

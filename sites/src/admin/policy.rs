@@ -3,6 +3,7 @@
 pub(super) mod enforcement_form;
 pub(super) mod helpdesk_form;
 pub(super) mod helpdesk_workflows;
+pub(super) mod methods_form;
 pub(super) mod password_form;
 pub(super) mod policy_form;
 pub(super) mod policy_list;
@@ -14,17 +15,22 @@ use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
 use super::form::fields::Fields;
 use super::form::inputs::{Input, Section};
 use super::form::translations::Languages;
-use super::form::{confirm, lookup};
+use super::form::{confirm, lookup, preset};
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::extract::Path;
 use axum::response::Response;
+use methods_form::MethodsContext;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::saving::is_everybody;
+use passquorum_sites_engine::configuration::starter;
 use passquorum_sites_engine::failure::Failure;
 use policy_form::{blank, located, people, read, read_people, sections};
 use std::collections::BTreeSet;
@@ -36,12 +42,12 @@ const FIRST: &str = "first";
 /// A field that the form for a new policy lacks. The form of the previous release has it.
 const OF_LONG_FORM: &str = "lockout.threshold";
 
-pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
+pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> Editor {
     let path = format!("{PART}/{}", policy.id);
     Editor {
         title: config.policy(policy.id).map_or("New policy".to_owned(), |one| format!("Policy {}", one.name)),
         part: PART,
-        sections: sections(policy, config, languages),
+        sections: sections(policy, config, &Languages::of(app), &MethodsContext::of(&app.ports, config)),
         related: vec![
             (format!("{path}/questions"), "Edit the question list".to_owned()),
             (format!("{path}/workflows"), "Design the workflows".to_owned()),
@@ -51,9 +57,12 @@ pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, languages:
     }
 }
 
-/// The form for a new policy. It asks only for the name, the users and the place in the order.
-fn short_editor(policy: &ManagementPolicy, config: &RealmConfig) -> Editor {
+/// The form for a new policy. It asks only for the name, the users, a preset and the place in the order.
+fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> Editor {
     let mut sections = people(policy, config);
+    if app.ports.is_at(FeatureLevel::EIGHTH) {
+        sections.push(Section::new("Preset", "", vec![preset::input(Preset::Standard)]));
+    }
     let for_all =
         config.policies.iter().find(|one| one.scope.iter().any(|scope| is_everybody(config, scope)));
     let hint = match for_all {
@@ -68,7 +77,7 @@ fn short_editor(policy: &ManagementPolicy, config: &RealmConfig) -> Editor {
         sections.push(Section::new("Order", "", vec![first]));
     }
     if let Some(section) = sections.first_mut() {
-        "It starts with the usual questions, password rules and workflows. You can change them once it is saved."
+        "You can change its methods, password rules and workflows once it is saved."
             .clone_into(&mut section.note);
     }
     let (title, action) = ("New policy".to_owned(), format!("{PART}/{}", policy.id));
@@ -99,7 +108,7 @@ pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
 pub(super) async fn new(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let id = PolicyId(fresh_uuid(&*context.app.ports.entropy));
-    short_editor(&present_or_blank(&context, &config, id), &config).show(
+    short_editor(&present_or_blank(&context, &config, id), &config, &context.app).show(
         &context,
         config.revision,
         Notice::None,
@@ -109,11 +118,7 @@ pub(super) async fn new(context: AdminContext) -> Result<Response, PageError> {
 pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
     let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
-    editor(policy, &config, &Languages::of(&context.app)).show(
-        &context,
-        config.revision,
-        Notice::after(context.saved),
-    )
+    editor(policy, &config, &context.app).show(&context, config.revision, Notice::after(context.saved))
 }
 
 /// Saves a new or an existing policy.
@@ -124,27 +129,29 @@ pub(super) async fn save(
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
     let config = context.seen(&form).await?;
-    let (present, languages) = (present_or_blank(&context, &config, id), Languages::of(&context.app));
+    let present = present_or_blank(&context, &config, id);
     let mut fields = Fields::new(form);
     let is_short = config.policy(id).is_none() && fields.raw(OF_LONG_FORM).is_empty();
-    let editor =
-        if is_short { short_editor(&present, &config) } else { editor(&present, &config, &languages) };
+    let editor = if is_short {
+        short_editor(&present, &config, &context.app)
+    } else {
+        editor(&present, &config, &context.app)
+    };
     if !context.rights.are_full() {
         fields.add_reserved(&editor.sections);
     }
     lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
+    let factors = starter::factors(&context.app.ports, &config);
     let policy = if is_short {
-        read_people(&mut fields, &present, &config)
+        let mut policy = read_people(&mut fields, &present, &config);
+        if let Some(preset) = preset::read(&fields) {
+            preset.apply(&mut policy, starter::has_passkeys(&factors));
+        }
+        policy
     } else {
         read(&mut fields, &present, &config, || fresh_uuid(&*context.app.ports.entropy))
     };
-    let change = if is_short && fields.is_checked(FIRST) {
-        let mut next = RealmConfig::clone(&config);
-        next.policies.insert(0, policy.clone());
-        ConfigChange::Replace(Box::new(next))
-    } else {
-        ConfigChange::PutPolicy(Box::new(policy.clone()))
-    };
+    let change = starter::change(&config, policy.clone(), factors, is_short && fields.is_checked(FIRST));
     let edit = Edit::new(&mut fields, change)?.merging();
     editor.save(&context, &fields, edit, |problems| located(problems, &policy)).await
 }
@@ -161,11 +168,7 @@ pub(super) async fn remove(
     let note = format!("Removed policy {}", policy.name);
     match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor(policy, &config, &Languages::of(&context.app)).show(
-            &context,
-            config.revision,
-            Notice::None,
-        ),
+        Verdict::Back => editor(policy, &config, &context.app).show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{PART}/{}/remove", policy.id);
             confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
@@ -173,11 +176,11 @@ pub(super) async fn remove(
         Verdict::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
-            editor(policy, &config, &Languages::of(&context.app)).refuse(&context, config.revision, why)
+            editor(policy, &config, &context.app).refuse(&context, config.revision, why)
         }
         Verdict::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            editor(policy, &config, &Languages::of(&context.app)).refuse(&context, config.revision, why)
+            editor(policy, &config, &context.app).refuse(&context, config.revision, why)
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Finds a setting by its name or description. Each search builds the forms and uses them as its index, so it knows
 //! exactly their fields. It does not search their values.
 
+use passquorum_sites_engine::app::App;
 use super::context::AdminContext;
 use super::directory::connections;
 use super::form::edit::Editor;
@@ -109,7 +110,8 @@ fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
 }
 
 /// Every form that edits the configuration. The search shows those that its reader may see.
-fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
+fn editors(config: &RealmConfig, app: &App) -> Vec<Editor> {
+    let languages = &Languages::of(app);
     let mut editors = vec![
         general::editor(config),
         looks::editor(config),
@@ -121,7 +123,7 @@ fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
     ];
     editors.extend(factors::editors(config));
     for policy in &config.policies {
-        editors.push(policy::editor(policy, config, languages));
+        editors.push(policy::editor(policy, config, app));
         editors.push(questions::editor(policy, languages));
         let workflows = policy.workflows.iter();
         editors.extend(workflows.map(|workflow| designer::editor(policy, workflow, config, languages)));
@@ -159,7 +161,7 @@ pub(super) async fn page(
     let mut found = Vec::new();
     if !words.is_empty() {
         let config = context.config().await?;
-        let editors = editors(&config, &Languages::of(&context.app));
+        let editors = editors(&config, &context.app);
         let all = editors.into_iter().filter(|editor| page.opens(&editor.action)).flat_map(settings);
         let unused = config.policies.iter().flat_map(activities).filter(|one| page.opens(&one.link));
         found = all.chain(unused).filter_map(|setting| Some((setting.rank(&words)?, setting))).collect();

@@ -2283,6 +2283,25 @@ components:
         notices: {$ref: '#/components/schemas/Notices'}
         helpdesk: {$ref: '#/components/schemas/HelpdeskPolicy'}
         enforcement: {$ref: '#/components/schemas/EnforcementRules'}
+        methods: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MethodList'}]}
+        safeguards: {$ref: '#/components/schemas/Safeguards'}
+    MethodList:
+      description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
+      type: object
+      additionalProperties: false
+      required: [offered]
+      properties:
+        offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these, and prove who they are with them.'}
+        needs: {$ref: '#/components/schemas/Requirement'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Demand more of privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
+        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
+    Safeguards:
+      type: object
+      additionalProperties: false
+      properties:
+        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Serve protected accounts in these groups', description: 'They must be in the policy''s scope too. The members count as privileged.'}
+        require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'It takes a mail server, Notify the user, and an email address in the directory.'}
+        exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
       type: object
@@ -2316,9 +2335,10 @@ components:
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.'}
-        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Factor that verifies a caller', description: 'The caller reads out a code or approves a notification.'}
+        caller_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Factor that verifies a caller', description: 'The caller reads out a code or approves a notification. If none is chosen, the policy''s methods apply.'}
         another_way: {type: boolean, title: 'Operators may verify a caller in another way', description: 'They give a reason for the audit. The service cannot check it.'}
         offline: {type: boolean, title: 'Operators may reset passwords offline', description: 'With a new password they get a response for the caller''s computer. Name the groups of computers under General.'}
+        passcode_hours: {type: [integer, 'null'], title: 'Maximum lifetime of a passcode, in hours', description: '1 to 168. Without it operators choose up to 168, and 24 is the default.'}
     Verification:
       type: object
       additionalProperties: false
@@ -2371,6 +2391,7 @@ components:
         Dictionary: {$ref: '#/components/schemas/DictionaryRule'}
         Properties: {$ref: '#/components/schemas/PropertiesRule'}
         Breached: {$ref: '#/components/schemas/Nothing'}
+        Common: {$ref: '#/components/schemas/Nothing'}
     LengthRule:
       type: object
       additionalProperties: false
@@ -2482,6 +2503,7 @@ components:
         Dictionary: {$ref: '#/components/schemas/WordRule'}
         Properties: {$ref: '#/components/schemas/AttributeRule'}
         Breached: {$ref: '#/components/schemas/Nothing'}
+        Common: {$ref: '#/components/schemas/Nothing'}
         Similarity: {$ref: '#/components/schemas/SimilarityRule'}
         History: {$ref: '#/components/schemas/HistoryRule'}
         Age: {$ref: '#/components/schemas/AgeRule'}
@@ -2672,6 +2694,8 @@ components:
         RegisterPrivateAddress: {$ref: '#/components/schemas/RegisterPrivateAddress'}
         AuthenticateWithFactor: {$ref: '#/components/schemas/FactorAuthentication'}
         RegisterMethods: {$ref: '#/components/schemas/RegisterMethods'}
+        AuthenticateWithPolicyMethods: {$ref: '#/components/schemas/Nothing'}
+        RegisterPolicyMethods: {$ref: '#/components/schemas/Nothing'}
     EditProfile:
       type: object
       additionalProperties: false
@@ -2799,6 +2823,7 @@ components:
         methods: {type: integer, minimum: 1, default: 1, title: 'Methods to pass', description: 'How many different methods a user has to pass.'}
         strong: {type: integer, minimum: 0, default: 0, title: 'Factors among them', description: 'Questions, the password and a code by mail are no factors.'}
         phishing_resistant: {type: boolean, title: 'One of them must be a passkey', description: 'A passkey does not work on a forged site.'}
+        passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'The numbers then apply to users without one.'}
     Privileged:
       type: object
       additionalProperties: false
@@ -3612,6 +3637,7 @@ components:
             - const: not_named
             - {type: object, additionalProperties: false, required: [allowed], properties: {allowed: {$ref: '#/components/schemas/ScopePart'}}}
             - {type: object, additionalProperties: false, required: [denied], properties: {denied: {$ref: '#/components/schemas/ScopePart'}}}
+            - {type: object, additionalProperties: false, required: [protected], properties: {protected: {$ref: '#/components/schemas/ScopePart'}}}
             - {type: object, additionalProperties: false, required: [undecided], properties: {undecided: {$ref: '#/components/schemas/ScopePart'}}}
         why: {type: string}
         serves: {type: boolean}

@@ -53,7 +53,6 @@ struct UserPage {
 impl UserPage {
     /// The initial values of the form for a passcode.
     const LENGTH: usize = PasscodeText::USUAL;
-    const HOURS: u64 = passcode::USUAL_HOURS;
     /// The bounds of the reason for a verification in another way.
     const SHORTEST: usize = another_way::SHORTEST;
     const LONGEST: usize = another_way::LONGEST;
@@ -99,7 +98,6 @@ struct WorkflowPage {
 impl WorkflowPage {
     /// The initial values of the form for a passcode.
     const LENGTH: usize = PasscodeText::USUAL;
-    const HOURS: u64 = passcode::USUAL_HOURS;
 }
 
 /// The kind of a credential, and what distinguishes it from others of that kind.

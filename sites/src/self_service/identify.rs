@@ -80,13 +80,17 @@ async fn page(
     computer: Computer,
 ) -> Result<IdentifyPage, Failure> {
     let config = front.app.ports.local_config().ok_or(Rejection::NoRealm)?;
-    let (_, workflow) = offered(&config, task, 0)?;
+    let (policy, workflow) = offered(&config, task, 0)?;
     let asked = AskedFor::by(&config, domain);
     let csrf = front.enter(visit).await?;
     let title = visit.said(&workflow.name, &workflow.names);
     Ok(IdentifyPage {
         page: Page::with_token(&front.app, visit, Site::SelfService, title, csrf),
-        parts: bar(&plan(&workflow.activities), 0, &visit.spoken.texts),
+        parts: bar(
+            &plan(&config.activities(policy, workflow, front.app.ports.now())),
+            0,
+            &visit.spoken.texts,
+        ),
         description: visit.said(&workflow.description, &workflow.descriptions),
         slug,
         problems,

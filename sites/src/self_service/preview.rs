@@ -2,9 +2,10 @@
 //! and the forms cannot be sent.
 
 use super::identify::{AskedFor, IdentifyPage};
-use super::step::{FinishedPage, StepPage};
+use super::step::{FinishedPage, StepPage, WaysOut};
 use crate::extract::Visit;
 use crate::extract::computer::Computer;
+use crate::extract::entry_point::EntryPoint;
 use crate::page_error::PageError;
 use crate::view::{self, Page, Preview};
 use axum::response::Response;
@@ -18,7 +19,7 @@ use passquorum_sites_engine::locale::Message;
 use passquorum_sites_engine::run::{Ending, plan};
 use passquorum_sites_engine::self_service::RunSummary;
 use passquorum_sites_engine::self_service::outcome::End;
-use passquorum_sites_engine::self_service::run_page::bar;
+use passquorum_sites_engine::self_service::run_page::{ProofKind, bar};
 
 const EXAMPLE_NAME: &str = "jdoe";
 
@@ -68,6 +69,7 @@ pub(crate) fn page(
     let step = plan.iter().enumerate().filter_map(shown).nth(number.saturating_sub(1));
     let position = step.as_ref().map_or(plan.len(), |(place, _)| *place);
     let parts = bar(&plan, position.saturating_add(1), texts);
+    let proof = plan.get(position).and_then(ProofKind::of);
     let run = RunSummary {
         name: name.clone(),
         kind: workflow.kind,
@@ -84,6 +86,7 @@ pub(crate) fn page(
             typed: run.typed,
             marker: run.marker,
             form: activity::form(view, texts),
+            ways_out: proof.map(|proof| WaysOut::of(app, visit, EntryPoint::Browser, (workflow.kind, proof))),
             problems: Problems::default(),
         }),
         None => {

@@ -1,6 +1,6 @@
 //! Shows and submits the steps of a run, according to the progress cookie.
 
-use super::Front;
+use super::{Front, TASKS};
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::{Unchecked, Visit, cookies};
 use crate::page_error::PageError;
@@ -11,13 +11,15 @@ use askama::Template;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, header};
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::run;
 use passquorum_sites_engine::self_service::outcome::End;
-use passquorum_sites_engine::self_service::run_page::{PageContent, Part, RunPage};
+use passquorum_sites_engine::self_service::run_page::{PageContent, Part, ProofKind, RunPage};
 use passquorum_sites_engine::self_service::{SelfServiceAnswer, ShownStep};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
@@ -36,6 +38,36 @@ pub(super) struct StepPage {
     pub(super) marker: String,
     pub(super) form: StepForm,
     pub(super) problems: Problems,
+    pub(super) ways_out: Option<WaysOut>,
+}
+
+/// What a proof page offers to a user who cannot pass it. It is the same for every name.
+pub(super) struct WaysOut {
+    /// The tasks to try instead, each with its name in URLs and its title.
+    tasks: Vec<(&'static str, String)>,
+}
+
+impl WaysOut {
+    pub(super) fn of(
+        app: &App,
+        visit: &Visit,
+        door: EntryPoint,
+        (present, proof): (WorkflowKind, ProofKind),
+    ) -> Self {
+        let config = app.ports.local_config();
+        let is_way_out = |kind: WorkflowKind| match kind {
+            WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&present),
+            WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
+            _ => false,
+        };
+        let tasks = TASKS.iter().filter(|(kind, _)| is_way_out(*kind) && door.offers(*kind)).filter_map(
+            |(kind, slug)| {
+                let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
+                (!workflow.hidden).then(|| (*slug, visit.said(&workflow.name, &workflow.names)))
+            },
+        );
+        Self { tasks: tasks.collect() }
+    }
 }
 
 #[derive(Template)]
@@ -133,16 +165,21 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
     }
     let (name, typed, marker) =
         (visit.written(&shown.run.name), shown.run.typed.clone(), shown.run.marker.clone());
+    let kind = shown.run.kind;
     let RunPage { bar: parts, at } = shown.in_words(&visit.spoken.texts)?;
     match at {
-        PageContent::Step { mut form, problems: earlier, csrf } => {
+        PageContent::Step { mut form, problems: earlier, csrf, proof } => {
+            let ways_out = proof.map(|proof| WaysOut::of(&front.app, visit, front.door, (kind, proof)));
             let problems = if problems.is_empty() { earlier } else { problems };
             let page = Page::with_token(&front.app, visit, Site::SelfService, name, csrf);
             let waiting = Waiting { action: visit.tab.onto(front.door.step().to_owned()), marker };
             waiting.lead_back(&front.app, visit, &mut form);
             let Waiting { action, marker } = waiting;
             let status = view::status_with(&problems);
-            view::render_as(status, &StepPage { page, parts, action, typed, marker, form, problems })
+            view::render_as(
+                status,
+                &StepPage { page, parts, action, typed, marker, form, problems, ways_out },
+            )
         }
         PageContent::End(end) => {
             let page = Page::without_forms(&front.app, visit, Site::SelfService, end.title.clone());

@@ -82,7 +82,7 @@ fn run(world: &World) -> TaskRun {
 }
 
 /// Runs the tasks until none is due.
-async fn finish(world: &World, tasks: &DailyTasks) {
+pub(crate) async fn finish(world: &World, tasks: &DailyTasks) {
     while !world.consensus.state().due_tasks(world.clock.now()).is_empty() {
         tasks.look().await;
     }

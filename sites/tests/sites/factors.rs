@@ -37,7 +37,7 @@ pub(crate) fn registering() -> World {
     let register = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
     register.unwrap().activities = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::RegisterMethods(RegisterMethods { offered, least: 1 }),
+        Activity::RegisterMethods(RegisterMethods { offered, least: 1, ..RegisterMethods::usual() }),
     ];
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     world
@@ -59,7 +59,7 @@ pub(crate) async fn overview(world: &World, name: &str, password: &str) -> (Brow
     (browser, page)
 }
 
-async fn forgot(world: &World, name: &str) -> (Browser, Page) {
+pub(crate) async fn forgot(world: &World, name: &str) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     let page = start(&mut browser, "forgot-password", name).await;
     (browser, page)

@@ -64,7 +64,7 @@ pub(crate) async fn hilda(world: &World) -> Browser {
     signed_in(world, "n1", "hilda", "Hilda-0ld-Secret").await
 }
 
-async fn find(browser: &mut Browser, account: &str) -> Page {
+pub(crate) async fn find(browser: &mut Browser, account: &str) -> Page {
     browser.submit("/helpdesk/find", &[("name", account)]).await
 }
 

@@ -35,6 +35,7 @@ mod logon;
 mod looks;
 mod mail_code;
 mod mail_texts;
+mod method_list;
 mod notify;
 mod offline;
 mod openid;

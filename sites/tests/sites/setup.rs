@@ -152,7 +152,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     let page = fill(&mut browser, &page, &[("ous", "OU=Typo,DC=example,DC=com")]).await;
     assert!(page.html.contains("the domain has no OU=Typo"), "{}", page.html);
     browser.node = world.node("n2");
-    let page = fill(&mut browser, &page, &[("ous", "OU=Users,DC=example,DC=com"), ("groups", STAFF)]).await;
+    let page = fill(&mut browser, &page, &[("ous", "OU=Users,DC=example,DC=com"), ("groups", STAFF), ("preset", "classic")]).await;
     assert!(page.html.contains("Users whom the policy serves: 5."), "{}", page.html);
     let hostile = fill(&mut browser, &page, &[("account", "CORP\\svc & del")]).await;
     assert_eq!(hostile.status, StatusCode::UNPROCESSABLE_ENTITY);
@@ -184,6 +184,21 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
         rita.html.contains("No policy serves this user"),
         "questions must not open an administrator's account"
     );
+}
+
+#[tokio::test]
+async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_of_the_node() {
+    let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
+    let (mut browser, _) = admitted(&world).await;
+    let page = browser.get(PATH).await;
+    fill(&mut browser, &page, &[("groups", STAFF)]).await;
+    let page = browser.get("/admin/setup?step=Administrators").await;
+    fill(&mut browser, &page, &[("administrators", ADMINS), ("you", "root")]).await;
+    let config = present(&world);
+    let offered = serde_json::to_value(&config.policies[0].methods.as_ref().unwrap().offered).unwrap();
+    assert_eq!(offered, serde_json::json!(["passkey", "app", "recovery-code"]));
+    assert_eq!(config.general.factors.relying_party().unwrap(), "node-1.example.com");
+    assert!(!config.administrators.is_empty() && config.policies[0].scope[0].denied_groups.is_empty());
 }
 
 #[tokio::test]

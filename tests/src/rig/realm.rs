@@ -51,29 +51,29 @@ impl Realm {
         dir: &Path,
         domain: impl Future<Output = Result<Samba, RigError>>,
     ) -> Result<(Self, Samba), RigError> {
-        let (mut realm, domain) = tokio::try_join!(Self::found(dir), domain)?;
+        let (mut realm, domain) = tokio::try_join!(Self::found(dir, None), domain)?;
         connect(dir, &domain).await?;
         realm.api_token = api_token(dir).await?;
         wait::until("all nodes vote, and know the same", VOTES, || realm.all_agree()).await?;
         Ok((realm, domain))
     }
 
-    /// Three voters that are not set up.
+    /// Three voters that are not set up. The first has a host name in its URL, which passkeys need.
     ///
     /// # Errors
     /// [`RigError::Failed`] with the output of the failed command.
     pub async fn empty(dir: &Path) -> Result<Self, RigError> {
-        let realm = Self::found(dir).await?;
+        let realm = Self::found(dir, Some("localhost")).await?;
         wait::until("all nodes vote", VOTES, || realm.all_agree()).await?;
         Ok(realm)
     }
 
     /// Three nodes without a domain.
-    async fn found(dir: &Path) -> Result<Self, RigError> {
+    async fn found(dir: &Path, host: Option<&str>) -> Result<Self, RigError> {
         let first_port = ports::block(2 * PERIMETER as u16)
             .ok_or_else(|| RigError::Contract { who: "the machine", answer: "no free ports".to_owned() })?;
         let nodes: Vec<NodeInfo> = (1..=3).map(|id| info(dir, id, first_port)).collect::<Result<_, _>>()?;
-        let setup_link = init(dir, first_port).await?;
+        let setup_link = init(dir, first_port, host).await?;
         let mut cluster = Cluster::start(dir, vec![node(&nodes, 0)?]).await?;
         let mut last_token = String::new();
         for place in 2..=3 {
@@ -328,9 +328,10 @@ async fn join(dir: &Path, place: u64, first_port: u16, token: &str) -> Result<()
 }
 
 /// Returns the link to the set-up.
-async fn init(dir: &Path, first_port: u16) -> Result<String, RigError> {
+async fn init(dir: &Path, first_port: u16, host: Option<&str>) -> Result<String, RigError> {
     let mut arguments = vec!["init".to_owned()];
     arguments.extend(own(1, first_port));
+    arguments.extend(host.map(|host| format!("--site-url=https://{host}:{}", site_port(1, first_port))));
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let said = passquorum(dir, 1, &arguments, None).await?;
     settle(dir, 1)?;

@@ -1,4 +1,4 @@
-//! The first day in Chromium: from the link of `init` to the first reset in a real domain, and on to the dashboard and a report. The
+//! The first day in Chromium: from the link of `init` to the first reset by passkey in a real domain, and on to the dashboard and a report. The
 //! leader dies on the way.
 
 use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
@@ -10,8 +10,6 @@ use passquorum_tests::rig::samba::{self, BASE, Samba, seeded_password};
 use passquorum_tests::wait;
 use std::time::Duration;
 
-const ANSWERS: [(&str, &str); 3] =
-    [("answer-0", "Lindenhof"), ("answer-1", "Stavoren"), ("answer-2", "Biscuit")];
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 async fn send(browser: &Browser, entries: &[(&str, &str)], then: &str) {
@@ -41,12 +39,18 @@ async fn connect(browser: &Browser, domain: &Samba) {
 async fn register_and_reset(browser: &Browser, site: &str) {
     start_task(browser, site, "register", "alice").await;
     browser.wait_for_text("Enter your password").await.unwrap();
-    send(browser, &[("Password", &seeded_password("alice"))], "Choose your security questions").await;
-    browser.choose("question-2", "What was the name of your first pet?").await.unwrap();
-    send(browser, &ANSWERS, "Your security questions are saved").await;
+    send(browser, &[("Password", &seeded_password("alice"))], "Your methods").await;
+    browser.add_authenticator().await.unwrap();
+    browser.press("Add a passkey").await.unwrap();
+    browser.wait_for_text("Choose a place that you can reach").await.unwrap();
+    send(browser, &[("Name (optional)", "Key ring")], "Your methods").await;
+    browser.press("Done").await.unwrap();
+    browser.wait_for_text("Your methods are saved").await.unwrap();
     start_task(browser, site, "forgot-password", "alice").await;
-    browser.wait_for_text("Answer your security questions").await.unwrap();
-    send(browser, &ANSWERS, "Choose a new password").await;
+    browser.wait_for_text("I can't use these").await.unwrap();
+    look(browser, "setup-choice").await;
+    send(browser, &[], "Your browser will ask for").await;
+    send(browser, &[], "Choose a new password").await;
     choose_password(browser, FORGOTTEN).await;
     send(browser, &[], "Your password is changed").await;
 }
@@ -78,6 +82,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     look(&browser, "setup-rights").await;
     browser.press("Back").await.unwrap();
     browser.wait_for_text("Who may use self-service?").await.unwrap();
+    look(&browser, "setup-users").await;
     send(&browser, &[("Users in these OUs", "People")], "has every right that it needs").await;
     browser.press("Continue").await.unwrap();
     browser.wait_for_text("Who administers the service?").await.unwrap();
@@ -90,18 +95,25 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Test with one user")
         .await;
 
-    register_and_reset(&browser, &site).await;
+    realm.cluster.restart(leader).await.unwrap();
+    let (named, _) = realm.setup_link.split_once("/admin/").unwrap();
+    wait::until("the first node follows", TIMEOUT, || realm.leader(1)).await.unwrap();
+    register_and_reset(&browser, named).await;
     assert!(domain.bind_works("alice", FORGOTTEN).await.unwrap());
     browser.open(&format!("{site}/admin/setup/finish")).await.unwrap();
     send(&browser, &[("Logon name of the test user", "alice")], "the service works").await;
     look(&browser, "setup-finish").await;
+    browser.open(&format!("{site}/admin/")).await.unwrap();
+    browser.press("Choose how users prove who they are").await.unwrap();
+    browser.wait_for_text("What a reset needs").await.unwrap();
+    look(&browser, "policy-methods").await;
     browser.open(&format!("{site}/admin/manual?on=backup")).await.unwrap();
     browser.wait_for_text("All pages of the manual").await.unwrap();
 
     realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
     let is_counted = || async {
         browser.open(&format!("{site}/admin/")).await.ok()?;
-        browser.text().await.ok()?.contains("1 of 8 users have registered").then_some(())
+        browser.text().await.ok()?.contains("1 of 10 users have registered").then_some(())
     };
     wait::until("the dashboard has the count", TIMEOUT, is_counted).await.unwrap();
     look(&browser, "dashboard").await;

@@ -2,11 +2,12 @@
 
 use super::{Local, Output};
 use clap::{Args, Subcommand};
+use passquorum_domain::policy::preset::Preset;
 
 /// `policy`.
 #[derive(Debug, Subcommand)]
 pub enum PolicyCommand {
-    /// Add a policy with the default workflows, questions and rules.
+    /// Add a policy. Without --preset it has security questions.
     Add(PolicyArgs),
     /// Count the users that each policy serves, and those of them who have registered.
     Users(UsersArgs),
@@ -56,4 +57,7 @@ pub struct PolicyArgs {
     /// Let the members of this group help the users of this policy only; may be given again.
     #[arg(long = "helpdesk-group", value_name = "DN")]
     pub helpdesk_groups: Vec<String>,
+    /// Begin with a preset: standard (passkey, app or recovery code), strict (a passkey or two methods) or classic (questions).
+    #[arg(long, value_name = "NAME")]
+    pub preset: Option<Preset>,
 }

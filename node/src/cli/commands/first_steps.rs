@@ -4,10 +4,12 @@
 use super::{Failure, answer, connection_of, data_dir, log, plain};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
 use crate::cli::client::Client;
+use crate::config::file;
 use crate::host::env::SystemEntropy;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_sites_engine::configuration::starter;
 use serde_json::{Value, json};
@@ -41,7 +43,8 @@ pub(super) fn next(config: &RealmConfig) -> Option<NextStep> {
     let alias = plain(&connection.alias);
     let alias = if alias.contains(' ') { format!("'{alias}'") } else { alias };
     if config.policies.is_empty() {
-        let command = format!("passquorum policy add --name Everyone --alias {alias} --ou DN");
+        let command =
+            format!("passquorum policy add --name Everyone --alias {alias} --ou DN --preset standard");
         return Some(NextStep { what: "The realm has no policy yet, so it serves no user.", command });
     }
     config.administrators.is_empty().then(|| NextStep {
@@ -59,7 +62,7 @@ pub(super) async fn tell_next(client: &Client) {
 }
 
 pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
-    let PolicyArgs { local, name, alias, ous, groups, helpdesk_groups } = args;
+    let PolicyArgs { local, name, alias, ous, groups, helpdesk_groups, preset } = args;
     if ous.is_empty() && groups.is_empty() {
         return Err(Failure::usage("choose the users of the policy with --ou or --group"));
     }
@@ -76,7 +79,18 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
     let mut policy = starter::policy(&name, scope, &SystemEntropy);
     let helpers = names("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpers.map(|group| RoleScope { connection, group }).collect();
-    change(&client, &config, ConfigChange::PutPolicy(Box::new(policy))).await
+    let mut factors = (*config.general.factors).clone();
+    if let Some(preset) = preset {
+        factors = starter::factors_at(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
+        let has_passkeys = starter::has_passkeys(&factors);
+        preset.apply(&mut policy, has_passkeys);
+        if !has_passkeys && preset != Preset::Classic {
+            log(
+                "Passkeys are left out, because they need a host name for the sites. Enter their address on the page Factors, then offer passkeys on the policy's tab Methods.",
+            );
+        }
+    }
+    change(&client, &config, starter::change(&config, policy, factors, false)).await
 }
 
 pub(super) async fn access(command: AccessCommand) -> Result<(), Failure> {

@@ -97,8 +97,8 @@ fn use_factors(
             }
             let Activity::AuthenticationMethods(methods) = activity else { continue };
             methods.offered.extend(settings.available().into_iter().map(AuthenticationMethod::Factor));
-            methods.needs = Requirement { methods: 2, strong: 1, phishing_resistant: false };
-            let needs = Requirement { methods: 3, strong: 2, phishing_resistant: true };
+            methods.needs = Requirement { strong: 1, ..Requirement::any(2) };
+            let needs = Requirement { strong: 2, phishing_resistant: true, ..Requirement::any(3) };
             methods.privileged = has_privileged.then(|| Privileged { groups: groups.to_vec(), needs });
             methods.questions_fade = questions_fade;
         }

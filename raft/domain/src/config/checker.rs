@@ -5,9 +5,10 @@ use super::{
     between, is_of_own_domain,
 };
 use crate::authentication::lockout::LockoutSettings;
+use crate::authentication::passcode::Passcode;
 use crate::directory::{CLIENT_CONTROLLER, DistinguishedName};
 use crate::policy::ManagementPolicy;
-use crate::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy, HelpdeskWorkflow};
+use crate::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskWorkflow};
 use crate::policy::password_rules::{DictionaryRule, PasswordRule};
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::policy::scope::UserScope;
@@ -155,7 +156,8 @@ impl Checker {
         self.lockout(&format!("{at}.lockout"), &policy.lockout);
         self.qa(&format!("{at}.qa"), &policy.qa);
         self.rules(&format!("{at}.password_rules"), &policy.password_rules);
-        self.helpdesk(&format!("{at}.helpdesk"), &policy.helpdesk, &policy.qa);
+        self.helpdesk(&format!("{at}.helpdesk"), policy);
+        self.method_list(at, policy);
         self.enforcement(&format!("{at}.enforcement"), &policy.enforcement);
         let (mut kinds, mut ids) = (BTreeSet::new(), BTreeSet::new());
         for (index, workflow) in policy.workflows.iter().enumerate() {
@@ -176,14 +178,8 @@ impl Checker {
                     self.custom_activity(&at, settings);
                 }
                 if let Activity::AuthenticationMethods(methods) = activity {
-                    let groups = methods.privileged.iter().flat_map(|privileged| &privileged.groups);
-                    self.at_most_100(&format!("{at}.privileged.groups"), groups.clone().count());
-                    for (index, group) in groups.enumerate() {
-                        self.connection_id(
-                            format!("{at}.privileged.groups[{index}].connection"),
-                            group.connection,
-                        );
-                    }
+                    let groups = methods.privileged.as_ref().map_or(&[][..], |privileged| &privileged.groups);
+                    self.groups(&format!("{at}.privileged.groups"), groups);
                 }
                 if workflow.enabled {
                     self.factors_of(&at, activity);
@@ -218,12 +214,15 @@ impl Checker {
         }
     }
 
-    fn helpdesk(&mut self, at: &str, helpdesk: &HelpdeskPolicy, qa: &QaPolicy) {
-        for (name, groups) in [("groups", &helpdesk.groups), ("denied", &helpdesk.denied)] {
-            self.at_most_100(&format!("{at}.{name}"), groups.len());
-            for (index, group) in groups.iter().enumerate() {
-                self.connection_id(format!("{at}.{name}[{index}].connection"), group.connection);
-            }
+    fn helpdesk(&mut self, at: &str, policy: &ManagementPolicy) {
+        let ManagementPolicy { helpdesk, qa, .. } = policy;
+        self.groups(&format!("{at}.groups"), &helpdesk.groups);
+        self.groups(&format!("{at}.denied"), &helpdesk.denied);
+        if helpdesk
+            .passcode_hours
+            .is_some_and(|hours| hours == 0 || Span::hours(hours.into()) > Passcode::MOST_LIFE)
+        {
+            self.add(format!("{at}.passcode_hours"), Fault::PasscodeHours);
         }
         self.caller_factors(&format!("{at}.caller_factors"), &helpdesk.caller_factors);
         self.helpdesk_workflows(&format!("{at}.workflows"), &helpdesk.workflows);
@@ -231,7 +230,7 @@ impl Checker {
             return;
         };
         let there = qa.questions.iter().filter(|question| from.include(question.kind)).count();
-        let has_other_way = helpdesk.another_way || !helpdesk.caller_factors.is_empty();
+        let has_other_way = helpdesk.another_way || policy.caller_factors().next().is_some();
         if (questions == 0 && !has_other_way) || questions as usize > there {
             self.add(format!("{at}.verification.questions"), Fault::CallerQuestions { there, of: from });
         }

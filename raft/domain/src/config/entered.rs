@@ -55,7 +55,10 @@ impl RealmConfig {
             }
             let rules = &policy.enforcement;
             let (registration, expiry) = (rules.registration.as_ref(), rules.password_expiry.as_ref());
+            let privileged = policy.methods.as_ref().and_then(|list| list.privileged.as_ref());
             for (part, groups) in [
+                ("methods.privileged.groups", privileged.map(|privileged| &privileged.groups)),
+                ("safeguards.protected_groups", Some(&policy.safeguards.protected_groups)),
                 ("helpdesk.groups", Some(&policy.helpdesk.groups)),
                 ("helpdesk.denied", Some(&policy.helpdesk.denied)),
                 ("enforcement.registration.except", registration.map(|rule| &rule.except)),

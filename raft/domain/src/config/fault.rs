@@ -323,4 +323,16 @@ pub enum Fault {
     Retention,
     #[error("only a server at a loopback address, such as 127.0.0.1, may be used without TLS")]
     DatabaseInClear,
+    #[error(
+        "an activity follows the policy's methods, but the policy has no list; set one on its tab Methods, or in [methods]"
+    )]
+    NoMethodList,
+    #[error("name each method once, and at most 15")]
+    RepeatedMethod,
+    #[error("offer enough methods for what users need, privileged users too; at least one")]
+    TooFewMethods,
+    #[error("security questions are among the offered methods, so they do not end; remove them or this date")]
+    QuestionsOffered,
+    #[error("use 1 to 168 hours")]
+    PasscodeHours,
 }

@@ -65,9 +65,9 @@ impl ReportKind {
             Self::Policies => "How many users each policy serves, and how many of them have registered.",
             Self::ServedUsers => "Each user by name, with the policy that serves them.",
             Self::MustRegister => {
-                "The users who cannot reset their own password yet, or must choose new questions."
+                "The users who cannot reset their own password yet, or must update their profile."
             }
-            Self::Registrations => "Who saved security questions, and who added or removed a method.",
+            Self::Registrations => "Who saved a profile, and who added or removed a method.",
             Self::UserActions => {
                 "Everything that happened to users or to one user: attempts, resets, mails, help."
             }

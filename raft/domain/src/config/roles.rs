@@ -61,12 +61,15 @@ impl ManagementPolicy {
                     caller_factors: _,
                     another_way: _,
                     offline: _,
+                    passcode_hours: _,
                 },
             qa: _,
             lockout: _,
             password_rules: _,
             workflows: _,
             enforcement: _,
+            methods: _,
+            safeguards,
         } = self;
         let workflows = if self.has_commands_of(next) { &next.workflows } else { &self.workflows };
         let reserved = |workflow: &Workflow| {
@@ -78,12 +81,19 @@ impl ManagementPolicy {
             None => Workflow { notices: None, ..workflow.clone() },
         });
         let workflows = workflows.collect();
+        // A reserved workflow was approved with the methods that it follows.
+        let mut approved =
+            self.workflows.iter().filter(|present| is_reserved(present)).flat_map(|one| &one.activities);
+        let methods =
+            if approved.any(Activity::follows_policy_methods) { &self.methods } else { &next.methods };
         Self {
             id: *id,
+            methods: methods.clone(),
             workflows,
             name: name.clone(),
             scope: scope.clone(),
             notices: *notices,
+            safeguards: safeguards.clone(),
             helpdesk: HelpdeskPolicy {
                 groups: groups.clone(),
                 denied: denied.clone(),
@@ -207,6 +217,8 @@ mod tests {
             notices: Notices::default(),
             helpdesk: HelpdeskPolicy::default(),
             enforcement: EnforcementRules::default(),
+            methods: None,
+            safeguards: Default::default(),
         }
     }
 

@@ -35,6 +35,8 @@ impl RealmConfig {
             policy.scope.iter().any(|one| one.connection == id)
                 || names(&policy.helpdesk.groups)
                 || names(&policy.helpdesk.denied)
+                || names(&policy.safeguards.protected_groups)
+                || policy.methods.iter().flat_map(|list| &list.privileged).any(|one| names(&one.groups))
                 || policy.workflows.iter().flat_map(|workflow| &workflow.activities).any(|activity| {
                     matches!(activity, Activity::AuthenticationMethods(methods)
                         if methods.privileged.as_ref().is_some_and(|privileged| names(&privileged.groups)))

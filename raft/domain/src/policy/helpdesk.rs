@@ -41,6 +41,9 @@ pub struct HelpdeskPolicy {
     /// Whether an operator who sets a password may get a response for the caller's computer.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub offline: bool,
+    /// The maximum and default lifetime of an operator's passcode, in hours.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub passcode_hours: Option<u16>,
 }
 
 /// A task that an operator does for a user.
@@ -210,6 +213,7 @@ impl Default for HelpdeskPolicy {
             caller_factors: Vec::new(),
             another_way: false,
             offline: false,
+            passcode_hours: None,
         }
     }
 }

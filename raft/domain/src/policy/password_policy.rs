@@ -123,6 +123,11 @@ impl PasswordPolicy {
         self.bare_rules().any(|rule| matches!(rule, Rule::Breached(_)))
     }
 
+    #[must_use]
+    pub fn refuses_common(&self) -> bool {
+        self.bare_rules().any(|rule| matches!(rule, Rule::Common(_)))
+    }
+
     /// How many earlier passwords it refuses.
     #[must_use]
     pub fn remembered(&self) -> u32 {

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 pub use passquorum_rules::rule::{
-    BreachedRule, ComplexityRule, LengthRule, RepetitionRule, SequenceRule, SymmetryRule,
+    BreachedRule, CommonRule, ComplexityRule, LengthRule, RepetitionRule, SequenceRule, SymmetryRule,
 };
 
-/// One rule with its settings. New kinds of rule go into [`Rule`] only.
+/// One rule with its settings. A new kind of rule goes into [`Rule`] only, unless a preset needs it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PasswordRule {
     Length(LengthRule),
@@ -22,6 +22,7 @@ pub enum PasswordRule {
     Dictionary(DictionaryRule),
     Properties(PropertiesRule),
     Breached(BreachedRule),
+    Common(CommonRule),
 }
 
 /// Words that are refused, ignoring case.
@@ -76,6 +77,7 @@ impl From<&PasswordRule> for Rule {
             PasswordRule::Sequence(rule) => Self::Sequence(*rule),
             PasswordRule::Symmetry(rule) => Self::Symmetry(*rule),
             PasswordRule::Breached(rule) => Self::Breached(*rule),
+            PasswordRule::Common(rule) => Self::Common(*rule),
             PasswordRule::Dictionary(DictionaryRule { words, anywhere }) => {
                 Self::Dictionary(rule::DictionaryRule {
                     words: words.iter().map(String::as_str).collect(),

@@ -5,6 +5,7 @@
 //! two where a replacement counts as two changes. Restoring an earlier value takes at least one more write, so the
 //! version is then beyond what the seal allows. This module must not know how a value is sealed or encoded.
 
+use super::ManagementPolicy;
 use super::qa::QaProfile;
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::types::blob::Blob;
@@ -55,6 +56,26 @@ impl RequirementsDigest {
             helpdesk.sort_unstable();
             helpdesk.iter().for_each(|id| hasher.update(id));
         }
+        Self::finish(hasher)
+    }
+
+    /// Changes when a policy's users have to act again. With a list of methods that is when the list changes.
+    #[must_use]
+    pub fn for_invitations(policy: &ManagementPolicy) -> Self {
+        let of_questions = Self::of(&policy.qa);
+        let Some(list) = policy.methods.as_ref().filter(|list| list.factors().next().is_some()) else {
+            return of_questions;
+        };
+        let mut hasher = Sha256::new();
+        list.offered.iter().for_each(|method| hasher.update(format!("{method} ")));
+        hasher.update([list.needs.methods, list.needs.strong, list.needs.phishing_resistant.into()]);
+        if list.offers_questions() {
+            hasher.update(of_questions.0);
+        }
+        Self::finish(hasher)
+    }
+
+    fn finish(hasher: Sha256) -> Self {
         let mut digest = [0; Self::BYTES];
         digest.iter_mut().zip(hasher.finalize()).for_each(|(to, from)| *to = from);
         Self(digest)

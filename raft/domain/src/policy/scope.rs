@@ -108,6 +108,9 @@ pub enum ScopeDecision {
     /// The user would be allowed, but this denied group or OU was not found. It may have been renamed and still contain
     /// the user.
     Undecided(ScopePart),
+    /// This part would admit the user, but their account has `adminCount` 1 and the policy excludes it. No later policy
+    /// serves them.
+    Protected(ScopePart),
 }
 
 /// The part of a scope that a user falls under.

@@ -165,6 +165,12 @@ pub trait Directory: Send + Sync {
         Ok(wanted.iter().filter_map(|attribute| Some((*attribute, known(attribute)?))).collect())
     }
 
+    /// Whether the domain protects the account, as it does for members of Domain Admins: `adminCount` is set.
+    async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        let wanted = Attribute::try_from("adminCount".to_owned()).into_iter().collect();
+        Ok(self.values(user, &wanted).await?.into_values().flatten().any(|count| count.trim() != "0"))
+    }
+
     /// Reads all values of any attributes, omitting those that are not set or cannot be read. The default
     /// implementation knows only the attributes of [`UserAttribute`].
     async fn values(

@@ -267,7 +267,7 @@ impl TaskPlan {
             }
         };
         let round = |policy: &ManagementPolicy| {
-            let requirements = RequirementsDigest::of(&policy.qa);
+            let requirements = RequirementsDigest::for_invitations(policy);
             let round = match last.and_then(|last| last.rounds.get(&policy.id)) {
                 Some(round) if round.requirements == requirements => *round,
                 Some(round) => Round { requirements, changed: until, ..*round },

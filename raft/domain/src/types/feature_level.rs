@@ -27,7 +27,7 @@ impl FeatureLevel {
     /// The level of release 13072faf. Adds sessions that end early, token records, results of failed mail attempts,
     /// refusals stored as codes, and factors.
     pub const SEVENTH: Self = Self(7);
-    /// Adds revocations, stored cookies, what issuers must assure, and RADIUS servers that fail open.
+    /// Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail open, and lists of methods.
     pub const EIGHTH: Self = Self(8);
     /// The highest level that this program supports.
     pub const CURRENT: Self = Self::EIGHTH;

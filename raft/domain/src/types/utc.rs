@@ -1,7 +1,8 @@
 //! Instants as ISO 8601 in UTC with whole seconds, such as `2026-11-25T23:00:00Z`, for use outside the realm.
 
-use crate::types::time::Timestamp;
+use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
+use std::fmt;
 
 const DAY: i64 = 86_400;
 
@@ -29,6 +30,48 @@ pub fn parse(text: &str) -> Option<Timestamp> {
     let at = Timestamp(u64::try_from(seconds).ok()?.checked_mul(1000)?);
     // The round trip rejects out-of-range fields and other notations.
     (format(at) == text).then_some(at)
+}
+
+/// A day in UTC, written as `2026-11-25`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct Date(Timestamp);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("use a date as year-month-day, such as 2027-03-31")]
+pub struct NotADate;
+
+impl Date {
+    #[must_use]
+    pub fn of(at: Timestamp) -> Self {
+        Self(Timestamp(at.0 - at.0 % Span::days(1).0))
+    }
+
+    /// Whether the day has ended.
+    #[must_use]
+    pub fn is_past(self, now: Timestamp) -> bool {
+        now >= self.0.plus(Span::days(1))
+    }
+}
+
+impl TryFrom<String> for Date {
+    type Error = NotADate;
+
+    fn try_from(text: String) -> Result<Self, NotADate> {
+        parse(&format!("{}T00:00:00Z", text.trim())).map(Self).ok_or(NotADate)
+    }
+}
+
+impl fmt::Display for Date {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&Moment::from(self.0).date)
+    }
+}
+
+impl From<Date> for String {
+    fn from(date: Date) -> Self {
+        date.to_string()
+    }
 }
 
 /// The day of the week, from 1 for Monday to 7 for Sunday.

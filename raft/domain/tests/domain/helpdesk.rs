@@ -46,6 +46,8 @@ fn policy(helpdesk: HelpdeskPolicy) -> ManagementPolicy {
         notices: Notices::default(),
         helpdesk,
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
+        methods: None,
+        safeguards: Default::default(),
     }
 }
 

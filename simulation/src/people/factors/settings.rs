@@ -40,7 +40,7 @@ pub(in crate::people) fn add_to(config: &mut RealmConfig, keys: &RealmKeys) -> O
     let offered = [Registrable::App, Registrable::RecoveryCodes, Registrable::Passkey].into();
     let register = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::RegisterMethods(RegisterMethods { offered, least: 0 }),
+        Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() }),
     ];
     workflows.push(realm::task(REGISTER, WorkflowKind::Custom, "Register methods", register));
     for (id, factor) in tasks() {

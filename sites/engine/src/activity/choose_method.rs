@@ -16,7 +16,7 @@ use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods};
+use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Factor};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use remaining::{OfferedMethod, Remaining};
@@ -56,7 +56,12 @@ impl ActivityHandler for AuthenticationMethods {
             form.title = texts.text("methods-another-title");
             form.text = vec![Paragraph::soft([texts.text("methods-another-lead")])];
         } else if self.needs.missing(&[]) > 1 {
-            form.text.push(texts.say(&Key("methods-needed").with("count", self.needs.missing(&[]))).into());
+            let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
+            let needed = match self.needs.passkey_suffices && has_passkey {
+                true => Key("methods-needed-or-passkey"),
+                false => Key("methods-needed"),
+            };
+            form.text.push(texts.say(&needed.with("count", self.needs.missing(&[]))).into());
         }
         Ok(StepView::Drawn(form))
     }
@@ -91,6 +96,28 @@ impl ActivityHandler for AuthenticationMethods {
             Remaining::TooFew => Some("The user cannot use enough of these methods."),
             Remaining::Nothing | Remaining::OneOf(_) => None,
         })
+    }
+}
+
+/// Whether the user has enough methods to pass the policy's list, without the questions that users are moving away from.
+pub(super) async fn can_pass_list(context: &Context<'_>) -> Result<bool, Failure> {
+    let Some(choice) = context.policy()?.method_choice() else { return Ok(true) };
+    Ok(!matches!(Remaining::after(context, &choice, 0).await?, Remaining::TooFew))
+}
+
+/// Whether a recovery code is among the methods by which the user has just passed the present step.
+pub(crate) fn used_recovery_code(context: &Context<'_>) -> bool {
+    match context.activity() {
+        Some(Activity::AuthenticationMethods(methods)) => {
+            let within = &context.progress.within;
+            let used = within.passed | within.method.map_or(0, remaining::bit);
+            let mut offered = remaining::all(&methods.offered).into_iter();
+            offered.any(|(place, method)| {
+                used & remaining::bit(place) != 0 && method.factor() == Some(&Factor::RecoveryCode)
+            })
+        }
+        Some(other) => other.factors().any(|factor| *factor == Factor::RecoveryCode),
+        None => false,
     }
 }
 

@@ -3,14 +3,16 @@
 use passquorum_domain::policy::workflow::{
     AcceptAgreement, Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha,
     ChangePassword, EditProfile, EnableAccount, Factor, FactorAuthentication, MailCodeAuthentication,
-    PasscodeAuthentication, PasswordAuthentication, QuestionAuthentication, RegisterMethods,
-    RegisterPrivateAddress, ResetPassword, RestartOnError, SubscribeToNotifications, UnlockAccount,
+    PasscodeAuthentication, PasswordAuthentication, PolicyMethodsAuthentication, QuestionAuthentication,
+    RegisterMethods, RegisterPolicyMethods, RegisterPrivateAddress, ResetPassword, RestartOnError,
+    SubscribeToNotifications, UnlockAccount,
 };
 
 /// In the order in which the designer lists them.
-pub fn kinds() -> [Activity; 18] {
+pub fn kinds() -> [Activity; 20] {
     let all_questions = || QuestionAuthentication::asking(AskedQuestions::All);
     [
+        Activity::AuthenticateWithPolicyMethods(PolicyMethodsAuthentication {}),
         Activity::AuthenticateWithQuestions(all_questions()),
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::AuthenticateWithMailCode(MailCodeAuthentication::default()),
@@ -29,6 +31,7 @@ pub fn kinds() -> [Activity; 18] {
         Activity::ChangePassword(ChangePassword::default()),
         Activity::UnlockAccount(UnlockAccount::default()),
         Activity::EnableAccount(EnableAccount::default()),
+        Activity::RegisterPolicyMethods(RegisterPolicyMethods {}),
         Activity::RegisterMethods(RegisterMethods::usual()),
         Activity::EditProfile(EditProfile::default()),
         Activity::RegisterPrivateAddress(RegisterPrivateAddress::default()),

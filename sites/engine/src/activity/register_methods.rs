@@ -4,6 +4,7 @@
 mod overview;
 
 use super::check_factor::verdict;
+use super::choose_method::can_pass_list;
 use super::confirm::{self, BACK};
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, handler};
@@ -24,7 +25,8 @@ use overview::{MethodOverview, Pressed};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
-    Activity, EditProfile, Factor, RegisterMethods, RegisterPrivateAddress, Registrable, Strength,
+    Activity, EditProfile, Factor, RegisterMethods, RegisterPrivateAddress, Registrable, RegistrationGoal,
+    Strength,
 };
 
 const OFFERED: &[Named] = &[
@@ -65,7 +67,7 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn part(&self) -> Option<Key> {
-        Some(Key("part-register-methods"))
+        (self.goal != RegistrationGoal::PassListAgain).then_some(Key("part-register-methods"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -94,7 +96,8 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Drawn(MethodOverview::empty(self).form(None, sample.factors, sample.texts)))
+        self.part()
+            .map(|_| StepView::Drawn(MethodOverview::empty(self).form(None, sample.factors, sample.texts)))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
@@ -176,7 +179,7 @@ async fn unconfirmed(
     if context.progress.within.detour.is_some() || overview::has_button(form) {
         return confirm::submit(context, ways, form).await;
     }
-    Ok(finish(&MethodOverview::read(context, settings).await?, settings))
+    finish(context, &MethodOverview::read(context, settings).await?, settings).await
 }
 
 /// Handles a button of the overview.
@@ -200,16 +203,22 @@ async fn press(
             go(None)
         }
         Pressed::Gone => go(None),
-        Pressed::Continue => finish(&overview, settings),
+        Pressed::Continue => finish(context, &overview, settings).await?,
     })
 }
 
-fn finish(overview: &MethodOverview<'_>, settings: &RegisterMethods) -> Verdict {
-    if overview.is_enough() {
-        Verdict::Acted
-    } else {
+async fn finish(
+    context: &Context<'_>,
+    overview: &MethodOverview<'_>,
+    settings: &RegisterMethods,
+) -> Result<Verdict, Failure> {
+    Ok(if !overview.is_enough() {
         wrong(Key("methods-least").with("count", settings.least))
-    }
+    } else if settings.goal != RegistrationGoal::Count && !can_pass_list(context).await? {
+        wrong(Key("methods-add-more"))
+    } else {
+        Verdict::Acted
+    })
 }
 
 async fn remove(

@@ -200,5 +200,6 @@ async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     if config.is_delegated(context.policy()?.id) && roles::has_role(&context.app.ports, config, user).await? {
         return Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF));
     }
+    context.require_notification(user).await?;
     new_password::may_choose(context, user).await
 }

@@ -1,7 +1,7 @@
 //! *Restart workflow if an error occurs*: a mark in the list of activities. No run stops at it, so it has no page.
 
 use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, no_page};
 use crate::failure::Failure;
 use crate::run::{Context, StepView};
 use crate::visitor::Form;
@@ -38,8 +38,4 @@ impl ActivityHandler for RestartOnError {
     async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
         Err(no_page())
     }
-}
-
-fn no_page() -> Failure {
-    Failure::internal("a run stands at an activity that has no page")
 }

@@ -1,6 +1,6 @@
 //! Warnings that do not prevent saving a configuration: groups and OUs that do not exist in the directory, a profile
 //! attribute that is too small, policies that serve no user, passkeys that stop working, issuers that may take only
-//! the domain password, and parts that were already unusable.
+//! the domain password, resets that a policy begins to refuse, and parts that were already unusable.
 
 use crate::ports::Ports;
 use futures::future::join_all;
@@ -32,6 +32,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
             policy.name, earlier.name
         ))
     }));
+    told.extend(next.policies.iter().flat_map(|policy| about_methods(present, next, policy)));
     told.extend(super::password_warnings::of(present, next));
     told.extend(useless_passkeys(ports, present, next).await);
     let is_new = |issuer: &&Issuer| present.unassured_issuers().all(|known| known != *issuer);
@@ -52,6 +53,27 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
             .into_iter()
             .map(|problem| format!("{problem}. This was already so and does not change.")),
     );
+    told
+}
+
+/// Warns when a policy begins to refuse resets that it allowed.
+fn about_methods(present: &RealmConfig, next: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
+    let (mut told, before) = (Vec::new(), present.policy(policy.id));
+    if before.is_some_and(ManagementPolicy::uses_questions) && !policy.uses_questions() {
+        told.push(format!(
+            "Users of the policy {} who have only security questions can no longer reset their password, and need a passcode. To give them time, set a date until which questions still work.",
+            policy.name
+        ));
+    }
+    let is_blocked = |config: &RealmConfig, policy: &ManagementPolicy| {
+        policy.safeguards.require_notification && (config.general.mail.is_none() || !policy.notices.user)
+    };
+    if is_blocked(next, policy) && !before.is_some_and(|before| is_blocked(present, before)) {
+        told.push(format!(
+            "The policy {} resets no password until users can be notified. Add a mail server, and keep Notify the user on.",
+            policy.name
+        ));
+    }
     told
 }
 

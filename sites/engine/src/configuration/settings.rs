@@ -112,6 +112,18 @@ pub const ALL: &[Described] = &[
         ],
     ),
     described("Policy", "Policies", "policies/NAME/policy.toml", &[policy::POLICY]),
+    described(
+        "MethodList",
+        "Methods of a policy",
+        "policies/NAME/policy.toml, [methods]",
+        &[&[policy::OFFERED_METHODS, factors::PRIVILEGED, policy::QUESTIONS_UNTIL]],
+    ),
+    described(
+        "Safeguards",
+        "Safeguards of a policy",
+        "policies/NAME/policy.toml, [safeguards]",
+        &[policy::SAFEGUARDS, &[policy::PROTECTED_GROUPS]],
+    ),
     described("Notices", "Mail about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
     described(
         "EnforcementRules",
@@ -345,7 +357,7 @@ pub const ALL: &[Described] = &[
     described(
         "Requirement",
         "How many methods a user needs",
-        "policies/NAME/workflows/NAME.toml, needs and privileged.needs of AuthenticationMethods",
+        "policies/NAME/workflows/NAME.toml, needs and privileged.needs of AuthenticationMethods; the same in [methods] of policy.toml",
         &[factors::REQUIREMENT],
     ),
 ];

@@ -235,6 +235,7 @@ async fn called(
         return Ok(None);
     }
     let lack = match stored {
+        _ if !user_methods::answers_count(policy, &ports.consensus.local(), person.subject) => Lack::Profile,
         Stored::Profile(registered)
             if policy.qa.is_satisfied_by(&registered.profile, registered.made_under) =>
         {
@@ -243,7 +244,9 @@ async fn called(
         Stored::Profile(registered) if registered.has_questions() => Lack::Update,
         Stored::Profile(_) | Stored::Nothing | Stored::Rewritten(_) | Stored::Foreign => Lack::Profile,
     };
-    let call = plan.call(rule, round.invites_at(lack, person.at));
+    // A change of the list of methods invites again.
+    let since = if policy.methods.is_some() { Lack::Update } else { lack };
+    let call = plan.call(rule, round.invites_at(since, person.at));
     Ok(call.map(|call| match (lack, call) {
         (Lack::Profile, Call::Invitation) => MailTemplate::RegistrationInvitation,
         (Lack::Profile, Call::Reminder) => MailTemplate::RegistrationReminder,

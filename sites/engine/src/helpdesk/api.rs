@@ -158,7 +158,6 @@ impl Fields {
         let how = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
         let length = length.unwrap_or(PasscodeText::USUAL);
-        let hours = hours.unwrap_or(passcode::USUAL_HOURS);
         form.with("how", Some(how.to_owned()))
             // A program need not type the password twice.
             .with("confirm", new.clone())
@@ -167,7 +166,7 @@ impl Fields {
             .with(COMPUTER, computer)
             .with(CHALLENGE, challenge)
             .with("length", Some(length.to_string()))
-            .with("hours", Some(hours.to_string()))
+            .with("hours", hours.map(|hours| hours.to_string()))
             .with("credential", credential.map(|id| id.to_string()))
     }
 }

@@ -46,8 +46,8 @@ pub(super) async fn step(
     let held: Option<CallerRun> =
         SealedCookie::Asking.open(&context.app.ports, context.visitor.browser(), sealed);
     let dialogue = held.filter(|held| held.pair == pair(context, &user)).ok_or_else(nothing_to_verify)?;
-    let (factor, helpdesk) = (dialogue.factor.clone(), &user.policy.helpdesk);
-    if helpdesk.verification.is_none() || !helpdesk.caller_factors.contains(&factor) {
+    let (factor, policy) = (dialogue.factor.clone(), &user.policy);
+    if policy.helpdesk.verification.is_none() || policy.caller_factors().all(|one| *one != factor) {
         return Err(Failure::bad_input(Key("caller-method-not-offered")));
     }
     not_locked(&user)?;

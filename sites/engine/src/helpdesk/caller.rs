@@ -79,7 +79,7 @@ impl Verified {
     /// Whether it still meets the present settings of the policy.
     fn suffices(
         &self,
-        helpdesk: &HelpdeskPolicy,
+        policy: &ManagementPolicy,
         settings: CallerVerification,
         is_staff: bool,
         now: Timestamp,
@@ -93,8 +93,8 @@ impl Verified {
                 };
                 by == settings && (1..=self.by.questions).contains(&settings.questions)
             }
-            VerificationMethod::Method(factor) => helpdesk.caller_factors.contains(factor),
-            VerificationMethod::Another => allows_another_way(helpdesk, is_staff),
+            VerificationMethod::Method(factor) => policy.caller_factors().any(|one| one == factor),
+            VerificationMethod::Another => allows_another_way(&policy.helpdesk, is_staff),
         };
         is_allowed && now < self.at.plus(settings.valid_for)
     }
@@ -176,6 +176,8 @@ pub fn letters(answer: &Answer) -> Zeroizing<String> {
 /// operator could become an administrator.
 pub fn settings(policy: &ManagementPolicy, is_staff: bool) -> Option<CallerVerification> {
     let settings = policy.helpdesk.verification?;
+    let settings =
+        if policy.uses_questions() { settings } else { CallerVerification { questions: 0, ..settings } };
     let is_hidden = is_staff && settings.how == CallerCheck::OperatorSees;
     Some(if is_hidden {
         CallerVerification { how: CallerCheck::OperatorTypes, ..settings }
@@ -197,7 +199,7 @@ pub fn caller(
     let held: Option<(Timestamp, Verified)> = context.brought(SealedCookie::Verified);
     let pair = Pair { operator: context.staff.subject, person: subject, policy: policy.id };
     let same = |(_, held): &(Timestamp, Verified)| {
-        held.pair == pair && held.suffices(&policy.helpdesk, settings, is_staff, ports.now())
+        held.pair == pair && held.suffices(policy, settings, is_staff, ports.now())
     };
     if let Some((until, _)) = held.filter(same) {
         return Ok(Caller::Verified(until));

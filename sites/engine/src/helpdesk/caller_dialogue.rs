@@ -78,7 +78,7 @@ pub(super) async fn offered(context: &OperatorContext, user: &PersonStatus) -> R
     if user.caller.may_be_helped() || user.locked.is_some() {
         return Ok(offered);
     }
-    for factor in &user.policy.helpdesk.caller_factors {
+    for factor in user.policy.caller_factors() {
         let method = methods::method(factor, &user.config.general.factors)?;
         if method.is_registered(&CallerRun::new(context, user, factor).claim(context, user)).await? {
             offered.push(Offered { method: factor.clone(), label: method.label(&context.texts) });

@@ -118,11 +118,16 @@ async fn status_of(
         subject,
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
-        registration: Registration::of(policy, &stored, has_other_methods),
-        may_be_outdated: matches!(
-            &stored,
-            Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
-        ),
+        registration: match (user_methods::answers_count(policy, state, subject), has_other_methods) {
+            (true, _) => Registration::of(policy, &stored, has_other_methods),
+            (false, true) => Registration::OtherMethods,
+            (false, false) => Registration::NotRegistered,
+        },
+        may_be_outdated: policy.registers_questions()
+            && matches!(
+                &stored,
+                Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
+            ),
         locked,
         is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
         failures: state.counter(target).map_or(0, |counter| counter.failures),

@@ -17,7 +17,17 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Span;
 
 /// How long a passcode is valid, unless the operator chooses another time.
-pub const USUAL_HOURS: u64 = 24;
+const USUAL_HOURS: u64 = 24;
+
+impl PersonStatus {
+    pub fn default_passcode_hours(&self) -> u64 {
+        self.policy.helpdesk.passcode_hours.map_or(USUAL_HOURS, u64::from)
+    }
+
+    pub fn max_passcode_hours(&self) -> u64 {
+        self.policy.helpdesk.passcode_hours.map_or(Passcode::MOST_LIFE.0 / Span::hours(1).0, u64::from)
+    }
+}
 
 /// The length and validity that the operator chose.
 pub struct PasscodeOptions {
@@ -30,8 +40,10 @@ impl PasscodeOptions {
     pub fn read(form: &Form, user: &PersonStatus) -> Result<Self, Failure> {
         let lengths = PasscodeText::LEAST as u64..=PasscodeText::MAX_LENGTH as u64;
         let length = number(form, ("length", Key("passcode-characters")), lengths)?;
-        let most_hours = Passcode::MOST_LIFE.0 / Span::hours(1).0;
-        let life = Span::hours(number(form, ("hours", Key("passcode-hours")), 1..=most_hours)?);
+        let life = Span::hours(match form.text("hours") {
+            Some(_) => number(form, ("hours", Key("passcode-hours")), 1..=user.max_passcode_hours())?,
+            None => user.default_passcode_hours(),
+        });
         if !user.policy.takes_passcodes() {
             return Err(Failure::bad_input(Key("no-passcode-task")));
         }

@@ -3,6 +3,7 @@
 use super::caller;
 use super::caller::{Caller, Pair};
 use super::operator::OperatorContext;
+use crate::notify;
 use passquorum_domain::policy::workflow::Factor;
 
 use crate::failure::Failure;
@@ -124,6 +125,15 @@ impl PersonStatus {
         if self.caller.may_be_helped() { Ok(()) } else { forbidden(Key("verify-first")) }
     }
 
+    /// The label and the value of the page's line on registration.
+    pub fn registration_fact(&self) -> (Key, Key) {
+        match (self.policy.registers_questions(), self.registration) {
+            (true, registration) => (Key("fact-questions"), registration.words()),
+            (false, Registration::OtherMethods) => (Key("user-methods"), Key("registered")),
+            (false, registration) => (Key("user-methods"), registration.words()),
+        }
+    }
+
     /// Whether an operator who sets a password may get a response for the caller's computer.
     pub fn resets_offline(&self) -> bool {
         self.policy.helpdesk.offline && self.config.general.offline_domain().is_some()
@@ -138,7 +148,7 @@ impl PersonStatus {
     pub fn waits_for_lock(&self) -> bool {
         let has_way = match self.caller {
             Caller::ToVerify(_) => true,
-            Caller::NoQuestions => !self.policy.helpdesk.caller_factors.is_empty(),
+            Caller::NoQuestions => self.policy.caller_factors().next().is_some(),
             Caller::AsTheOperatorJudges | Caller::Verified(_) | Caller::Shown(_) => false,
         };
         has_way && self.locked.is_some()
@@ -152,6 +162,9 @@ impl PersonStatus {
         self.refuse_own_account()?;
         if self.is_staff && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
             return forbidden(Key("staff-not-helped"));
+        }
+        if task == HelpdeskTask::ResetPassword {
+            notify::required(&self.config, &self.policy, self.policy.notices, &self.record)?;
         }
         Ok(())
     }

@@ -116,13 +116,14 @@ async fn demands_passkey(
     policy: &ManagementPolicy,
     user: &UserRef,
 ) -> Result<bool, Failure> {
-    for activity in
-        policy.enabled_activities().filter(|step| step.factors().any(|one| *one == Factor::Passkey))
-    {
+    let listed = policy.method_choice().map(Activity::AuthenticationMethods);
+    let steps = policy.enabled_activities().chain(&listed);
+    for activity in steps.filter(|step| step.factors().any(|one| *one == Factor::Passkey)) {
         let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
         let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
         let others: Vec<_> = strengths.filter(|strength| *strength < Strength::PhishingResistant).collect();
-        if roles::requirement(&claim.app.ports, claim.config, user, choice).await?.missing(&others) > 0 {
+        let privileged = roles::privileged_needs(&claim.app.ports, claim.config, user, choice).await?;
+        if privileged.unwrap_or(choice.needs).missing(&others) > 0 {
             return Ok(true);
         }
     }

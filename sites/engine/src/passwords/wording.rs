@@ -136,6 +136,7 @@ pub(super) fn line(requirement: &Requirement, reader: Reader) -> Message {
         Requirement::NoWords(_) => Key("rule-word").into(),
         Requirement::NoProperties(_) => either(Key("rule-properties"), Key("rule-properties-of-user")),
         Requirement::NotBreached => Key("rule-breached").into(),
+        Requirement::NotCommon => Key("rule-common").into(),
         Requirement::NotSimilar(most) => Key("rule-similar").with("count", most),
         Requirement::NotUsedBefore(count) => Key("rule-history").with("count", count),
         Requirement::MinAge(days) => Key("rule-age").with("count", days),
@@ -158,6 +159,7 @@ fn refusal(requirement: &Requirement) -> Message {
         Requirement::NoWords(_) => Key("password-word").into(),
         Requirement::NoProperties(_) => Key("password-properties").into(),
         Requirement::NotBreached => Key("password-breached").into(),
+        Requirement::NotCommon => Key("password-common").into(),
         Requirement::NotUsedBefore(_) => Key("password-used-before").into(),
         Requirement::MinAge(_) => Key("password-too-young").into(),
         Requirement::AtLeast { .. }

@@ -53,7 +53,7 @@ pub struct PolicyCount {
     pub id: PolicyId,
     pub name: String,
     pub users: u64,
-    /// Those of them with a profile, or with enough credentials.
+    /// Those of them with a profile or with enough credentials. With a list of methods, those who can pass it.
     pub registered: u64,
     /// Those of them with a profile and no usable credential. Only the Admin site shows it.
     #[serde(skip)]
@@ -374,11 +374,14 @@ async fn count_in(
             let has_enough =
                 policy.is_some_and(|policy| user_methods::are_enough(policy, &state, subject, false));
             let has_profile = registered.contains(&guid);
+            let answers_count =
+                policy.is_none_or(|policy| user_methods::answers_count(policy, &state, subject));
             let status = UserStatus {
-                registered: has_profile || has_enough,
+                registered: (has_profile && answers_count) || has_enough,
                 has_profile,
                 profile_only: has_profile && !user_methods::has_any(&state, subject),
                 must_update: !has_enough
+                    && answers_count
                     && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
                 locked: state.locked_until(AttemptTarget::User(subject), now).is_some(),
             };

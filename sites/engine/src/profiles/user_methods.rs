@@ -8,7 +8,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::ChangePermit;
 use crate::methods::method_mails::Owner;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
-use crate::methods::{credential_changes, credentials, passcodes};
+use crate::methods::{credential_changes, credential_of, credentials, passcodes};
 use crate::ports::Ports;
 use crate::users::{DirectoryMatches, UserMatch, roles};
 use crate::{notify, users};
@@ -18,6 +18,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::workflow::{Activity, Registrable, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
@@ -31,14 +32,39 @@ pub fn has_any(state: &State, subject: KeyedHash) -> bool {
     state.credentials(subject).any(Credential::is_usable)
 }
 
-/// Whether a user counts as registered without security questions: they have a credential, and the policy's *Register* would let
-/// them finish with what they have.
+/// Whether a user who is not privileged could pass a list. The realm cannot know who holds a token, a number in the directory or a
+/// mailbox, so these count for everybody.
+fn pass_list(list: &MethodList, state: &State, subject: KeyedHash, has_answers: bool) -> bool {
+    let Some(config) = state.config() else { return false };
+    let holds = |method: &&ListedMethod| match method {
+        ListedMethod::Questions => has_answers,
+        ListedMethod::EmailCode => true,
+        ListedMethod::Factor(factor) => credential_of(factor, &config.general.factors)
+            .is_none_or(|kind| credentials::has(state, subject, kind)),
+    };
+    let held = list.offered.iter().filter(holds).map(|method| method.with_settings().strength());
+    list.needs.missing(&held.collect::<Vec<_>>()) == 0
+}
+
+/// Whether answers to security questions make a user registered, with whatever else they have.
+pub fn answers_count(policy: &ManagementPolicy, state: &State, subject: KeyedHash) -> bool {
+    policy
+        .methods
+        .as_ref()
+        .is_none_or(|list| list.offers_questions() && pass_list(list, state, subject, true))
+}
+
+/// Whether a user counts as registered without security questions: they can pass the policy's list of methods. Without a list they
+/// have a credential, and the policy's *Register* would let them finish with what they have.
 pub fn are_enough(
     policy: &ManagementPolicy,
     state: &State,
     subject: KeyedHash,
     has_private_address: bool,
 ) -> bool {
+    if let Some(list) = &policy.methods {
+        return pass_list(list, state, subject, false);
+    }
     let activities =
         policy.workflow(WorkflowKind::Register).into_iter().flat_map(|workflow| &workflow.activities);
     let mut is_enough = false;

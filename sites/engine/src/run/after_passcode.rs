@@ -1,17 +1,24 @@
 //! Adds a step to workflows that take a passcode. A user with a passcode of the helpdesk has usually forgotten their password. So
-//! after they have chosen new answers they can set a new password, without starting *Forgot My Password* and typing the same answers
-//! again.
+//! after they have registered they can set a new password, without starting *Forgot My Password* and proving themselves again.
 //!
-//! Invariant: the added step is one that the user could reach with their answers alone, under the same policy.
+//! Invariant: the added step is one that the user could reach with their new answers alone, or with the policy's list of methods.
 
 use super::plan;
+use crate::ports::Ports;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, EditProfile, Workflow, WorkflowKind};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// The steps of a workflow, in a realm at this feature level.
-pub(crate) fn steps(policy: &ManagementPolicy, workflow: &Workflow, level: FeatureLevel) -> Vec<Activity> {
-    let mut steps = plan(&workflow.activities);
+pub(crate) fn steps(
+    ports: &Ports,
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    workflow: &Workflow,
+    level: FeatureLevel,
+) -> Vec<Activity> {
+    let mut steps = plan(&config.activities(policy, workflow, ports.now()));
     // Nodes of the previous release do not know the added step.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
         steps.extend(new_password(policy, &workflow.activities));
@@ -19,21 +26,21 @@ pub(crate) fn steps(policy: &ManagementPolicy, workflow: &Workflow, level: Featu
     steps
 }
 
-/// The step that sets a new password, if the user has just chosen new answers, answers alone would allow it, and the workflow has no
-/// such step itself.
+/// The step that sets a new password, if what the user has just registered would allow it, and the workflow has no such step itself.
 fn new_password(policy: &ManagementPolicy, before: &[Activity]) -> Option<Activity> {
-    let chooses = |activity: &Activity| {
-        matches!(activity, Activity::EditProfile(EditProfile { only_when_out_of_date: false, .. }))
-    };
+    let has_answers = before
+        .iter()
+        .any(|step| matches!(step, Activity::EditProfile(EditProfile { only_when_out_of_date: false, .. })));
+    let has_methods = before.iter().any(|step| matches!(step, Activity::RegisterPolicyMethods(_)));
     let sets =
         |activity: &&Activity| matches!(activity, Activity::ResetPassword(_) | Activity::ChangePassword(_));
-    if !before.iter().any(chooses) || before.iter().any(|activity| sets(&activity)) {
+    if !(has_answers || has_methods) || before.iter().any(|activity| sets(&activity)) {
         return None;
     }
+    let is_passable = |step: &Activity| match step {
+        Activity::AuthenticateWithPolicyMethods(_) => has_methods,
+        _ => step.traits().passable_with_answers_only && (has_answers || !step.authenticates()),
+    };
     let forgot = &policy.workflow(WorkflowKind::ForgotPassword)?.activities;
-    forgot
-        .iter()
-        .all(|activity| activity.traits().passable_with_answers_only)
-        .then(|| forgot.iter().find(sets).cloned())
-        .flatten()
+    forgot.iter().all(is_passable).then(|| forgot.iter().find(sets).cloned()).flatten()
 }

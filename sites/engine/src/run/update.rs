@@ -6,6 +6,7 @@
 
 use super::Context;
 use crate::profiles::profile_store::{self, Registered, Stored};
+use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, EditProfile};
 
 /// Whether the user must choose new questions now. Never after a change in this run, since the earlier steps must keep their
@@ -16,7 +17,7 @@ pub(crate) async fn is_due(context: &Context<'_>) -> bool {
     let activities = context.stage.activities();
     let first = first_change(activities).and_then(|first| activities.get(first));
     let resets = matches!(first, Some(Activity::ResetPassword(_)));
-    if !proves || acted || !resets {
+    if !proves || acted || !resets || !context.policy().is_ok_and(ManagementPolicy::registers_questions) {
         return false;
     }
     registered(context).await.is_some_and(|registered| registered.is_outdated())

@@ -11,7 +11,7 @@ use crate::run::{
 use crate::visitor::Visitor;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::policy::workflow::{Activity, EditProfile, Workflow};
+use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
@@ -56,7 +56,13 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>,
     let app = &app.with_own_runs();
     let ports = &app.ports;
     let activities = match trial.config.policy(trial.policy) {
-        Some(policy) => after_passcode::steps(policy, trial.workflow, ports.consensus.local().level()),
+        Some(policy) => after_passcode::steps(
+            ports,
+            &trial.config,
+            policy,
+            trial.workflow,
+            ports.consensus.local().level(),
+        ),
         None => plan(&trial.workflow.activities),
     };
     let mut progress = Progress {
@@ -94,9 +100,7 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>,
     let mut reached = trial.begins;
     while let Some(activity) = stage.present(&progress).cloned() {
         let context = Context::new(app, &stage, &progress, &trial.visitor);
-        let only_if_needed =
-            matches!(activity, Activity::EditProfile(EditProfile { only_when_out_of_date: true, .. }));
-        if only_if_needed && update::satisfies(&context).await {
+        if activity::is_needless(&context, &activity, false).await {
             let (view, obstacle, script) = (None, None, Vec::new());
             tried.push(Tried { activity, reached, left_out: true, view, obstacle, script });
             progress.left_out.push(progress.position);

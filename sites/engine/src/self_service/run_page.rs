@@ -26,8 +26,29 @@ pub enum PageContent {
         problems: Problems,
         /// The CSRF token of the form.
         csrf: String,
+        /// Set if the step proves who the user is.
+        #[serde(default)]
+        proof: Option<ProofKind>,
     },
     End(End),
+}
+
+/// Decides which ways out a page offers to a user who cannot pass it.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ProofKind {
+    Passcode,
+    Other,
+}
+
+impl ProofKind {
+    pub fn of(activity: &Activity) -> Option<Self> {
+        match activity {
+            Activity::AuthenticateWithPasscode(_) => Some(Self::Passcode),
+            // Its page asks for the present password.
+            Activity::ChangePassword(_) => Some(Self::Other),
+            other => other.authenticates().then_some(Self::Other),
+        }
+    }
 }
 
 /// One part of the progress bar.
@@ -61,6 +82,7 @@ impl ShownStep {
                     form: activity::form(view, texts),
                     problems: Problems::default(),
                     csrf,
+                    proof: run.activities.get(run.position).and_then(ProofKind::of),
                 },
             },
             StepState::Ended(ending) => RunPage {

@@ -6,7 +6,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, basis, update};
 use crate::visitor::{Form, Visitor};
-use passquorum_domain::policy::workflow::{Activity, EditProfile};
+use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// The result of a submitted step.
@@ -60,17 +60,17 @@ pub(crate) async fn submit(
         Verdict::ActedWithin(within) => Moved::On(Progress { within, ..next.with_next_ticket() }),
         Verdict::Passed => {
             next.update |= update::is_due(&context).await;
-            Moved::On(on(app, stage, next, visitor).await)
+            Moved::On(on(&context, stage, next, visitor).await)
         }
-        Verdict::Acted => Moved::On(on(app, stage, next.with_next_ticket(), visitor).await),
+        Verdict::Acted => Moved::On(on(&context, stage, next.with_next_ticket(), visitor).await),
         Verdict::Needless => {
-            let mut next = on(app, stage, next.with_next_ticket(), visitor).await;
+            let mut next = on(&context, stage, next.with_next_ticket(), visitor).await;
             next.ending = next.ending.map(|_| Ending::Needless);
             Moved::On(next)
         }
         Verdict::Kept(values) => {
             next.values = values;
-            Moved::On(on(app, stage, next.with_next_ticket(), visitor).await)
+            Moved::On(on(&context, stage, next.with_next_ticket(), visitor).await)
         }
         Verdict::Stays(within) => {
             next.within = within;
@@ -94,13 +94,11 @@ pub(crate) async fn submit(
 }
 
 /// The progress after a passed step. Skips activities that this user does not need.
-async fn on(app: &App, stage: &Stage, progress: Progress, visitor: &Visitor) -> Progress {
-    let mut next = stage.after(progress);
-    while let Some(Activity::EditProfile(EditProfile { only_when_out_of_date: true, .. })) =
-        stage.present(&next)
-    {
-        let context = Context::new(app, stage, &next, visitor);
-        if !update::satisfies(&context).await {
+async fn on(passed: &Context<'_>, stage: &Stage, progress: Progress, visitor: &Visitor) -> Progress {
+    let (mut next, used_recovery_code) = (stage.after(progress), activity::used_recovery_code(passed));
+    while let Some(present) = stage.present(&next) {
+        let context = Context::new(passed.app, stage, &next, visitor);
+        if !activity::is_needless(&context, present, used_recovery_code).await {
             break;
         }
         next.left_out.push(next.position);

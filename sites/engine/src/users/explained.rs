@@ -42,6 +42,9 @@ fn in_words(decision: &ScopeDecision, serves: bool) -> String {
         ScopeDecision::Allowed(part) => {
             format!("would also serve this user ({part}), but an earlier policy already does")
         }
+        ScopeDecision::Protected(part) => format!(
+            "excluded: the user is {part}, but the account has adminCount 1. To serve it, name one of its groups under Safeguards"
+        ),
         ScopeDecision::Denied(part) => format!("denied: {part}"),
         ScopeDecision::NotNamed => "not in its scope".to_owned(),
         ScopeDecision::Undecided(part) => format!(
@@ -60,8 +63,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let mut serving = None;
     let policies = users::decisions(&config, &matches).await?.into_iter();
     let decided = policies.map(|(policy, matched, decision)| {
-        let serves = serving.is_none() && matches!(decision, ScopeDecision::Allowed(_));
-        if serves {
+        let is_first =
+            serving.is_none() && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
+        let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
+        if is_first {
             serving = Some(matched);
         }
         Decided {

@@ -131,21 +131,21 @@ pub(crate) async fn second_factors<'c>(
     Ok(if needs_one { &settings.second_factors } else { &[] })
 }
 
-/// What a user has to pass among these methods. The stricter requirement applies unless the directory shows that they are not privileged.
-pub async fn requirement(
+/// The stricter requirement of these methods. It applies unless the directory shows that the user is not privileged.
+pub async fn privileged_needs(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
     methods: &AuthenticationMethods,
-) -> Result<Requirement, DirectoryError> {
-    let Some(privileged) = &methods.privileged else { return Ok(methods.needs) };
+) -> Result<Option<Requirement>, DirectoryError> {
+    let Some(privileged) = &methods.privileged else { return Ok(None) };
     let is_privileged = match users::matches_of(ports, config, user).await? {
         Some(matches) => {
             is_kept_out(&privileged.groups, &matches).await? || is_staff(config, &matches).await?
         }
         None => true,
     };
-    Ok(if is_privileged { methods.needs.and(privileged.needs) } else { methods.needs })
+    Ok(is_privileged.then(|| methods.needs.and(privileged.needs)))
 }
 
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.

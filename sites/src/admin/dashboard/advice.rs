@@ -51,6 +51,31 @@ pub(super) fn of(
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "Look at the policies", "/admin/policies");
     }
+    for policy in &config.policies {
+        let Some(list) = &policy.methods else { continue };
+        if list.offers_questions() {
+            let what = format!(
+                "The policy {} accepts security questions, which others can guess or look up.",
+                policy.name
+            );
+            add(what, "Change its methods", "/admin/policies");
+        } else if let Some(until) = list.questions_until {
+            let mut counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
+            let progress = counted.find(|counted| counted.policy == policy.id).map(|counted| {
+                format!(
+                    " At the last count {} of {} users had registered.",
+                    counted.registered, counted.users
+                )
+            });
+            let ends = if until.is_past(now) { "ended" } else { "end" };
+            let what = format!(
+                "Security questions {ends} on {until} in the policy {}.{}",
+                policy.name,
+                progress.unwrap_or_default()
+            );
+            add(what, "See who has not registered", "/admin/reports/show?report=must-register");
+        }
+    }
     match config.general.mail.as_ref().map_or(0, |mail| mail.servers.len()) {
         0 => add(
             "Without a mail server, users are not told when their password is reset.".to_owned(),

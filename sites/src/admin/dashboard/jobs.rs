@@ -15,6 +15,7 @@ pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str
         config.connections.first().map(|connection| connection.id.to_string()).unwrap_or_default();
     let changes = [
         (in_policy("#f-length-min"), "Set the minimum password length"),
+        (in_policy("#f-methods-offered-app"), "Choose how users prove who they are"),
         (in_policy("/questions#f-text"), "Add a security question"),
         (
             in_policy(&format!("?tick={HELPDESK_RESETS}#{HELPDESK_RESETS}")),
@@ -30,6 +31,9 @@ pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str
         ("/admin/reports/show?report=must-register".to_owned(), "See who has not registered"),
         ("/admin/reports/show?report=user-actions#name".to_owned(), "See what a user did"),
     ];
-    let changes = changes.into_iter().filter(|_| page.rights.are_full());
+    let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
+    let changes =
+        changes.into_iter().filter(|(address, _)| uses_questions || !address.contains("/questions"));
+    let changes = changes.filter(|_| page.rights.are_full());
     changes.chain(questions).filter(|(address, _)| page.opens(address)).collect()
 }

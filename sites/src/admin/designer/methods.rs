@@ -2,26 +2,22 @@
 
 use super::settings::{question_inputs, read_questions};
 use crate::admin::form::fields::Fields;
-use crate::admin::form::groups::group_inputs;
-use crate::admin::form::inputs::{Control, Input};
+use crate::admin::form::inputs::Input;
+use crate::admin::form::requirement::{privileged_inputs, read_privileged, read_requirement};
 use crate::admin::form::{checkboxes, described};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::qa::QaPolicy;
-use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{
     Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, Factor, MailCodeAuthentication,
-    PasswordAuthentication, Privileged, QuestionAuthentication, Requirement,
+    PasswordAuthentication, QuestionAuthentication,
 };
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::configuration::settings::Setting;
-use passquorum_sites_engine::configuration::settings::factors::{PRIVILEGED, QUESTIONS_FADE, REQUIREMENT};
+use passquorum_sites_engine::configuration::settings::factors::{QUESTIONS_FADE, REQUIREMENT};
 
 const QUESTIONS: &str = "questions";
 const PASSWORD: &str = "password";
 const MAIL_CODE: &str = "mail-code";
-
-/// What the form proposes for privileged users.
-const STRICTER: Requirement = Requirement { methods: 2, strong: 1, phishing_resistant: false };
 
 pub(super) fn factor_input(at: &str, factor: &Factor, config: &RealmConfig) -> Input {
     let options = checkboxes::factors(&config.general.factors, [factor]);
@@ -67,17 +63,6 @@ fn order_inputs(at: &str, offered: &[AuthenticationMethod], config: &RealmConfig
     methods.iter().map(input).collect()
 }
 
-fn privileged_inputs(at: &str, privileged: Option<&Privileged>, config: &RealmConfig) -> Vec<Input> {
-    let (groups, needs) = privileged.map_or((&[][..], STRICTER), |one| (one.groups.as_slice(), one.needs));
-    let mut details = described::inputs(&format!("{at}.privileged.needs"), REQUIREMENT, &needs);
-    details.extend(group_inputs(&format!("{at}.privileged.groups"), config, groups));
-    let details =
-        details.into_iter().map(|input| Input { label: format!("Privileged: {}", input.label), ..input });
-    std::iter::once(described::own(at, &PRIVILEGED, Control::Check(privileged.is_some())))
-        .chain(details)
-        .collect()
-}
-
 pub(super) fn inputs(
     at: &str,
     settings: &AuthenticationMethods,
@@ -110,32 +95,16 @@ fn read_method(fields: &mut Fields, at: &str, key: &str) -> Option<Authenticatio
     })
 }
 
-/// A form of the previous release has no such inputs.
-fn read_requirement(fields: &mut Fields, at: &str) -> Requirement {
-    let (usual, is_missing) = (Requirement::default(), fields.beginning(&format!("{at}.")).is_empty());
-    if is_missing { usual } else { described::read(fields, at, REQUIREMENT, &usual) }
-}
-
-fn read_privileged(fields: &mut Fields, at: &str) -> Privileged {
-    let mut groups = Vec::new();
-    for (id, _) in fields.beginning(&format!("{at}.groups.")) {
-        let Ok(connection) = id.parse() else { continue };
-        let names = fields.distinguished_names(&format!("{at}.groups.{id}"));
-        groups.extend(names.into_iter().map(|group| RoleScope { connection, group }));
-    }
-    Privileged { groups, needs: read_requirement(fields, &format!("{at}.needs")) }
-}
-
 pub(super) fn read(fields: &mut Fields, at: &str) -> AuthenticationMethods {
     let places = fields.beginning(&format!("{at}.place.")).into_iter();
     let mut places: Vec<(usize, String)> =
         places.filter_map(|(key, place)| Some((place.trim().parse().ok()?, key))).collect();
     places.sort_by_key(|(place, _)| *place);
-    let privileged = format!("{at}.{}", PRIVILEGED.field);
     AuthenticationMethods {
         offered: places.iter().filter_map(|(_, key)| read_method(fields, at, key)).collect(),
         needs: read_requirement(fields, &format!("{at}.needs")),
-        privileged: fields.is_checked(&privileged).then(|| read_privileged(fields, &privileged)),
+        privileged: read_privileged(fields, at),
         questions_fade: fields.is_checked(&format!("{at}.{}", QUESTIONS_FADE.field)),
+        questions_suffice: false,
     }
 }

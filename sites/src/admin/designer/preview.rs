@@ -17,6 +17,8 @@ pub(super) fn page(
     fields: &Fields,
     number: usize,
 ) -> Result<Response, PageError> {
+    let activities = subject.config.activities(&subject.policy, draft, context.app.ports.now());
+    let draft = &Workflow { activities, ..draft.clone() };
     let of = preview::pages(draft);
     let number = number.min(of.saturating_sub(1));
     let press = |number: usize| format!("preview.{number}");

@@ -10,14 +10,15 @@ use crate::admin::policy::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_rules::facts::Attribute;
 use passquorum_rules::rule::{
-    AgeRule, BreachedRule, DictionaryRule, DisallowedRule, HistoryRule, KeyboardRule, Layout, LongerAge,
-    PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SimilarityRule, SymmetryRule,
+    AgeRule, BreachedRule, CommonRule, DictionaryRule, DisallowedRule, HistoryRule, KeyboardRule, Layout,
+    LongerAge, PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SimilarityRule,
+    SymmetryRule,
 };
 use passquorum_sites_engine::configuration::settings::{Setting, fields_of, password as settings};
 use serde_json::{Map, Value};
 
 /// The values with which each kind of rule begins.
-fn proposed() -> [Rule; 14] {
+fn proposed() -> [Rule; 15] {
     let (reversed, substitutions, case_sensitive) = (true, true, false);
     [
         Rule::Length(DEFAULT_LENGTH),
@@ -41,6 +42,7 @@ fn proposed() -> [Rule; 14] {
             substitutions,
         }),
         Rule::Breached(BreachedRule {}),
+        Rule::Common(CommonRule {}),
         Rule::Similarity(SimilarityRule { longest: 5 }),
         Rule::History(HistoryRule { remembered: 24 }),
         Rule::Age(AgeRule::default()),
@@ -60,6 +62,7 @@ fn described(rule: &Rule) -> (&'static str, &'static [Setting]) {
         Rule::Dictionary(_) => ("Dictionary", settings::WORD_RULE),
         Rule::Properties(_) => ("User properties", settings::ATTRIBUTE_RULE),
         Rule::Breached(_) => ("Passwords known from breaches", &[]),
+        Rule::Common(_) => ("Common passwords", &[]),
         Rule::Similarity(_) => ("Similarity to the present password", settings::SIMILARITY),
         Rule::History(_) => ("History", settings::HISTORY),
         Rule::Age(_) => ("Age", settings::AGE),
@@ -113,6 +116,8 @@ pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Secti
         inputs.extend(languages.lines(&format!("{at}.texts"), settings::TEXT.label, &rule.texts));
         let note = if can_choose {
             ""
+        } else if matches!(rule.rule, Rule::Common(_)) {
+            "Only the sites check this rule: a domain controller's filter does not have the list."
         } else {
             "Only the sites check this rule: a domain controller's filter learns nothing about earlier passwords."
         };

@@ -6,8 +6,8 @@ use crate::admin::form::described;
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Control, Input};
 use passquorum_domain::policy::password_rules::{
-    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
-    SequenceRule, SymmetryRule,
+    BreachedRule, CommonRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule,
+    RepetitionRule, SequenceRule, SymmetryRule,
 };
 use passquorum_sites_engine::configuration::settings::password as settings;
 use serde::{Deserialize, Serialize};
@@ -27,6 +27,7 @@ fn name(rule: &PasswordRule) -> &'static str {
         PasswordRule::Dictionary(_) => "dictionary",
         PasswordRule::Properties(_) => "properties",
         PasswordRule::Breached(_) => "breached",
+        PasswordRule::Common(_) => "common",
     }
 }
 
@@ -41,6 +42,7 @@ struct Rules<'r> {
     dictionary: Option<&'r DictionaryRule>,
     properties: Option<&'r PropertiesRule>,
     breached: bool,
+    common: bool,
 }
 
 impl<'r> Rules<'r> {
@@ -56,6 +58,7 @@ impl<'r> Rules<'r> {
                 PasswordRule::Dictionary(rule) => first.dictionary = Some(rule),
                 PasswordRule::Properties(rule) => first.properties = Some(rule),
                 PasswordRule::Breached(BreachedRule {}) => first.breached = true,
+                PasswordRule::Common(CommonRule {}) => first.common = true,
             }
         }
         first
@@ -98,6 +101,12 @@ pub(crate) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
         switch("complexity", "Require a mix of characters", "", rules.complexity.is_some()),
         described::inputs("complexity", settings::COMPLEXITY, &rules.complexity.unwrap_or(DEFAULT_COMPLEXITY)),
         switch(
+            "common",
+            "Refuse common passwords",
+            "Those on a built-in list, also with numbers or symbols appended. Only the sites check this rule.",
+            rules.common,
+        ),
+        switch(
             "breached",
             "Refuse passwords known from breaches",
             "Each node checks passwords against its own list (site.breached_passwords in node.toml, made with passquorum breaches build). A node without a list refuses every new password.",
@@ -118,7 +127,7 @@ pub(crate) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
 /// Whether an input belongs to a rule that few realms need and that this policy does not have.
 pub(crate) fn is_rare(input: &Input, rules: &[PasswordRule]) -> bool {
     let of = input.name.split('.').next().unwrap_or_default();
-    !["length", "complexity", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
+    !["length", "complexity", "common", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
 }
 
 /// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
@@ -161,6 +170,9 @@ pub(crate) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<Passwor
     if fields.is_checked("breached") {
         rules.push(PasswordRule::Breached(BreachedRule {}));
     }
+    if fields.is_checked("common") {
+        rules.push(PasswordRule::Common(CommonRule {}));
+    }
     rules.extend(beyond_the_first(present, name));
     rules
 }
@@ -191,7 +203,9 @@ pub(crate) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
         PasswordRule::Symmetry(_) => "ends",
         PasswordRule::Dictionary(_) => "words",
         PasswordRule::Properties(_) => "shortest",
-        PasswordRule::Breached(_) => return Some("breached".to_owned()),
+        unadjustable @ (PasswordRule::Breached(_) | PasswordRule::Common(_)) => {
+            return Some(name(unadjustable).to_owned());
+        }
     };
     let input = rest.trim_start_matches('.').split('[').next().filter(|input| !input.is_empty());
     let input = input.filter(|input| *input != "properties").unwrap_or(usual);

@@ -1,6 +1,7 @@
 //! Builds and reads the form of a management policy. Inputs are named by the paths that the configuration's validation
 //! reports, so that each problem maps to its input.
 
+use super::methods_form::{self, MethodsContext};
 use super::password_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use super::{beyond_the_first, enforcement_form, helpdesk_form, helpdesk_workflows};
 use crate::admin::form::fields::Fields;
@@ -15,6 +16,7 @@ use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::policy::password_rules::PasswordRule;
 use passquorum_domain::policy::qa::QaPolicy;
+use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
 use passquorum_sites_engine::configuration::settings::general::LOCKOUT;
@@ -32,6 +34,8 @@ pub(crate) fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> Management
         notices: Notices::default(),
         helpdesk: HelpdeskPolicy::default(),
         enforcement: EnforcementRules::default(),
+        methods: None,
+        safeguards: Safeguards::default(),
         password_rules: vec![
             PasswordRule::Length(DEFAULT_LENGTH),
             PasswordRule::Complexity(DEFAULT_COMPLEXITY),
@@ -61,6 +65,7 @@ pub(crate) fn sections(
     policy: &ManagementPolicy,
     config: &RealmConfig,
     languages: &Languages,
+    methods: &MethodsContext,
 ) -> Vec<Section> {
     let rules = Section::new(
         "Password rules",
@@ -87,6 +92,7 @@ pub(crate) fn sections(
     helpdesk.extend(helpdesk_workflows::sections(&policy.helpdesk.workflows, languages));
     let tabs = [
         ("Users", people(policy, config)),
+        ("Methods", methods_form::sections(policy, config, methods)),
         ("Password rules", vec![rules]),
         ("Questions", vec![Section::new("Security questions", "", questions)]),
         ("Lockout", vec![lockout]),
@@ -139,7 +145,7 @@ pub(crate) fn read(
         ..workflow.clone()
     };
     let workflows = present.workflows.iter().map(offered).collect();
-    ManagementPolicy {
+    let mut policy = ManagementPolicy {
         qa: described::read(fields, "qa", settings::QUESTIONS, &present.qa),
         workflows,
         password_rules: password_form::read(fields, &present.password_rules),
@@ -148,7 +154,9 @@ pub(crate) fn read(
         helpdesk: helpdesk_form::read(fields, &present.helpdesk, config, fresh),
         enforcement: enforcement_form::read(fields, config),
         ..read_people(fields, present, config)
-    }
+    };
+    methods_form::read(fields, present, config, &mut policy);
+    policy
 }
 
 /// Maps the configuration's problems with this policy to the form's inputs.
@@ -166,7 +174,7 @@ fn input_of(field: &str, policy: &ManagementPolicy) -> String {
     let rule = rule.and_then(|rule| password_form::input_of(rule, &policy.password_rules));
     rule.or_else(|| helpdesk_workflows::input_of(path))
         .or_else(|| scope_input(path, policy))
-        .unwrap_or_else(|| path.to_owned())
+        .unwrap_or_else(|| path.replace("methods.offered", "methods.needs.methods"))
 }
 
 /// Maps the path of a group or an OU to its input. Each domain has its own inputs.
@@ -179,7 +187,11 @@ fn scope_input(path: &str, policy: &ManagementPolicy) -> Option<String> {
     let rules = &policy.enforcement;
     let except =
         |rule: &Option<ReminderRule>| rule.as_ref().map(|rule| rule.except.clone()).unwrap_or_default();
+    let privileged =
+        policy.methods.iter().flat_map(|list| &list.privileged).flat_map(|one| one.groups.clone());
     let groups = [
+        ("methods.privileged.groups", privileged.collect()),
+        ("safeguards.protected_groups", policy.safeguards.protected_groups.clone()),
         ("helpdesk.groups", policy.helpdesk.groups.clone()),
         ("helpdesk.denied", policy.helpdesk.denied.clone()),
         ("enforcement.registration.except", except(&rules.registration)),
@@ -249,7 +261,8 @@ mod tests {
     #[test]
     fn a_form_that_is_sent_back_untouched_changes_nothing() {
         let (config, policy) = realm();
-        let mut fields = posted(&sections(&policy, &config, &Languages::default()));
+        let mut fields =
+            posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
         assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
         assert!(fields.take_problems().is_empty());
     }
@@ -267,7 +280,8 @@ mod tests {
         let group = DistinguishedName::parse("CN=Guests,DC=x").unwrap();
         let except = vec![RoleScope { connection: policy.scope[0].connection, group }];
         policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::on([5, 50]) });
-        let mut fields = posted(&sections(&policy, &config, &Languages::default()));
+        let mut fields =
+            posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
         assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
     }
 
@@ -308,11 +322,12 @@ mod tests {
             PasswordRule::Properties(PropertiesRule { properties: [].into(), shortest: 0 }),
         ];
         let problems = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
-        let names: Vec<String> = sections(&policy, &config, &Languages::default())
-            .into_iter()
-            .flat_map(|section| section.inputs)
-            .map(|input| input.name)
-            .collect();
+        let names: Vec<String> =
+            sections(&policy, &config, &Languages::default(), &MethodsContext::default())
+                .into_iter()
+                .flat_map(|section| section.inputs)
+                .map(|input| input.name)
+                .collect();
         let located = located(problems, &policy);
         assert_eq!(located.len(), 19);
         for problem in located {

@@ -16,6 +16,7 @@ use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -80,7 +81,7 @@ enum Beside {
 struct Row {
     id: PolicyId,
     name: String,
-    questions: usize,
+    methods: String,
     workflows: String,
     threshold: u32,
     /// Whether the policy is known to serve no user.
@@ -88,13 +89,18 @@ struct Row {
 }
 
 impl Row {
-    fn of(policy: &ManagementPolicy, idle: &[PolicyId]) -> Self {
+    fn of(policy: &ManagementPolicy, config: &RealmConfig, idle: &[PolicyId]) -> Self {
         let enabled: Vec<_> =
             policy.workflows.iter().filter(|workflow| workflow.enabled).map(|w| w.name.as_str()).collect();
+        let label = |method: &ListedMethod| match method {
+            ListedMethod::Questions => "Security questions".to_owned(),
+            ListedMethod::EmailCode => "Code by email".to_owned(),
+            ListedMethod::Factor(factor) => config.general.factors.label(factor),
+        };
         Self {
             id: policy.id,
             name: policy.name.clone(),
-            questions: policy.qa.questions.len(),
+            methods: policy.closest_methods().offered.iter().map(label).collect::<Vec<_>>().join(", "),
             workflows: enabled.join(", "),
             threshold: policy.lockout.threshold,
             is_idle: idle.contains(&policy.id),
@@ -118,7 +124,7 @@ fn page(
         notice,
         revision: config.revision,
         has_domain: !config.connections.is_empty(),
-        rows: seen.map(|policy| Row::of(policy, &idle)).collect(),
+        rows: seen.map(|policy| Row::of(policy, config, &idle)).collect(),
         page: shown,
         beside,
     };

@@ -41,6 +41,7 @@ struct Row {
     kind: &'static str,
     enabled: bool,
     is_custom: bool,
+    overrides_methods: bool,
     steps: Vec<&'static str>,
 }
 
@@ -57,9 +58,10 @@ pub(crate) fn kind_label(kind: WorkflowKind) -> &'static str {
     }
 }
 
-impl From<&Workflow> for Row {
-    fn from(workflow: &Workflow) -> Self {
+impl Row {
+    fn of(policy: &ManagementPolicy, workflow: &Workflow) -> Self {
         Self {
+            overrides_methods: policy.overriding_workflows().any(|one| one.id == workflow.id),
             id: workflow.id,
             name: workflow.name.clone(),
             description: workflow.description.clone(),
@@ -92,7 +94,7 @@ fn page(
         revision,
         policy: policy.name.clone(),
         path,
-        rows: policy.workflows.iter().map(Row::from).collect(),
+        rows: policy.workflows.iter().map(|workflow| Row::of(policy, workflow)).collect(),
     };
     render_as(status, &template)
 }

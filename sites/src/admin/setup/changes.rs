@@ -5,6 +5,7 @@ use super::Step;
 use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION, OUS, YOU};
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::Fields;
+use crate::admin::form::preset;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
@@ -12,6 +13,7 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::{Directory, Found, fresh_uuid};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::delegation::{AccountName, Delegation};
 use passquorum_sites_engine::configuration::starter;
@@ -93,11 +95,23 @@ async fn users(
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
+    let (preset, factors) = (preset::read(fields), starter::factors(ports, config));
     let policy = match config.policies.first() {
-        Some(present) => ManagementPolicy { scope: vec![scope], ..present.clone() },
-        None => starter::policy("Everyone", scope, &*ports.entropy),
+        Some(present) if preset.is_none_or(|preset| preset == forms::closest_preset(present)) => {
+            ManagementPolicy { scope: vec![scope], ..present.clone() }
+        }
+        present => {
+            let mut policy = starter::policy("Everyone", scope, &*ports.entropy);
+            if let Some(present) = present {
+                (policy.id, policy.name) = (present.id, present.name.clone());
+            }
+            if let Some(preset) = preset.filter(|_| ports.is_at(FeatureLevel::EIGHTH)) {
+                preset.apply(&mut policy, starter::has_passkeys(&factors));
+            }
+            policy
+        }
     };
-    Ok(ConfigChange::PutPolicy(Box::new(policy)))
+    Ok(starter::change(config, policy, factors, false))
 }
 
 async fn administrators(
@@ -132,7 +146,8 @@ async fn administrators(
     let mut next = config.clone();
     next.administrators = groups.iter().map(|group| role(group).into()).collect();
     next.helpdesk.extend(helpers.iter().map(role).filter(|scope| !config.helpdesk.contains(scope)));
-    let scopes = next.policies.iter_mut().take(1).flat_map(|policy| &mut policy.scope);
+    let by_questions = next.policies.iter_mut().take(1).filter(|policy| policy.uses_questions());
+    let scopes = by_questions.flat_map(|policy| &mut policy.scope);
     for scope in scopes.filter(|scope| scope.connection == connection) {
         for group in groups.iter().chain(&helpers) {
             if !scope.denied_groups.contains(group) {

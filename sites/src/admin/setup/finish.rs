@@ -14,6 +14,7 @@ use passquorum_domain::ports::RightsAsked;
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::profiles::user_methods;
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 
@@ -60,24 +61,24 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return unknown() };
     let Some((policy, user)) = users::serving(config, &matches).await? else {
         return Ok(vec![Found::bad(
-            "No policy serves this user. Choose one who is neither an administrator nor an operator.",
+            "No policy serves this user. Choose one in its scope who is no administrator or operator.",
         )]);
     };
     let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
     let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
     found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
     let (state, subject) = (ports.current().await?, users::subject(ports, matches.guid())?);
-    for (event, done, open) in [
-        ("profile.write", "The user has registered.", "The user has not registered lately."),
-        (
-            "password.reset",
-            "The user has reset their password: the service works.",
-            "The user has not reset their password lately.",
-        ),
-    ] {
+    let has_done = |event: &str| {
         let mut records = state.audit_of(subject).map(|record| state.flat(record));
-        let is_done = records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success);
-        found.push(if is_done { Found::good(done) } else { Found::bad(open) });
-    }
+        records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)
+    };
+    found.push(match has_done("profile.write") || user_methods::are_enough(policy, &state, subject, false) {
+        true => Found::good("The user has registered."),
+        false => Found::bad("The user has not registered lately."),
+    });
+    found.push(match has_done("password.reset") {
+        true => Found::good("The user has reset their password: the service works."),
+        false => Found::bad("The user has not reset their password lately."),
+    });
     Ok(found)
 }

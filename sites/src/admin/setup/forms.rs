@@ -3,7 +3,10 @@
 use super::Step;
 use crate::admin::directory::connection_form;
 use crate::admin::form::inputs::{Input, Lookup, Section};
+use crate::admin::form::preset;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::ports::ObjectKind;
 
 pub(super) const ORGANISATION: &str = "general.organisation";
@@ -54,12 +57,9 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
                     scopes().flat_map(|scope| &scope.allowed_groups),
                 )
                 .looking_up(groups),
+                preset::input(config.policies.first().map_or(Preset::Standard, closest_preset)),
             ];
-            one(
-                "Who may use self-service?",
-                "They get one policy with security questions. You can change all of it later.",
-                inputs,
-            )
+            one("Who may use self-service?", "They get one policy. You can change all of it later.", inputs)
         }
         Step::Rights => one(
             "Give the access account its rights",
@@ -73,7 +73,11 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
         ),
         Step::Administrators | Step::Finish => one(
             "Who administers the service?",
-            "This ends the set-up by link. The policy will not serve the members of these groups, so that security questions cannot open their accounts.",
+            if config.policies.first().is_some_and(ManagementPolicy::uses_questions) {
+                "This ends the set-up by link. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
+            } else {
+                "This ends the set-up by link. Members of these groups need a passkey or two methods to reset their own password."
+            },
             vec![
                 Input::line(
                     ADMINISTRATORS,
@@ -86,6 +90,15 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
                 Input::line(HELPDESK, "Group of the helpdesk", "Optional.", "").looking_up(groups),
             ],
         ),
+    }
+}
+
+/// The preset that an earlier visit to the step chose.
+pub(super) fn closest_preset(policy: &ManagementPolicy) -> Preset {
+    match (policy.uses_questions(), policy.safeguards.require_notification) {
+        (true, _) => Preset::Classic,
+        (false, true) => Preset::Strict,
+        (false, false) => Preset::Standard,
     }
 }
 

@@ -248,10 +248,10 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
         factors.take(&typed).await;
         pair.seen.append(&mut factors.seen);
     }
-    // Every kind of activity in the configuration was seen, except `RestartOnError`, which has no page.
+    // Every kind of activity in the configuration was seen, except those that have no page of their own.
     let kinds = include_str!("../../../src/api/openapi.yaml").split_once("    Activity:\n").unwrap().1;
     let kinds = kinds.lines().skip_while(|line| !line.ends_with("properties:")).skip(1);
     let kinds = kinds.map_while(|line| line.strip_prefix("        ")?.split_once(':'));
-    let kinds = kinds.map(|(kind, _)| kind.to_owned()).filter(|kind| kind != "RestartOnError");
+    let kinds = kinds.map(|(kind, _)| kind.to_owned()).filter(|kind| kind != "RestartOnError" && !kind.ends_with("PolicyMethods"));
     assert_eq!(pair.seen, kinds.collect());
 }

@@ -15,7 +15,7 @@ use passquorum_domain::types::ids::Revision;
 
 const ANOTHER: &str = "Choose another method";
 const TOO_FEW: &str = "You have not registered enough methods";
-const TWO: Requirement = Requirement { methods: 2, strong: 0, phishing_resistant: false };
+const TWO: Requirement = Requirement::any(2);
 const QUESTIONS: &str = "0";
 const APP: &str = "1";
 const PASSKEY: &str = "2";

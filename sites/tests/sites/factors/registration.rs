@@ -152,7 +152,11 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
 async fn a_private_address_is_confirmed_and_shown_without_leaving_the_overview() {
     let world = World::raised();
     with_mail(&world, Notices { user: false, administrators: false });
-    let methods = RegisterMethods { offered: [Registrable::PrivateAddress].into(), least: 1 };
+    let methods = RegisterMethods {
+        offered: [Registrable::PrivateAddress].into(),
+        least: 1,
+        ..RegisterMethods::usual()
+    };
     world.set_steps(vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::RegisterMethods(methods),

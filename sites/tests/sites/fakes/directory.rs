@@ -53,6 +53,8 @@ pub(crate) struct FakeUser {
     pub(crate) employee: Option<String>,
     /// Whether the domain refuses even the right password, as it does for members of Protected Users.
     pub(crate) is_restricted: bool,
+    /// adminCount.
+    pub(crate) is_protected: bool,
     pub(crate) may_change_password: bool,
 }
 
@@ -191,6 +193,10 @@ impl FakeDirectory {
 
 #[async_trait]
 impl Directory for FakeDirectory {
+    async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
+        Ok(self.users.lock().unwrap().get(&user.guid.0).is_some_and(|user| user.is_protected))
+    }
+
     async fn computer(
         &self,
         name: &ComputerName,

@@ -51,6 +51,7 @@ pub(super) fn user(
         password_expires: None,
         employee: None,
         is_restricted: false,
+        is_protected: false,
         may_change_password: true,
     }
 }
@@ -110,6 +111,8 @@ pub(crate) fn policy() -> ManagementPolicy {
         notices: passquorum_domain::mail::Notices::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
+        methods: None,
+        safeguards: Default::default(),
         password_rules: vec![
             PasswordRule::Length(LengthRule { min: 8, max: 64 }),
             PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),

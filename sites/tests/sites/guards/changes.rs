@@ -88,7 +88,7 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let (key, device) = (add_app(&world, &mut alice, 0).await, add_passkey(&mut alice, 1).await);
     says(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
     let offered = [Factor::App, Factor::Passkey].map(AuthenticationMethod::Factor).into();
-    let needs = Requirement { methods: 1, strong: 1, phishing_resistant: true };
+    let needs = Requirement { strong: 1, phishing_resistant: true, ..Requirement::any(1) };
     let privileged = Some(Privileged { groups: vec![group("Staff")], needs });
     let choice = AuthenticationMethods { privileged, ..AuthenticationMethods::any_of(offered) };
     world.set_steps(vec![Activity::AuthenticationMethods(choice), reset()]);
@@ -118,7 +118,8 @@ async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then()
     let world = realm();
     with_mail(&world, Notices { user: false, administrators: false });
     let offered = [Registrable::App, Registrable::PrivateAddress].into();
-    let methods = Activity::RegisterMethods(RegisterMethods { offered, least: 0 });
+    let methods =
+        Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() });
     set_steps(&world, WorkflowKind::Register, vec![by_password(), methods.clone()]);
     set_steps(&world, WorkflowKind::UsePasscode, vec![BY_PASSCODE, methods]);
     let (mut thief, _) = open(&world, "register", "alice").await;

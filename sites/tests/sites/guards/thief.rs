@@ -47,7 +47,11 @@ fn workflow() -> impl Strategy<Value = Vec<Activity>> {
     ];
     let actions = (subsequence(kinds, 1..=5), any::<bool>()).prop_flat_map(|(offered, required)| {
         let all = vec![
-            Activity::RegisterMethods(RegisterMethods { offered: offered.into_iter().collect(), least: 0 }),
+            Activity::RegisterMethods(RegisterMethods {
+                offered: offered.into_iter().collect(),
+                least: 0,
+                ..RegisterMethods::usual()
+            }),
             Activity::EditProfile(EditProfile::default()),
             Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, around: None }),
             reset(),

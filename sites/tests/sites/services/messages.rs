@@ -4,7 +4,11 @@ use super::*;
 use passquorum_domain::policy::workflow::{PasswordAuthentication, RegisterMethods, Registrable};
 
 fn registration() -> Activity {
-    Activity::RegisterMethods(RegisterMethods { offered: [Registrable::Phone].into(), least: 0 })
+    Activity::RegisterMethods(RegisterMethods {
+        offered: [Registrable::Phone].into(),
+        least: 0,
+        ..RegisterMethods::usual()
+    })
 }
 
 fn other_than(code: &str) -> &'static str {

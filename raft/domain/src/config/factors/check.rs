@@ -42,7 +42,7 @@ impl Checker {
     }
 
     /// Refuses a factor that is not set up.
-    pub(super) fn factor(&mut self, field: &str, factor: &Factor) {
+    pub(in crate::config) fn factor(&mut self, field: &str, factor: &Factor) {
         if let Some(fault) = self.factors.lacks(factor) {
             self.add(field.to_owned(), Fault::Factor(fault));
         }

@@ -220,7 +220,7 @@ impl Checker {
                 self.at_most_100(&format!("{at}.attributes"), rule.attributes.len());
                 self.number(at, "shortest", Some(rule.shortest), 1..=50);
             }
-            Rule::Breached(_) => {}
+            Rule::Breached(_) | Rule::Common(_) => {}
             Rule::Similarity(rule) => self.longest(at, rule.longest),
             Rule::History(rule) => {
                 self.number(at, "remembered", Some(rule.remembered), 1..=PasswordRecord::MAX_PASSWORDS)

@@ -19,7 +19,8 @@ impl RealmConfig {
     pub fn is_overridden(&self, policy: &PasswordPolicy) -> bool {
         let scopes = self.scopes_of(policy);
         let is_covered = |scope: &PasswordScope| {
-            let mut earlier = self.enforced_scopes(scope.connection).take_while(|(one, _)| one.id != policy.id);
+            let mut earlier =
+                self.enforced_scopes(scope.connection).take_while(|(one, _)| one.id != policy.id);
             earlier.any(|(_, wide)| covers(wide, scope))
         };
         policy.mode != PolicyMode::Off && !scopes.is_empty() && scopes.iter().all(is_covered)
@@ -40,7 +41,10 @@ impl RealmConfig {
         displaced
     }
 
-    fn enforced_scopes(&self, connection: ConnectionId) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
+    fn enforced_scopes(
+        &self,
+        connection: ConnectionId,
+    ) -> impl Iterator<Item = (&PasswordPolicy, &PasswordScope)> {
         self.password_scopes(connection).filter(|(policy, _)| policy.mode == PolicyMode::On)
     }
 
@@ -65,9 +69,10 @@ impl RealmConfig {
 }
 
 fn covers(wide: &PasswordScope, scope: &PasswordScope) -> bool {
-    let has_ous = !scope.ous.is_empty() && scope.ous.iter().all(|ou| wide.ous.iter().any(|one| ou.is_within(one)));
-    let has_groups =
-        !scope.groups.is_empty() && scope.groups.iter().all(|group| wide.groups.iter().any(|one| one.is_same(group)));
+    let has_ous =
+        !scope.ous.is_empty() && scope.ous.iter().all(|ou| wide.ous.iter().any(|one| ou.is_within(one)));
+    let has_groups = !scope.groups.is_empty()
+        && scope.groups.iter().all(|group| wide.groups.iter().any(|one| one.is_same(group)));
     (wide.ous.is_empty() || has_ous) && (wide.groups.is_empty() || has_groups)
 }
 
@@ -75,6 +80,8 @@ impl PasswordPolicy {
     /// The minimum length that it demands, if any.
     #[must_use]
     pub fn min_length(&self) -> Option<u32> {
-        self.bare_rules().filter_map(|rule| if let Rule::Length(rule) = rule { Some(rule.min) } else { None }).max()
+        self.bare_rules()
+            .filter_map(|rule| if let Rule::Length(rule) = rule { Some(rule.min) } else { None })
+            .max()
     }
 }

@@ -92,7 +92,7 @@ You can try again. If it fails once more, ask your helpdesk and give them the co
             "The helpdesk unlocked self-service for you",
             "Hello {user_name},
 
-Self-service for your account {account} had been locked after too many wrong answers. The helpdesk unlocked it on {time}. You can answer your security questions again.
+Self-service for your account {account} had been locked after too many failed attempts. The helpdesk unlocked it on {time}. You can try again.
 
 If you did not ask for this, tell your helpdesk at once.
 
@@ -164,7 +164,7 @@ If you do not know why, ask your helpdesk.
             "The helpdesk assigned you a passcode",
             "Hello {user_name},
 
-The helpdesk assigned a passcode for your account {account} on {time}. You can use it once, to choose new security questions. The passcode is never in a mail: the helpdesk reads it to you.
+The helpdesk assigned a passcode for your account {account} on {time}. You can use it once, to get back into your account. The passcode is never in a mail: the helpdesk reads it to you.
 
 If you did not ask for this, tell your helpdesk at once: somebody else may have called in your name.
 
@@ -219,7 +219,7 @@ The servers work. You do not have to do anything.
 
 With self-service you can set a new password for your account {account} yourself when you have forgotten it, and unlock your account, at any time and without a call.
 
-You have to register once: choose your security questions and answer them. It takes a few minutes. Open this address and choose to register:
+You have to register once: set up how you verify your identity. It takes a few minutes. Open this address and choose to register:
 
 {site}
 
@@ -230,7 +230,7 @@ You have to register once: choose your security questions and answer them. It ta
             "Reminder: you have not registered for self-service yet",
             "Hello {user_name},
 
-You have not chosen your security questions for your account {account} yet. Without them you cannot set a new password yourself when you have forgotten it.
+You have not set up how you verify your identity for your account {account} yet. Without that you cannot set a new password yourself when you have forgotten it.
 
 It takes a few minutes. Open this address and choose to register:
 

@@ -98,7 +98,7 @@ Sie können es noch einmal versuchen. Wenn es wieder misslingt, wenden Sie sich 
             "Der Helpdesk hat Ihre Self-Service-Sperre aufgehoben",
             "Guten Tag {user_name},
 
-der Self-Service für Ihr Konto {account} war nach zu vielen falschen Antworten gesperrt. Der Helpdesk hat diese Sperre am {time} aufgehoben; Sie können Ihre Sicherheitsfragen wieder beantworten.
+der Self-Service für Ihr Konto {account} war nach zu vielen Fehlversuchen gesperrt. Der Helpdesk hat diese Sperre am {time} aufgehoben; Sie können es wieder versuchen.
 
 Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk.
 
@@ -170,7 +170,7 @@ Wenn Sie nicht wissen, warum, fragen Sie bitte Ihren Helpdesk.
             "Der Helpdesk hat Ihnen einen Passcode gegeben",
             "Guten Tag {user_name},
 
-der Helpdesk hat am {time} einen Passcode für Ihr Konto {account} vergeben. Damit können einmal neue Sicherheitsfragen gewählt werden. Der Passcode selbst steht in keiner Mail: Der Helpdesk nennt ihn Ihnen.
+der Helpdesk hat am {time} einen Passcode für Ihr Konto {account} vergeben. Damit kommen Sie einmal wieder in Ihr Konto. Der Passcode selbst steht in keiner Mail: Der Helpdesk nennt ihn Ihnen.
 
 Wenn Sie nicht darum gebeten haben, melden Sie es bitte sofort Ihrem Helpdesk: Dann hat vielleicht jemand anderes in Ihrem Namen angerufen.
 
@@ -225,7 +225,7 @@ Wenn Sie das lesen, funktionieren sie. Es ist nichts zu tun.
 
 mit dem Self-Service können Sie für Ihr Konto {account} selbst ein neues Kennwort setzen, wenn Sie es vergessen haben, und Ihr Konto selbst entsperren, jederzeit und ohne Anruf.
 
-Dafür müssen Sie sich einmal registrieren: Wählen Sie Ihre Sicherheitsfragen und beantworten Sie sie. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie die Registrierung:
+Dafür müssen Sie sich einmal registrieren: Legen Sie fest, wie Sie Ihre Identität bestätigen. Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie die Registrierung:
 
 {site}
 
@@ -236,7 +236,7 @@ Dafür müssen Sie sich einmal registrieren: Wählen Sie Ihre Sicherheitsfragen 
             "Erinnerung: Sie sind noch nicht für den Self-Service registriert",
             "Guten Tag {user_name},
 
-Sie haben für Ihr Konto {account} noch keine Sicherheitsfragen gewählt. Ohne sie können Sie kein neues Kennwort setzen, wenn Sie Ihres vergessen haben.
+Sie haben für Ihr Konto {account} noch nicht festgelegt, wie Sie Ihre Identität bestätigen. Ohne das können Sie kein neues Kennwort setzen, wenn Sie Ihres vergessen haben.
 
 Das dauert wenige Minuten. Öffnen Sie diese Adresse und wählen Sie die Registrierung:
 

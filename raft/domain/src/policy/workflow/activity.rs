@@ -8,7 +8,10 @@ use super::authentication::{
 };
 use super::captcha::Captcha;
 use super::custom::CustomActivity;
-use super::factor::{Factor, FactorAuthentication, RegisterMethods, Registrable};
+use super::factor::{
+    Factor, FactorAuthentication, PolicyMethodsAuthentication, RegisterMethods, RegisterPolicyMethods,
+    Registrable, RegistrationGoal,
+};
 use super::hooks::Hooks;
 use super::notification::SubscribeToNotifications;
 use super::{Identifier, WorkflowProblem};
@@ -54,6 +57,10 @@ pub enum Activity {
     AuthenticateWithFactor(FactorAuthentication),
     /// See, add and remove methods.
     RegisterMethods(RegisterMethods),
+    /// Stands for a proof by the policy's list of methods.
+    AuthenticateWithPolicyMethods(PolicyMethodsAuthentication),
+    /// Stands for the registration of the methods in that list.
+    RegisterPolicyMethods(RegisterPolicyMethods),
 }
 
 /// Settings of *Edit Q&A profile*.
@@ -182,7 +189,9 @@ impl Activity {
             Self::AuthenticateWithQuestions(_) => with_answers(Proof, Long),
             Self::AuthenticateWithPassword(_)
             | Self::AuthenticateWithPasscode(_)
-            | Self::AuthenticateWithFactor(_) => of(Proof, Long),
+            | Self::AuthenticateWithFactor(_)
+            | Self::AuthenticateWithPolicyMethods(_) => of(Proof, Long),
+            Self::RegisterPolicyMethods(_) => of(Change, Long),
             Self::AuthenticateWithMailCode(_) => ActivityTraits { needs_mail: true, ..of(Proof, Long) },
             Self::AuthenticationMethods(methods) => ActivityTraits {
                 passable_with_answers_only: methods.takes_any_one() && methods.asked_questions().is_some(),
@@ -197,6 +206,7 @@ impl Activity {
             Self::EditProfile(_) => with_answers(Change, Long),
             Self::RegisterMethods(settings) => ActivityTraits {
                 needs_mail: settings.offered.contains(&Registrable::PrivateAddress),
+                follows_new_questions: settings.goal != RegistrationGoal::PassListAgain,
                 ..of(Change, Long)
             },
             Self::RegisterPrivateAddress(_) => {
@@ -243,6 +253,19 @@ impl Activity {
             Self::RegisterMethods(_) | Self::ResetPassword(ResetPassword { offline: true, .. }) => true,
             other => other.factors().next().is_some(),
         }
+    }
+
+    /// Whether it stands for the policy's list of methods.
+    #[must_use]
+    pub fn follows_policy_methods(&self) -> bool {
+        matches!(self, Self::AuthenticateWithPolicyMethods(_) | Self::RegisterPolicyMethods(_))
+    }
+
+    /// Whether it uses something that release 13072faf does not know.
+    pub(crate) fn is_of_eighth_level(&self) -> bool {
+        let Self::AuthenticationMethods(methods) = self else { return self.follows_policy_methods() };
+        methods.needs.passkey_suffices
+            || methods.privileged.as_ref().is_some_and(|one| one.needs.passkey_suffices)
     }
 
     /// The security questions that it may ask.
@@ -293,6 +316,8 @@ impl Activity {
             Self::AuthenticateWithPassword(_)
             | Self::AuthenticateWithPasscode(_)
             | Self::AuthenticateWithFactor(_)
+            | Self::AuthenticateWithPolicyMethods(_)
+            | Self::RegisterPolicyMethods(_)
             | Self::EditProfile(_)
             | Self::ResetPassword(_)
             | Self::ChangePassword(_)

@@ -157,6 +157,10 @@ pub struct AuthenticationMethods {
     /// Questions count only for users who have registered none of the offered factors.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub questions_fade: bool,
+    /// Questions that count are enough for a user who is not privileged. It is not stored: only a policy's list of
+    /// methods sets it, while users move away from questions.
+    #[serde(skip)]
+    pub questions_suffice: bool,
 }
 
 /// One way to prove the user's identity.
@@ -191,7 +195,13 @@ impl AuthenticationMethods {
     /// These methods, of which any one is enough.
     #[must_use]
     pub fn any_of(offered: Vec<AuthenticationMethod>) -> Self {
-        Self { offered, needs: Requirement::default(), privileged: None, questions_fade: false }
+        Self {
+            offered,
+            needs: Requirement::default(),
+            privileged: None,
+            questions_fade: false,
+            questions_suffice: false,
+        }
     }
 
     /// Whether any one method is enough for every user.
@@ -210,7 +220,7 @@ impl AuthenticationMethods {
     }
 
     /// Whether a user who has every method can pass.
-    pub(super) fn is_attainable(&self) -> bool {
+    pub(crate) fn is_attainable(&self) -> bool {
         let strengths: Vec<_> = self.offered.iter().map(AuthenticationMethod::strength).collect();
         let most = self.privileged.as_ref().map_or(self.needs, |privileged| privileged.needs.and(self.needs));
         self.needs.methods > 0 && strengths.len() <= Self::MAX_METHODS && most.missing(&strengths) == 0

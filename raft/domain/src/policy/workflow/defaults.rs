@@ -74,4 +74,25 @@ impl Workflow {
             ),
         ]
     }
+
+    /// Replaces a built-in description that names security questions. An administrator's own stays.
+    pub(crate) fn describe_without_questions(&mut self) {
+        let neutral = match self.kind {
+            WorkflowKind::ForgotPassword => "Verify your identity and choose a new password.",
+            WorkflowKind::UnlockAccount => {
+                "Verify your identity and unlock your account. Your password won't change."
+            }
+            WorkflowKind::Register => {
+                "Set up how you verify your identity, so that you can help yourself later."
+            }
+            WorkflowKind::ManageProfile => "Change how you verify your identity.",
+            WorkflowKind::UsePasscode => {
+                "Use the passcode that the helpdesk gave you to get back into your account."
+            }
+            WorkflowKind::ManagePasswords | WorkflowKind::Custom | WorkflowKind::Notifications => return,
+        };
+        if Self::defaults(|| self.id).iter().any(|built_in| built_in.description == self.description) {
+            neutral.clone_into(&mut self.description);
+        }
+    }
 }

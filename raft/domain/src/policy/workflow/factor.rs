@@ -138,15 +138,26 @@ pub struct Requirement {
     pub strong: u8,
     /// Whether one of them is a passkey.
     pub phishing_resistant: bool,
+    /// Whether a passkey alone is enough, whatever the numbers say.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub passkey_suffices: bool,
 }
 
 impl Default for Requirement {
     fn default() -> Self {
-        Self { methods: 1, strong: 0, phishing_resistant: false }
+        Self::any(1)
     }
 }
 
 impl Requirement {
+    pub const PASSKEY_OR_TWO: Self = Self { passkey_suffices: true, ..Self::any(2) };
+
+    /// This many methods of any strength.
+    #[must_use]
+    pub const fn any(methods: u8) -> Self {
+        Self { methods, strong: 0, phishing_resistant: false, passkey_suffices: false }
+    }
+
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
@@ -155,6 +166,9 @@ impl Requirement {
     /// How many more methods a user needs at least, after passing methods of these strengths.
     #[must_use]
     pub fn missing(self, passed: &[Strength]) -> usize {
+        if self.passkey_suffices && passed.contains(&Strength::PhishingResistant) {
+            return 0;
+        }
         let lack = |least: u8, strength| {
             usize::from(least).saturating_sub(passed.iter().filter(|one| **one >= strength).count())
         };
@@ -170,6 +184,9 @@ impl Requirement {
             methods: self.methods.max(other.methods),
             strong: self.strong.max(other.strong),
             phishing_resistant: self.phishing_resistant || other.phishing_resistant,
+            passkey_suffices: [self, other]
+                .iter()
+                .all(|one| one.missing(&[Strength::PhishingResistant]) == 0),
         }
     }
 }
@@ -192,7 +209,31 @@ pub struct RegisterMethods {
     /// How many of these a user needs before they can continue.
     #[serde(default)]
     pub least: u8,
+    #[serde(skip)]
+    pub goal: RegistrationGoal,
 }
+
+/// When a user has registered enough. It is not stored: only a policy's list of methods sets it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum RegistrationGoal {
+    /// They have [`RegisterMethods::least`] of the offered things.
+    #[default]
+    Count,
+    /// They can pass the list.
+    PassList,
+    /// The same after a proof by the list. Users skip the step if they could pass again and used no recovery code.
+    PassListAgain,
+}
+
+/// Settings of *Authenticate with the policy's methods*.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PolicyMethodsAuthentication {}
+
+/// Settings of *Register the policy's methods*.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct RegisterPolicyMethods {}
 
 /// Something that a user can register.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -227,6 +268,7 @@ impl RegisterMethods {
         Self {
             offered: [Registrable::App, Registrable::RecoveryCodes, Registrable::Questions].into(),
             least: 1,
+            goal: RegistrationGoal::Count,
         }
     }
 
@@ -252,8 +294,15 @@ mod tests {
     }
 
     #[test]
+    fn a_passkey_suffices_only_where_both_requirements_take_it_alone() {
+        let needs = Requirement::default().and(Requirement::PASSKEY_OR_TWO);
+        assert_eq!([[PhishingResistant], [Strong]].map(|passed| needs.missing(&passed)), [0, 1]);
+        assert_eq!(needs.and(Requirement::any(2)).missing(&[PhishingResistant]), 1);
+    }
+
+    #[test]
     fn a_stronger_method_counts_for_the_weaker_demands_but_only_once() {
-        let needs = Requirement { methods: 2, strong: 1, phishing_resistant: false };
+        let needs = Requirement { strong: 1, ..Requirement::any(2) };
         assert_eq!(needs.missing(&[]), 2);
         assert_eq!(needs.missing(&[PhishingResistant]), 1);
         assert_eq!(needs.missing(&[Basic, Basic]), 1);

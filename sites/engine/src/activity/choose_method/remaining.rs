@@ -35,16 +35,25 @@ impl<'m> Remaining<'m> {
         methods: &'m AuthenticationMethods,
         passed: u16,
     ) -> Result<Self, Failure> {
-        let needs =
-            roles::requirement(&context.app.ports, context.config(), context.known_user()?, methods).await?;
+        let privileged =
+            roles::privileged_needs(&context.app.ports, context.config(), context.known_user()?, methods)
+                .await?;
+        let needs = privileged.unwrap_or(methods.needs);
         let mut counting = all(&methods.offered);
         if methods.questions_fade && has_factor(context, methods).await? {
             counting.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
         }
         let (passed, others): (Vec<_>, Vec<_>) =
             counting.into_iter().partition(|(place, _)| passed & bit(*place) != 0);
-        let missing_with =
-            |more: &[OfferedMethod<'_>]| needs.missing(&strengths(context, passed.iter().chain(more)));
+        let suffices = |(_, method): &OfferedMethod<'_>| {
+            methods.questions_suffice
+                && privileged.is_none()
+                && matches!(method, AuthenticationMethod::Questions(_))
+        };
+        let missing_with = |more: &[OfferedMethod<'_>]| match passed.iter().chain(more).any(suffices) {
+            true => 0,
+            false => needs.missing(&strengths(context, passed.iter().chain(more))),
+        };
         let missing = missing_with(&[]);
         if missing == 0 {
             return Ok(Self::Nothing);

@@ -12,7 +12,7 @@ use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragra
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::policy::workflow::{Factor, RegisterMethods, Registrable};
+use passquorum_domain::policy::workflow::{Factor, RegisterMethods, Registrable, RegistrationGoal};
 
 pub(super) struct MethodOverview<'s> {
     settings: &'s RegisterMethods,
@@ -80,8 +80,12 @@ impl<'s> MethodOverview<'s> {
 
     /// While the user has to confirm in one of some `ways`, the page offers those and no change.
     pub(super) fn form(&self, ways: Option<&[Factor]>, factors: &FactorSettings, texts: &Texts) -> StepForm {
+        let lead = match self.settings.goal {
+            RegistrationGoal::Count | RegistrationGoal::PassList => texts.text("methods-own-lead"),
+            RegistrationGoal::PassListAgain => texts.text("methods-check-lead"),
+        };
         let mut form = StepForm::new(REGISTRATION, texts.text("methods-own-title"), texts)
-            .saying(Paragraph::soft([texts.text("methods-own-lead")]))
+            .saying(Paragraph::soft([lead]))
             .ending_with([Button::new("", texts.text("methods-done"))]);
         form.groups.extend(ways.map(|ways| confirm::choice(ways, factors, texts)));
         form.groups.extend(self.settings.offered.iter().map(|what| self.group(*what, ways.is_none(), texts)));

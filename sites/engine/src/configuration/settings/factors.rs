@@ -331,6 +331,12 @@ pub const REQUIREMENT: &[Setting] = &[
         "A passkey does not work on a forged site.",
         Entry::Check,
     ),
+    setting(
+        "passkey_suffices",
+        "A passkey alone is enough",
+        "The numbers then apply to users without one.",
+        Entry::Check,
+    ),
 ];
 
 pub const QUESTIONS_FADE: Setting = setting(

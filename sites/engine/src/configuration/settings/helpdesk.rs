@@ -19,6 +19,12 @@ pub const TASKS: &[Setting] = &[
         "With a new password they get a response for the caller's computer. Name the groups of computers under General.",
         Entry::Check,
     ),
+    setting(
+        "passcode_hours",
+        "Maximum lifetime of a passcode, in hours",
+        "1 to 168. Without it operators choose up to 168, and 24 is the default.",
+        Entry::NumberOrNone,
+    ),
 ];
 
 const EACH_TASK: &[Named] = &[
@@ -66,7 +72,7 @@ pub const VERIFIES: Setting = setting(
 pub const CALLER_FACTORS: Setting = setting(
     "caller_factors",
     "Factor that verifies a caller",
-    "The caller reads out a code or approves a notification.",
+    "The caller reads out a code or approves a notification. If none is chosen, the policy's methods apply.",
     Entry::Own,
 );
 

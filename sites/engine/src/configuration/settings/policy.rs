@@ -4,6 +4,42 @@ use super::{Entry, Setting, setting};
 
 pub const POLICY: &[Setting] = &[setting("name", "Name", "1 to 100 characters.", Entry::Line)];
 
+pub const OFFERED_METHODS: Setting = setting(
+    "offered",
+    "Offered methods",
+    "Users register these, and prove who they are with them.",
+    Entry::Own,
+);
+
+pub const QUESTIONS_UNTIL: Setting = setting(
+    "questions_until",
+    "If questions are no longer offered, they still work until",
+    "A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.",
+    Entry::LineOrNone,
+);
+
+pub const SAFEGUARDS: &[Setting] = &[
+    setting(
+        "require_notification",
+        "No reset unless the user can be notified",
+        "It takes a mail server, Notify the user, and an email address in the directory.",
+        Entry::Check,
+    ),
+    setting(
+        "exclude_protected",
+        "Exclude accounts that the domain protects",
+        "These have adminCount 1, such as members of Domain Admins.",
+        Entry::Check,
+    ),
+];
+
+pub const PROTECTED_GROUPS: Setting = setting(
+    "protected_groups",
+    "Serve protected accounts in these groups",
+    "They must be in the policy's scope too. The members count as privileged.",
+    Entry::Own,
+);
+
 /// Who gets a mail when a task has ended.
 pub const NOTICES: &[Setting] = &[
     setting("user", "Notify the user", "At the mail address in the directory.", Entry::Check),

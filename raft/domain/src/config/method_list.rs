@@ -1,0 +1,121 @@
+//! Checks a policy's list of methods, and puts it in the place of the activities that stand for it.
+
+use super::factors::FactorSettings;
+use super::{Checker, Fault, RealmConfig};
+use crate::policy::ManagementPolicy;
+use crate::policy::methods::{ListedMethod, MethodList};
+use crate::policy::scope::RoleScope;
+use crate::policy::workflow::{
+    Activity, AuthenticationMethods, EditProfile, Factor, RegisterMethods, Registrable, RegistrationGoal,
+    Workflow,
+};
+use crate::types::time::Timestamp;
+use std::collections::BTreeSet;
+
+impl RealmConfig {
+    /// The activities that a workflow's users go through. Only the offered methods depend on the time, never the number
+    /// of steps: a run keeps its position.
+    #[must_use]
+    pub fn activities(
+        &self,
+        policy: &ManagementPolicy,
+        workflow: &Workflow,
+        now: Timestamp,
+    ) -> Vec<Activity> {
+        let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
+            return workflow.activities.clone();
+        };
+        let offered = registrable(list, &self.general.factors);
+        let register = |goal| {
+            let settings = RegisterMethods { offered: offered.clone(), least: 0, goal };
+            (!offered.is_empty()).then_some(Activity::RegisterMethods(settings))
+        };
+        let may_need_more = list.questions_until.is_some() || offered.contains(&Registrable::RecoveryCodes);
+        let (mut steps, mut is_check_due) = (Vec::new(), false);
+        for activity in &workflow.activities {
+            let registers = matches!(activity, Activity::RegisterPolicyMethods(_));
+            // Before the first action, so that all proofs come first and no user gets a password without registering.
+            if activity.needs_proof() && std::mem::take(&mut is_check_due) && !registers {
+                steps.extend(register(RegistrationGoal::PassListAgain));
+            }
+            match activity {
+                Activity::AuthenticateWithPolicyMethods(_) => {
+                    steps.push(proof(list, choice.clone(), now));
+                    is_check_due = may_need_more;
+                }
+                _ if !registers => steps.push(activity.clone()),
+                _ if offered.iter().eq([&Registrable::Questions]) => {
+                    steps.push(Activity::EditProfile(EditProfile::default()));
+                }
+                _ => steps.extend(register(RegistrationGoal::PassList)),
+            }
+        }
+        steps
+    }
+}
+
+fn proof(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -> Activity {
+    if list.questions_until.is_some_and(|last| !last.is_past(now)) {
+        // They come last, so that the other methods keep their places in a run that outlasts the date.
+        choice.offered.push(ListedMethod::Questions.with_settings());
+        (choice.questions_fade, choice.questions_suffice) = (true, true);
+    }
+    match choice.offered.as_slice() {
+        [only] => only.activity(),
+        _ => Activity::AuthenticationMethods(choice),
+    }
+}
+
+fn registrable(list: &MethodList, factors: &FactorSettings) -> BTreeSet<Registrable> {
+    let of = |method: &ListedMethod| match method {
+        ListedMethod::Questions => Some(Registrable::Questions),
+        ListedMethod::EmailCode => Some(Registrable::PrivateAddress),
+        ListedMethod::Factor(Factor::Passkey) => Some(Registrable::Passkey),
+        ListedMethod::Factor(Factor::App) => Some(Registrable::App),
+        ListedMethod::Factor(Factor::RecoveryCode) => Some(Registrable::RecoveryCodes),
+        ListedMethod::Factor(Factor::Provider(name)) => factors
+            .for_registered_numbers()
+            .any(|provider| provider.name == *name)
+            .then_some(Registrable::Phone),
+        ListedMethod::Factor(Factor::Radius | Factor::Identity(_)) => None,
+    };
+    list.offered.iter().filter_map(of).collect()
+}
+
+impl Checker {
+    pub(super) fn method_list(&mut self, at: &str, policy: &ManagementPolicy) {
+        self.groups(&format!("{at}.safeguards.protected_groups"), &policy.safeguards.protected_groups);
+        let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
+            for (index, workflow) in policy.workflows.iter().enumerate() {
+                if workflow.activities.iter().any(Activity::follows_policy_methods) {
+                    self.add(format!("{at}.workflows[{index}].activities"), Fault::NoMethodList);
+                }
+            }
+            return;
+        };
+        let offered = format!("{at}.methods.offered");
+        let different: BTreeSet<_> = list.offered.iter().map(ToString::to_string).collect();
+        if different.len() != list.offered.len() || different.len() > MethodList::MAX_METHODS {
+            self.add(offered.clone(), Fault::RepeatedMethod);
+        } else if !choice.is_attainable() {
+            self.add(format!("{at}.methods.needs.methods"), Fault::TooFewMethods);
+        }
+        list.factors().for_each(|factor| self.factor(&offered, factor));
+        if list.offered.contains(&ListedMethod::EmailCode) && !self.sends_mail {
+            self.add(offered, Fault::NoMailServer);
+        }
+        if list.offers_questions() && list.questions_until.is_some() {
+            self.add(format!("{at}.methods.questions_until"), Fault::QuestionsOffered);
+        }
+        if let Some(privileged) = &list.privileged {
+            self.groups(&format!("{at}.methods.privileged.groups"), &privileged.groups);
+        }
+    }
+
+    pub(super) fn groups(&mut self, at: &str, groups: &[RoleScope]) {
+        self.at_most_100(at, groups.len());
+        for (index, group) in groups.iter().enumerate() {
+            self.connection_id(format!("{at}[{index}].connection"), group.connection);
+        }
+    }
+}

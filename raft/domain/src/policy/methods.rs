@@ -1,0 +1,230 @@
+//! A policy's one list of methods, which its workflows, its helpdesk and its counts of registered users follow.
+
+use super::ManagementPolicy;
+use super::workflow::{
+    Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor,
+    MailCodeAuthentication, PolicyMethodsAuthentication, Privileged, QuestionAuthentication,
+    RegisterPolicyMethods, Requirement, Workflow, WorkflowKind,
+};
+use crate::types::utc::Date;
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use std::str::FromStr;
+
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct MethodList {
+    /// In display order; the first is preselected.
+    pub offered: Vec<ListedMethod>,
+    #[serde(default, skip_serializing_if = "Requirement::is_usual")]
+    pub needs: Requirement,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub privileged: Option<Privileged>,
+    /// The last day on which a user without a factor may use security questions, although they are not offered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub questions_until: Option<Date>,
+}
+
+/// A method, written as `questions`, `email-code` or the name of a factor.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub enum ListedMethod {
+    Questions,
+    /// A code to the user's private address, or else to the one in the directory.
+    EmailCode,
+    Factor(Factor),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("use passkey, app, recovery-code, radius, provider:NAME, identity:NAME, email-code or questions")]
+pub struct NotAMethod;
+
+impl FromStr for ListedMethod {
+    type Err = NotAMethod;
+
+    fn from_str(text: &str) -> Result<Self, NotAMethod> {
+        let basic = [Self::Questions, Self::EmailCode];
+        let basic = basic.into_iter().find(|method| method.to_string().eq_ignore_ascii_case(text.trim()));
+        basic.or_else(|| text.parse().ok().map(Self::Factor)).ok_or(NotAMethod)
+    }
+}
+
+impl fmt::Display for ListedMethod {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Questions => f.write_str("questions"),
+            Self::EmailCode => f.write_str("email-code"),
+            Self::Factor(factor) => factor.fmt(f),
+        }
+    }
+}
+
+impl TryFrom<String> for ListedMethod {
+    type Error = NotAMethod;
+
+    fn try_from(text: String) -> Result<Self, NotAMethod> {
+        text.parse()
+    }
+}
+
+impl From<ListedMethod> for String {
+    fn from(method: ListedMethod) -> Self {
+        method.to_string()
+    }
+}
+
+impl ListedMethod {
+    #[must_use]
+    pub fn with_settings(&self) -> AuthenticationMethod {
+        match self {
+            Self::Questions => {
+                AuthenticationMethod::Questions(QuestionAuthentication::asking(AskedQuestions::All))
+            }
+            Self::EmailCode => AuthenticationMethod::MailCode(MailCodeAuthentication {
+                to: CodeAddress::PrivateOrDirectory,
+                ..MailCodeAuthentication::default()
+            }),
+            Self::Factor(factor) => AuthenticationMethod::Factor(factor.clone()),
+        }
+    }
+
+    fn of(proof: &Activity) -> Option<Self> {
+        match proof {
+            Activity::AuthenticateWithQuestions(_) => Some(Self::Questions),
+            Activity::AuthenticateWithMailCode(_) => Some(Self::EmailCode),
+            Activity::AuthenticateWithFactor(settings) => Some(Self::Factor(settings.factor.clone())),
+            _ => None,
+        }
+    }
+}
+
+impl MethodList {
+    /// A run has one more method while users move away from questions.
+    pub const MAX_METHODS: usize = AuthenticationMethods::MAX_METHODS - 1;
+
+    pub fn factors(&self) -> impl Iterator<Item = &Factor> {
+        self.offered
+            .iter()
+            .filter_map(|method| if let ListedMethod::Factor(factor) = method { Some(factor) } else { None })
+    }
+
+    #[must_use]
+    pub fn offers_questions(&self) -> bool {
+        self.offered.contains(&ListedMethod::Questions)
+    }
+
+    /// The list that comes closest to a workflow's own proof.
+    fn of(proof: &Activity) -> Option<Self> {
+        let Activity::AuthenticationMethods(methods) = proof else {
+            return Some(Self { offered: vec![ListedMethod::of(proof)?], ..Self::default() });
+        };
+        let offered =
+            methods.offered.iter().filter_map(|method| ListedMethod::of(&method.activity())).collect();
+        Some(Self {
+            offered,
+            needs: methods.needs,
+            privileged: methods.privileged.clone(),
+            questions_until: None,
+        })
+    }
+}
+
+impl ManagementPolicy {
+    /// Its list, or else the one that comes closest to its *Forgot My Password*.
+    #[must_use]
+    pub fn closest_methods(&self) -> MethodList {
+        let forgot = self.workflows.iter().filter(|workflow| workflow.kind == WorkflowKind::ForgotPassword);
+        let own = || forgot.flat_map(|workflow| &workflow.activities).find_map(MethodList::of);
+        self.methods.clone().or_else(own).unwrap_or_default()
+    }
+
+    /// Its list as a choice of methods, without the questions that users are moving away from.
+    #[must_use]
+    pub fn method_choice(&self) -> Option<AuthenticationMethods> {
+        let list = self.methods.as_ref()?;
+        let mut privileged = list.privileged.clone();
+        if let Some(privileged) = &mut privileged {
+            privileged.groups.extend_from_slice(&self.safeguards.protected_groups);
+        }
+        let offered = list.offered.iter().map(ListedMethod::with_settings).collect();
+        Some(AuthenticationMethods {
+            needs: list.needs,
+            privileged,
+            ..AuthenticationMethods::any_of(offered)
+        })
+    }
+
+    /// Sets the list. A policy's first list takes the place of the methods in its built-in workflows and its helpdesk.
+    pub fn set_methods(&mut self, list: MethodList) {
+        if self.methods.replace(list).is_none() {
+            self.workflows.iter_mut().for_each(Workflow::follow_policy_methods);
+            self.helpdesk.caller_factors.clear();
+        }
+    }
+
+    /// The workflows that users can start and that do not follow its list, or not only.
+    pub fn overriding_workflows(&self) -> impl Iterator<Item = &Workflow> {
+        self.workflows
+            .iter()
+            .filter(|workflow| self.methods.is_some() && workflow.enabled && workflow.has_own_methods())
+    }
+
+    /// Whether its users choose security questions when they register, as far as its list decides that.
+    #[must_use]
+    pub fn registers_questions(&self) -> bool {
+        self.methods.as_ref().is_none_or(MethodList::offers_questions)
+    }
+
+    /// Whether its users may be asked security questions, or asked to choose some.
+    #[must_use]
+    pub fn uses_questions(&self) -> bool {
+        let uses =
+            |step: &Activity| step.asked_questions().is_some() || matches!(step, Activity::EditProfile(_));
+        self.methods.as_ref().is_none_or(|list| list.offers_questions() || list.questions_until.is_some())
+            || self.enabled_activities().any(uses)
+    }
+
+    /// The factors that verify a caller: the helpdesk's own, or else those of the list that work on the phone.
+    pub fn caller_factors(&self) -> impl Iterator<Item = &Factor> {
+        let own = &self.helpdesk.caller_factors;
+        let listed = self.methods.iter().filter(|_| own.is_empty()).flat_map(MethodList::factors);
+        own.iter().chain(listed.filter(|factor| !factor.traits().needs_browser))
+    }
+}
+
+impl Workflow {
+    fn has_own_methods(&self) -> bool {
+        let has = |is_it: fn(&Activity) -> bool| self.activities.iter().any(is_it);
+        let recovers = has(|step| matches!(step, Activity::ResetPassword(_) | Activity::UnlockAccount(_)));
+        let proves = has(|step| {
+            matches!(step, Activity::AuthenticateWithPolicyMethods(_) | Activity::AuthenticateWithPasscode(_))
+        });
+        (recovers && !proves)
+            || has(|step| {
+                MethodList::of(step).is_some()
+                    || matches!(step, Activity::EditProfile(_) | Activity::RegisterMethods(_))
+            })
+    }
+
+    /// Replaces the first proof or the registration of a built-in workflow. Steps with scripts stay.
+    fn follow_policy_methods(&mut self) {
+        let (is_replaced, step): (fn(&Activity) -> bool, _) = match self.kind {
+            WorkflowKind::ForgotPassword | WorkflowKind::UnlockAccount => (
+                |step| MethodList::of(step).is_some(),
+                Activity::AuthenticateWithPolicyMethods(PolicyMethodsAuthentication {}),
+            ),
+            WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode => (
+                |step| {
+                    matches!(step, Activity::EditProfile(_) | Activity::RegisterMethods(_))
+                        && step.around().is_none()
+                },
+                Activity::RegisterPolicyMethods(RegisterPolicyMethods {}),
+            ),
+            WorkflowKind::ManagePasswords | WorkflowKind::Custom | WorkflowKind::Notifications => return,
+        };
+        if let Some(own) = self.activities.iter_mut().find(|own| is_replaced(own)) {
+            *own = step;
+            self.describe_without_questions();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! The presets with which a new policy can begin.
+
+use super::ManagementPolicy;
+use super::helpdesk::{CallerVerification, HelpdeskTask};
+use super::methods::{ListedMethod, MethodList};
+use super::password_rules::{CommonRule, LengthRule, PasswordRule};
+use super::workflow::{Factor, Privileged, Requirement};
+use std::fmt;
+use std::str::FromStr;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Preset {
+    Standard,
+    Strict,
+    Classic,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+#[error("use standard, strict or classic")]
+pub struct NotAPreset;
+
+impl Preset {
+    pub const ALL: [Self; 3] = [Self::Standard, Self::Strict, Self::Classic];
+
+    /// Its name and what it means, for administrators.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Standard => "Standard: a passkey, an authenticator app or a recovery code",
+            Self::Strict => "Strict: a passkey, or two methods",
+            Self::Classic => "Classic: security questions (weak)",
+        }
+    }
+
+    /// Applies it to a policy that has default settings. Passkeys are left out unless the realm `has_passkeys`.
+    pub fn apply(self, policy: &mut ManagementPolicy, has_passkeys: bool) {
+        let (needs, min) = match self {
+            Self::Standard => (Requirement::default(), 12),
+            Self::Strict => (Requirement::PASSKEY_OR_TWO, 15),
+            Self::Classic => {
+                return policy.set_methods(MethodList {
+                    offered: vec![ListedMethod::Questions],
+                    ..MethodList::default()
+                });
+            }
+        };
+        let factors =
+            has_passkeys.then_some(Factor::Passkey).into_iter().chain([Factor::App, Factor::RecoveryCode]);
+        policy.set_methods(MethodList {
+            offered: factors.map(ListedMethod::Factor).collect(),
+            needs,
+            privileged: Some(Privileged { groups: Vec::new(), needs: Requirement::PASSKEY_OR_TWO }),
+            questions_until: None,
+        });
+        policy.password_rules =
+            vec![PasswordRule::Length(LengthRule { min, max: 128 }), PasswordRule::Common(CommonRule {})];
+        policy.safeguards.exclude_protected = true;
+        policy.safeguards.require_notification = self == Self::Strict;
+        let helpdesk = &mut policy.helpdesk;
+        helpdesk.tasks = [
+            HelpdeskTask::UnlockProfile,
+            HelpdeskTask::UnlockAccount,
+            HelpdeskTask::ResetPassword,
+            HelpdeskTask::AssignPasscode,
+        ]
+        .into();
+        helpdesk.verification = Some(CallerVerification { questions: 0, ..CallerVerification::PROPOSED });
+        helpdesk.another_way = true;
+        helpdesk.passcode_hours = Some(1);
+    }
+}
+
+impl fmt::Display for Preset {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Standard => "standard",
+            Self::Strict => "strict",
+            Self::Classic => "classic",
+        })
+    }
+}
+
+impl FromStr for Preset {
+    type Err = NotAPreset;
+
+    fn from_str(text: &str) -> Result<Self, NotAPreset> {
+        Self::ALL
+            .into_iter()
+            .find(|preset| preset.to_string().eq_ignore_ascii_case(text.trim()))
+            .ok_or(NotAPreset)
+    }
+}

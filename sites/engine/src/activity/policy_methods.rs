@@ -1,0 +1,64 @@
+//! The two activities that stand for a policy's list of methods. A run has the list's own steps in their place, so they
+//! have no page.
+
+use super::hooks::SubmitOutcome;
+use super::{ActivityHandler, Sample, no_page};
+use crate::failure::Failure;
+use crate::run::{Context, StepView};
+use crate::visitor::Form;
+use async_trait::async_trait;
+use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
+
+#[async_trait]
+impl ActivityHandler for PolicyMethodsAuthentication {
+    fn label(&self) -> &'static str {
+        "Authenticate with the policy's methods"
+    }
+
+    fn key(&self) -> &'static str {
+        "policy-methods"
+    }
+
+    fn about(&self) -> &'static str {
+        "Asks for the methods on the policy's tab Methods."
+    }
+
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+        Err(no_page())
+    }
+
+    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
+        None
+    }
+
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+        Err(no_page())
+    }
+}
+
+#[async_trait]
+impl ActivityHandler for RegisterPolicyMethods {
+    fn label(&self) -> &'static str {
+        "Register the policy's methods"
+    }
+
+    fn key(&self) -> &'static str {
+        "register-policy-methods"
+    }
+
+    fn about(&self) -> &'static str {
+        "Lets the user register the methods on the policy's tab Methods, until they can pass a reset."
+    }
+
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+        Err(no_page())
+    }
+
+    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
+        None
+    }
+
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+        Err(no_page())
+    }
+}

@@ -1,0 +1,41 @@
+//! The built-in list of common passwords.
+
+use passquorum_domain::authentication::secret::Password;
+use std::collections::HashSet;
+use std::sync::LazyLock;
+use zeroize::Zeroizing;
+
+/// NOTICE.md beside the list has its source and licence.
+static LIST: LazyLock<HashSet<&'static str>> =
+    LazyLock::new(|| include_str!("../../../static/zxcvbn-ts/passwords.txt").lines().collect());
+
+pub(super) fn contains(password: &Password) -> bool {
+    is_listed(&Zeroizing::new(password.expose().to_lowercase()))
+}
+
+/// Whether the text is an entry, or one with digits or symbols appended. An entry without letters must be at least half
+/// of it: most long numbers begin with a short entry.
+fn is_listed(text: &str) -> bool {
+    let shortest = match text.trim_end_matches(|c: char| !c.is_alphabetic()).len() {
+        0 => text.len().div_ceil(2),
+        letters => letters,
+    };
+    (shortest..=text.len()).filter_map(|end| text.get(..end)).any(|start| LIST.contains(start))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_entry_is_found_with_digits_and_symbols_appended_and_nowhere_else() {
+        for text in ["password", "password123!", "trustno1 2026€", "1234567890!!", "qwertyuiop#1"] {
+            assert!(is_listed(text), "{text}");
+        }
+        for text in
+            ["", "correct horse battery staple", "password of mine", "1234-9071-5528-3306", "größe 12"]
+        {
+            assert!(!is_listed(text), "{text}");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+//! The tab *Methods* of a policy: its list of methods, and its safeguards.
+
+use crate::admin::form::fields::Fields;
+use crate::admin::form::groups::{group_inputs, read_groups};
+use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::requirement::{privileged_inputs, read_privileged, read_requirement};
+use crate::admin::form::{checkboxes, described};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::enforcement::ReminderRule;
+use passquorum_domain::policy::methods::{ListedMethod, MethodList};
+use passquorum_domain::policy::safeguards::Safeguards;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT;
+use passquorum_sites_engine::configuration::settings::policy::{
+    OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
+};
+use passquorum_sites_engine::configuration::starter;
+use passquorum_sites_engine::ports::Ports;
+
+const AT: &str = "methods";
+const NEEDS: &str = "methods.needs";
+const COUNT: &str = "methods.needs.methods";
+const GROUPS: &str = "safeguards.protected_groups";
+/// The time that the form proposes for users to move away from questions, and their reminders in days.
+const MOVE: Span = Span::days(90);
+const REMINDERS: [u16; 3] = [14, 45, 75];
+
+/// What the tab needs to know beyond the configuration.
+#[derive(Default)]
+pub(crate) struct MethodsContext {
+    /// The realm's settings, with the address that passkeys would get.
+    pub(crate) factors: FactorSettings,
+    now: Timestamp,
+}
+
+impl MethodsContext {
+    pub(crate) fn of(ports: &Ports, config: &RealmConfig) -> Self {
+        Self { factors: starter::factors(ports, config), now: ports.now() }
+    }
+}
+
+pub(super) fn sections(
+    policy: &ManagementPolicy,
+    config: &RealmConfig,
+    context: &MethodsContext,
+) -> Vec<Section> {
+    let mut list = policy.closest_methods();
+    let factors = checkboxes::factors(&context.factors, list.factors()).into_iter();
+    let basic = [
+        (
+            ListedMethod::EmailCode,
+            "Code by email",
+            "To the user's private address, or else to the one in the directory.",
+        ),
+        (ListedMethod::Questions, "Security questions", "Weak: others can guess or look up the answers."),
+    ];
+    let options = factors
+        .map(|(factor, label)| (ListedMethod::Factor(factor), label, ""))
+        .chain(basic.map(|(method, label, hint)| (method, label.to_owned(), hint)));
+    let checkbox = |(method, label, hint): (ListedMethod, String, &str)| {
+        Input::check(format!("{AT}.offered.{method}"), &label, hint, list.offered.contains(&method))
+    };
+    let mut offered: Vec<_> = options.map(checkbox).collect();
+    if policy.uses_questions() {
+        if list.offers_questions() {
+            list.questions_until = Some(Date::of(context.now.plus(MOVE)));
+        }
+        offered.extend(described::inputs(AT, &[QUESTIONS_UNTIL], &list));
+    }
+    let needs = Section::new("What a reset needs", "", described::inputs(NEEDS, REQUIREMENT, &list.needs));
+    let mut safeguards = described::inputs("safeguards", SAFEGUARDS, &policy.safeguards);
+    let groups = group_inputs(GROUPS, config, &policy.safeguards.protected_groups).into_iter();
+    safeguards.extend(groups.map(|input| {
+        Input { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
+            .saying(PROTECTED_GROUPS.hint)
+    }));
+    vec![
+        Section::new(OFFERED_METHODS.label, note(policy, context), offered),
+        needs.with_rare(|input| input.name != COUNT && list.needs.is_usual()),
+        Section::new("Privileged users", "", privileged_inputs(AT, list.privileged.as_ref(), config))
+            .folded(),
+        Section::new("Safeguards", "", safeguards).reserved(),
+    ]
+}
+
+fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
+    let mut note = OFFERED_METHODS.hint.to_owned();
+    if policy.methods.is_none() {
+        note.push_str(" Each workflow still has its own methods; these are the ones of Forgot My Password. Once you change them here, the built-in workflows and the helpdesk follow this list.");
+    }
+    let own: Vec<_> = policy.overriding_workflows().map(|workflow| workflow.name.as_str()).collect();
+    if !own.is_empty() {
+        note = format!("{note} These workflows override the list: {}.", own.join(", "));
+    }
+    if !starter::has_passkeys(&context.factors) {
+        note.push_str(" Passkeys need a host name for the sites; enter their address on the page Factors.");
+    }
+    note
+}
+
+/// Reads [`sections`] into `next`. A policy without a list gets one only if the administrator has changed what the tab shows.
+pub(super) fn read(
+    fields: &mut Fields,
+    present: &ManagementPolicy,
+    config: &RealmConfig,
+    next: &mut ManagementPolicy,
+) {
+    // A form of an earlier release has no such tab.
+    if fields.beginning(COUNT).is_empty() {
+        return;
+    }
+    next.safeguards = Safeguards {
+        protected_groups: read_groups(fields, GROUPS, config),
+        ..described::read(fields, "safeguards", SAFEGUARDS, &present.safeguards)
+    };
+    let shown = present.closest_methods();
+    let mut list = MethodList {
+        offered: checkboxes::read(fields, AT, &OFFERED_METHODS, &shown.offered),
+        needs: read_requirement(fields, NEEDS),
+        privileged: read_privileged(fields, AT),
+        questions_until: None,
+    };
+    if !list.offers_questions() {
+        list = described::read(fields, AT, &[QUESTIONS_UNTIL], &list);
+    }
+    if list == shown {
+        return;
+    }
+    if list.questions_until.is_some() && shown.questions_until.is_none() {
+        next.enforcement.registration.get_or_insert_with(|| ReminderRule::on(REMINDERS));
+    }
+    next.set_methods(list);
+}
