@@ -560,6 +560,9 @@ class Recipes:
         if wrong[0] != wrong[1]:
             raise Untrue(f"signInOperator: who is somebody can be told: {wrong}")
 
+    def passOperatorFactor(self):
+        self.get("passOperatorFactor", [410], body={"run": "nothing"})
+
     def signOutOperator(self):
         session = self.get("signInOperator", body=self.OPERATOR).json()["session"]
         self.get("signOutOperator", [204], body={"session": session})

@@ -39,7 +39,7 @@ use axum::extract::State;
 use axum::routing;
 use cluster::instances;
 use directory::{connections, legacy};
-use factors::trial;
+use factors::{passcode, trial};
 use form::lookup;
 use general::looks;
 use http::Method;
@@ -205,6 +205,8 @@ pub const ROUTES: &[Route] = &[
         .fresh(),
     Route::get("/admin/general", || routing::get(general::show)).takes(Permission::SeeSettings),
     Route::post("/admin/general", || routing::post(general::save)).takes(Permission::Administer),
+    Route::get(passcode::PATH, || routing::get(passcode::show)).takes(Permission::Administer).fresh(),
+    Route::post(passcode::PATH, || routing::post(passcode::assign)).takes(Permission::Administer).fresh(),
     Route::get(trial::PATH, || routing::get(trial::show)).takes(Permission::Administer).fresh(),
     Route::post(trial::PATH, || routing::post(trial::submit)).takes(Permission::Administer).fresh(),
     Route::get(LOOKS, || routing::get(looks::show)).takes(Permission::SeeSettings),

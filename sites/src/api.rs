@@ -195,6 +195,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/workflows/run", WORKFLOWS, SMALL, || routing::post(runs::begin)),
     route(Method::POST, "/api/v1/workflows/step", WORKFLOWS, SMALL, || routing::post(runs::step)),
     route(Method::POST, "/api/v1/helpdesk/sign-in", HELPDESK, SMALL, || routing::post(helpdesk::sign_in)),
+    route(Method::POST, "/api/v1/helpdesk/sign-in/factor", HELPDESK, SMALL, || {
+        routing::post(helpdesk::pass_factor)
+    }),
     route(Method::POST, "/api/v1/helpdesk/sign-out", HELPDESK, SMALL, || routing::post(sign_out::sign_out)),
     route(Method::POST, "/api/v1/helpdesk/person", HELPDESK, SMALL, || routing::post(helpdesk::find)),
     route(Method::POST, "/api/v1/helpdesk/answers", HELPDESK, SMALL, || {

@@ -45,7 +45,7 @@ pub use methods::{ListMethodsArgs, MethodsCommand, PasscodeArgs, RemoveMethodsAr
 pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
 pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
-pub use policy::{ExplainArgs, PolicyArgs, PolicyCommand, UsersArgs};
+pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, WhoArgs};
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};

@@ -25,6 +25,7 @@ mod offline;
 mod open_file;
 mod ownership;
 mod passwords;
+mod policy_audit;
 mod profiles;
 mod recover;
 mod restore;
@@ -66,11 +67,11 @@ pub enum Exit {
     NotNow,
     /// 2: `config plan`, or a dry run of `workflows import`, found something that would change.
     Differs,
-    /// 1: `status --check` found a warning.
+    /// 1: `status --check` found a warning, or `policy audit --check` a weak way in.
     Warns,
     /// 2: `status --check` found that something does not work.
     Wrong,
-    /// 3: `status --check` could not find out.
+    /// 3: either check could not find out.
     NotKnown,
     /// 64 (`EX_USAGE` of sysexits): the command line is wrong.
     Usage,
@@ -167,6 +168,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> Exit {
         Command::Computers(command) => offline::computers(command).await,
         Command::Offline(command) => offline::run(command).await,
         Command::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
+        Command::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
         Command::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
         Command::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
         Command::Workflows(command) => return ended(workflows::run(command).await),

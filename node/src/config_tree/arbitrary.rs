@@ -17,10 +17,6 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, CallerVerification};
 use passquorum_domain::policy::methods::MethodList;
-use passquorum_domain::policy::password_rules::{
-    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
-    SequenceRule, SymmetryRule, UserProperty,
-};
 use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
@@ -32,6 +28,7 @@ use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::types::translations::Translations;
 use passquorum_domain::types::utc::Date;
+use passwords::rule;
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
@@ -146,36 +143,6 @@ fn qa() -> impl Strategy<Value = QaPolicy> {
             }
         },
     )
-}
-
-fn rule() -> impl Strategy<Value = PasswordRule> {
-    prop_oneof![
-        (1_u32..100, 100_u32..=256).prop_map(|(min, max)| PasswordRule::Length(LengthRule { min, max })),
-        (1_u8..=4, any::<bool>()).prop_map(|(min_kinds, forbid_names)| {
-            PasswordRule::Complexity(ComplexityRule { min_kinds, forbid_names })
-        }),
-        (1_u32..9, proptest::option::of(1_u32..9), any::<bool>()).prop_map(
-            |(most, other, case_sensitive)| {
-                PasswordRule::Repetition(RepetitionRule {
-                    in_a_row: Some(most),
-                    anywhere: other,
-                    case_sensitive,
-                })
-            }
-        ),
-        (2_u32..9, any::<bool>()).prop_map(|(longest, case_sensitive)| {
-            PasswordRule::Sequence(SequenceRule { longest, case_sensitive })
-        }),
-        (proptest::option::of(1_u32..9), proptest::option::of(1_u32..9)).prop_map(|(ends, part)| {
-            PasswordRule::Symmetry(SymmetryRule { refuse_whole: true, ends, part, case_sensitive: false })
-        }),
-        (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>())
-            .prop_map(|(words, anywhere)| { PasswordRule::Dictionary(DictionaryRule { words, anywhere }) }),
-        (btree_set(prop::sample::select(UserProperty::ALL.to_vec()), 1..4), 1_u32..9).prop_map(
-            |(properties, shortest)| PasswordRule::Properties(PropertiesRule { properties, shortest })
-        ),
-        Just(PasswordRule::Breached(BreachedRule {})),
-    ]
 }
 
 fn workflow() -> impl Strategy<Value = Workflow> {

@@ -13,3 +13,4 @@ pub mod service_secrets;
 pub mod settings;
 pub mod setup;
 pub mod starter;
+pub mod ways_in;

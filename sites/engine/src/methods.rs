@@ -24,6 +24,7 @@ mod provider;
 mod radius;
 mod recovery_codes;
 pub(crate) mod revocation;
+pub(crate) mod staff_passcode;
 pub mod trial;
 
 pub use claim::{Claim, Position};

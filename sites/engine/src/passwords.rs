@@ -2,7 +2,7 @@
 
 pub mod age;
 pub mod breaches;
-mod common;
+mod common_passwords;
 pub mod explained;
 mod remembered;
 pub mod what_if;
@@ -163,7 +163,7 @@ impl UserRules {
         let age = by_choice.and_then(|record| record.password_set).map(|set| app.ports.now().since(set));
         let facts = Facts {
             is_breached: self.is_breached(app, new).await?,
-            is_common: self.policies().any(PasswordPolicy::refuses_common) && common::contains(new),
+            is_common: self.policies().any(PasswordPolicy::refuses_common) && common_passwords::contains(new),
             present: present.map(Password::expose),
             age: age.map(|age| Duration::from_millis(age.0)),
             used_before: accepted.used_before(&app.ports).await?,

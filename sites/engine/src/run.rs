@@ -270,7 +270,7 @@ fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
     let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
     let policy = config.policy(progress.policy)?;
     let workflow = policy.workflows.iter().find(|kept| kept.id == workflow)?;
-    let activities = after_passcode::steps(&app.ports, config, policy, workflow, state.level());
+    let activities = after_passcode::steps(config, policy, workflow, state.level(), app.ports.now());
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 

@@ -1,6 +1,7 @@
 //! The page *Factors*: an overview of the settings for factors and for the sign-in of staff, and one form for each part.
 
 mod issuer;
+pub(super) mod passcode;
 mod provider;
 mod radius;
 mod sites;

@@ -1,10 +1,10 @@
 //! The part of the fuzz targets that needs this module's own forms.
 
-use super::policy::methods_form::MethodsContext;
 use super::form::duration;
 use super::form::fields::Fields;
 use super::form::translations::Languages;
 use super::manual::markdown;
+use super::policy::methods_form::MethodsContext;
 use super::policy::policy_form;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};

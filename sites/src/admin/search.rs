@@ -1,7 +1,6 @@
 //! Finds a setting by its name or description. Each search builds the forms and uses them as its index, so it knows
 //! exactly their fields. It does not search their values.
 
-use passquorum_sites_engine::app::App;
 use super::context::AdminContext;
 use super::directory::connections;
 use super::form::edit::Editor;
@@ -19,6 +18,7 @@ use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_sites_engine::activity;
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::visitor::Form;
 
 /// The most results that the page shows.

@@ -28,6 +28,7 @@ use passquorum_sites_engine::configuration::editing::{Draft, Edit, EditRefusal, 
 use passquorum_sites_engine::configuration::setup::{self, PATH};
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::staff::sign_in;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::SealedCookie;
 use std::sync::Arc;
@@ -188,11 +189,19 @@ pub(super) async fn submit(
     let Some(change) = change.filter(|_| fields.is_readable()) else {
         return refused(admitted, fields, Vec::new()).await;
     };
+    let first = changes::first_administrator(&app.ports, config, &fields).await?;
     let note = format!("Set-up, {}, from {}", step.name(), visit.source);
     match commit(&app.ports, Edit::new(config.revision, change, Passwords::SealedHere), &note).await {
         Ok(()) if *step == Step::Administrators => {
             let mut response = go_to("/admin/sign-in", cookies::set_return(finish::PATH));
-            response.headers_mut().append(header::SET_COOKIE, cookies::cleared(SealedCookie::Setup.name()));
+            let cookie = match first {
+                Some(subject) => cookies::set_sealed(
+                    SealedCookie::Setup,
+                    sign_in::first_administrator(&app.ports, visit.browser, subject)?,
+                ),
+                None => cookies::cleared(SealedCookie::Setup.name()),
+            };
+            response.headers_mut().append(header::SET_COOKIE, cookie);
             Ok(response)
         }
         Ok(()) => {

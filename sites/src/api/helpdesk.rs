@@ -10,7 +10,9 @@ use http::HeaderMap;
 use passquorum_domain::types::ids::RequestId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::helpdesk::api;
-use passquorum_sites_engine::helpdesk::api::{OutcomeJson, PersonJson, SignedIn, TaskRequest, Workflow};
+use passquorum_sites_engine::helpdesk::api::{
+    FactorTurn, OutcomeJson, PersonJson, SignedIn, TaskRequest, Workflow,
+};
 
 pub(super) async fn sign_in(
     Extension(app): Extension<App>,
@@ -19,6 +21,15 @@ pub(super) async fn sign_in(
 ) -> Result<Json<SignedIn>, ApiProblem> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
     Ok(Json(api::sign_in(&app, &visitor, body.secret_json()?).await?))
+}
+
+pub(super) async fn pass_factor(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<Caller>,
+    request: Request,
+) -> Result<Json<FactorTurn>, ApiProblem> {
+    let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
+    Ok(Json(api::pass_factor(&app, &visitor, body.secret_json()?).await?))
 }
 
 pub(super) async fn find(

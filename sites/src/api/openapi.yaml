@@ -441,7 +441,7 @@ paths:
         site, under the same rules, and wrong passwords count and lock as there. An integration that runs unattended has an account of its own
         in a group of the helpdesk.
 
-        While the role `helpdesk` needs a second factor, every operator is refused with 403.
+        While the role `helpdesk` needs a second factor, the answer is 403 with a `run`. Send that to `passOperatorFactor`.
 
         `session` is sealed: send it with each request, to any node, with the same token, until it ends. Keep it as a browser keeps a cookie, and
         the password not at all. `detail` of a refusal is for the operator, in their language.
@@ -457,6 +457,31 @@ paths:
         '429': {$ref: '#/components/responses/Locked'}
         '500': {$ref: '#/components/responses/Internal'}
         '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/helpdesk/sign-in/factor:
+    post:
+      operationId: passOperatorFactor
+      tags: [helpdesk]
+      summary: Takes one step of an operator's second factor.
+      description: |
+        With `run` alone it returns the step. Then send the step's `fields`, or one of `other_methods` as `method`, until the answer has a
+        `session`. Each answer, and each refusal of a wrong code, has the `run` for the next request. A run lasts ten minutes.
+
+        An operator without a factor is asked for an administrator's passcode, and then registers one.
+      security: [{token: [helpdesk]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/OperatorFactor'}}}}
+      responses:
+        '200': {description: 'The next step, or the session.', content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/OperatorFactorStep'}, {$ref: '#/components/schemas/OperatorSession'}]}}}}
+        '400': {$ref: '#/components/responses/HelpRefused'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RunOver'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/Locked'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '502': {$ref: '#/components/responses/StepRefused'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/helpdesk/sign-out:
@@ -3165,10 +3190,11 @@ components:
         single_sign_on_only: {type: boolean, title: 'Refuse the sign-in with a password', description: 'Members of the emergency groups can still use theirs.'}
         emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is away.'}
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
-        second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff register theirs on the Self-Service site.'}
+        second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff who have none register an app or a passkey when they sign in, with an administrator''s passcode.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'A sign-in is fresh for', description: 'After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Four eyes for tasks of the full role on the page After a breach. Tasks of responders always need an approval.'}
+        first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
@@ -3865,6 +3891,23 @@ components:
         password: {type: string}
         language: {type: [string, 'null'], description: 'Of what the operator reads, such as de; left out, the realm''s.'}
       examples: [{name: hilda, password: never-used-77, language: en}]
+    OperatorFactor:
+      type: object
+      additionalProperties: false
+      required: [run]
+      properties:
+        run: {$ref: '#/components/schemas/Carried'}
+        fields: {type: [object, 'null'], additionalProperties: {type: string}}
+        method: {type: [string, 'null']}
+      examples: [{run: x8K2vQ, fields: {code: '492039'}}]
+    OperatorFactorStep:
+      type: object
+      additionalProperties: false
+      required: [run, step, other_methods]
+      properties:
+        run: {$ref: '#/components/schemas/Carried'}
+        step: {$ref: '#/components/schemas/Step'}
+        other_methods: {type: array, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {$ref: '#/components/schemas/Factor'}, label: {type: string}}}}
     OperatorSignOut: {type: object, additionalProperties: false, required: [session], properties: {session: {$ref: '#/components/schemas/Carried'}}}
     OperatorSession:
       type: object

@@ -38,10 +38,12 @@ pub(super) fn signing_in<'a>(app: &'a App, visit: &Visit) -> SigningIn<'a> {
     SigningIn { app, visitor: visit.visitor(), texts: visit.spoken.texts.clone() }
 }
 
-/// Redirects to the first factor that the user has.
+/// Redirects to the first factor that the user has, or to their enrolment.
 pub(super) async fn begin(app: &App, visit: &Visit, pending: PendingSignIn) -> Result<Response, PageError> {
     let site = pending.site();
-    let pending = signing_in(app, visit).begin(pending).await.map_err(|failure| again(site, failure))?;
+    let setup = cookies::value(&visit.cookies, SealedCookie::Setup.name());
+    let pending =
+        signing_in(app, visit).begin(pending, setup).await.map_err(|failure| again(site, failure))?;
     Ok(go(path(site), Some(cookie(app, visit, &pending)?)))
 }
 

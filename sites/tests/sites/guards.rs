@@ -6,6 +6,7 @@ mod changes;
 mod operators;
 mod revocation;
 mod thief;
+mod ways_in;
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, start};
 use crate::factors::{add_app, add_codes, add_passkey, between, code, options, press, registering, reset};

@@ -5,7 +5,9 @@
 mod migration;
 
 use crate::browser::{Browser, Page, STEP, start};
-use crate::factors::{add_app, add_codes, add_passkey, between, code, forgot, options, overview, press, registering};
+use crate::factors::{
+    add_app, add_codes, add_passkey, between, code, forgot, options, overview, press, registering,
+};
 use crate::fakes::{CONNECTION, World};
 use crate::helpdesk_tasks::by_method::edit_policy;
 use crate::helpdesk_tasks::{act, find, hilda, named};
@@ -20,8 +22,9 @@ use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{Requirement, Workflow};
+use passquorum_domain::projections::mirror::Projection;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{PolicyId, WorkflowId};
+use passquorum_domain::types::ids::{NodeId, PolicyId, WorkflowId};
 use uuid::Uuid;
 
 const PASSKEY: &str = "0";
@@ -121,7 +124,13 @@ async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
     };
     assert!(prove().await.html.contains("no email about the reset can be sent"));
     let mut desk = hilda(&world).await;
-    act(&mut desk, "/helpdesk/verify", &named(&world, "alice", "1"), &[("reason", "Showed her badge at the desk")]).await;
+    act(
+        &mut desk,
+        "/helpdesk/verify",
+        &named(&world, "alice", "1"),
+        &[("reason", "Showed her badge at the desk")],
+    )
+    .await;
     let refused = act(&mut desk, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
     assert!(refused.html.contains("no email about the reset can be sent"), "{}", refused.html);
     with_mail(&world, Notices::default());
@@ -133,7 +142,11 @@ async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
 #[tokio::test]
 async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_later_policy() {
     let world = world(Preset::Standard);
-    let weaker = ManagementPolicy { id: PolicyId(Uuid::from_u128(77)), name: "Rest".into(), ..policy(&with_defaults()) };
+    let weaker = ManagementPolicy {
+        id: PolicyId(Uuid::from_u128(77)),
+        name: "Rest".into(),
+        ..policy(&with_defaults())
+    };
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(weaker)));
     world.directory.edit("alice", |user| user.is_protected = true);
     let mut browser = Browser::new(world.node("n1"));
@@ -146,7 +159,9 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
     assert!(explained.contains("has adminCount 1") && explained.contains("No policy serves"), "{explained}");
 
     let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
-    edit_policy(&world, |policy| policy.safeguards.protected_groups = vec![RoleScope { connection: CONNECTION, group }]);
+    edit_policy(&world, |policy| {
+        policy.safeguards.protected_groups = vec![RoleScope { connection: CONNECTION, group }]
+    });
     let mut browser = alice(&world).await;
     add_app(&world, &mut browser, 0).await;
     assert!(browser.post(STEP, &[]).await.html.contains(ADD_MORE), "she is privileged");
@@ -159,7 +174,13 @@ async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_an
     let early = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "1"), &fields("1")).await;
     assert_eq!(early.status, StatusCode::FORBIDDEN);
     find(&mut desk, "alice").await;
-    act(&mut desk, "/helpdesk/verify", &named(&world, "alice", "2"), &[("reason", "Showed her badge at the desk")]).await;
+    act(
+        &mut desk,
+        "/helpdesk/verify",
+        &named(&world, "alice", "2"),
+        &[("reason", "Showed her badge at the desk")],
+    )
+    .await;
     let long = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "3"), &fields("2")).await;
     assert_eq!(long.status, StatusCode::BAD_REQUEST);
     find(&mut desk, "alice").await;
@@ -182,7 +203,8 @@ async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_an
 async fn the_helpdesk_verifies_callers_by_the_listed_methods() {
     let world = world(Preset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
-    let offers_app = async || find(&mut hilda(&world).await, "alice").await.html.contains("name=\"method\" value=\"app\"");
+    let offers_app =
+        async || find(&mut hilda(&world).await, "alice").await.html.contains("name=\"method\" value=\"app\"");
     assert!(offers_app().await);
     edit_policy(&world, |policy| drop(policy.methods.as_mut().unwrap().offered.remove(1)));
     assert!(!offers_app().await);
@@ -207,6 +229,10 @@ async fn after_a_recovery_code_the_user_can_remove_the_lost_device() {
 
 #[tokio::test]
 async fn the_classic_preset_asks_questions_and_says_that_they_are_weak() {
+    let reminds = |world: &World| {
+        Projection::of(&world.consensus.state(), NodeId(1)).unwrap().policies[0].requirements.is_some()
+    };
+    assert_eq!([Preset::Classic, Preset::Standard].map(|preset| reminds(&world(preset))), [true, false]);
     let world = world(Preset::Classic);
     assert_eq!(forgot(&world, "alice").await.1.heading(), "Answer your security questions");
     let dashboard = administrator(&world).await.get("/admin/").await;
@@ -242,7 +268,10 @@ fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
     };
     assert!(problem(|policy| policy.methods = None).contains("the policy has no list"));
     assert!(problem(|policy| policy.methods.as_mut().unwrap().offered.clear()).contains("offer enough"));
-    assert!(problem(|policy| policy.methods.as_mut().unwrap().needs = Requirement::any(4)).contains("offer enough"));
+    assert!(
+        problem(|policy| policy.methods.as_mut().unwrap().needs = Requirement::any(4))
+            .contains("offer enough")
+    );
     let by_email = problem(|policy| policy.methods.as_mut().unwrap().offered.push(ListedMethod::EmailCode));
     assert!(by_email.starts_with("policies[0].methods.offered") && by_email.contains("mail"), "{by_email}");
 }

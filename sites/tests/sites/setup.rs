@@ -4,6 +4,8 @@
 
 use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{World, config};
+use crate::sign_in::enrolment::enrol_app;
+use crate::sign_in::second_factor::FACTOR;
 use crate::staff::{fields_of, location, look, set, sign_in};
 use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
@@ -152,7 +154,12 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     let page = fill(&mut browser, &page, &[("ous", "OU=Typo,DC=example,DC=com")]).await;
     assert!(page.html.contains("the domain has no OU=Typo"), "{}", page.html);
     browser.node = world.node("n2");
-    let page = fill(&mut browser, &page, &[("ous", "OU=Users,DC=example,DC=com"), ("groups", STAFF), ("preset", "classic")]).await;
+    let page = fill(
+        &mut browser,
+        &page,
+        &[("ous", "OU=Users,DC=example,DC=com"), ("groups", STAFF), ("preset", "classic")],
+    )
+    .await;
     assert!(page.html.contains("Users whom the policy serves: 5."), "{}", page.html);
     let hostile = fill(&mut browser, &page, &[("account", "CORP\\svc & del")]).await;
     assert_eq!(hostile.status, StatusCode::UNPROCESSABLE_ENTITY);
@@ -175,10 +182,12 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     assert!(!page.html.contains("not set up"));
     assert!(look(&mut copy, PATH).await.html.contains("The set-up is over"));
     assert!(setup::another_link(&world.ports(), Actor::Realm).await.is_err());
-    assert_eq!(
-        location(&sign_in(&mut browser, "admin", "root", "Rita-0ld-Secret").await),
-        "/admin/setup/finish"
-    );
+    let mut elsewhere = Browser::new(world.node("n1"));
+    for browser in [&mut elsewhere, &mut browser] {
+        assert_eq!(location(&sign_in(browser, "admin", "root", "Rita-0ld-Secret").await), FACTOR);
+    }
+    assert_eq!(elsewhere.get(FACTOR).await.heading(), "Enter your passcode");
+    assert_eq!(location(&enrol_app(&world, &mut browser, FACTOR).await), "/admin/setup/finish");
     let rita = browser.submit("/admin/setup/finish", &[("name", "root")]).await;
     assert!(
         rita.html.contains("No policy serves this user"),

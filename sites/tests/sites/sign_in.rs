@@ -1,5 +1,6 @@
 //! The sign-in of the Admin and Helpdesk sites.
 
+pub(crate) mod enrolment;
 mod fresh;
 mod kerberos;
 pub(crate) mod second_factor;

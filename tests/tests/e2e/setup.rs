@@ -1,6 +1,7 @@
 //! The first day in Chromium: from the link of `init` to the first reset by passkey in a real domain, and on to the dashboard and a report. The
 //! leader dies on the way.
 
+use crate::factors::app_code;
 use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
 use crate::{TURNS, own_address};
 use passquorum_tests::rig::axe::{self, Rules};
@@ -92,8 +93,12 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
         "User name",
     )
     .await;
-    send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Test with one user")
-        .await;
+    send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this picture").await;
+    look(&browser, "setup-enrolment").await;
+    let key = browser.texts("#key").await.unwrap().remove(0);
+    send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
+    let audit = realm.passquorum(other, &["policy", "audit", "--check"]).await.unwrap();
+    assert!(audit.contains("For staff without a factor, no way leads to a new password."), "{audit}");
 
     realm.cluster.restart(leader).await.unwrap();
     let (named, _) = realm.setup_link.split_once("/admin/").unwrap();

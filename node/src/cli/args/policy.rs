@@ -13,6 +13,19 @@ pub enum PolicyCommand {
     Users(UsersArgs),
     /// Show which policy serves a user, and why.
     Explain(ExplainArgs),
+    /// Show the smallest sets of things with which an attacker can set a user's password.
+    Audit(PolicyAuditArgs),
+}
+
+/// `policy audit`.
+#[derive(Debug, Clone, Args)]
+pub struct PolicyAuditArgs {
+    /// Where to ask and how to answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// Exit with 1 if a policy has a weak way in, or with 3 if it has none but scripts or commands could add one.
+    #[arg(long)]
+    pub check: bool,
 }
 
 /// `policy users`.

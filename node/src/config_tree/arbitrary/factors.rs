@@ -137,6 +137,7 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
             passkeys,
             fresh_for: Span(fresh_for),
             bulk_approval: is_strict,
+            first_factor_needs_passcode: is_strict,
         };
         let sites = vec!["https://reset.corp.example".parse().unwrap()];
         let passkey_domain = is_strict.then(|| "corp.example".to_owned());

@@ -1,14 +1,18 @@
-//! Password policies with the rules of the corpus, and word lists.
+//! Password policies with the rules of the corpus, word lists, and the rules that management policies carry.
 
 use super::{dn, text};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::policy::password_policy::*;
+use passquorum_domain::policy::password_rules::{
+    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
+    SequenceRule, SymmetryRule, UserProperty,
+};
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::language::Language;
 use passquorum_rules::corpus::Corpus;
 use passquorum_rules::rule::{AgeRule, LongerAge, Rule};
-use proptest::collection::vec;
+use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 
 /// These configurations, half of them with a password policy.
@@ -42,4 +46,34 @@ pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Valu
             PasswordSettings { policies: vec![policy], word_lists: lists.clone(), controllers: Vec::new() };
         config
     })
+}
+
+pub(super) fn rule() -> impl Strategy<Value = PasswordRule> {
+    prop_oneof![
+        (1_u32..100, 100_u32..=256).prop_map(|(min, max)| PasswordRule::Length(LengthRule { min, max })),
+        (1_u8..=4, any::<bool>()).prop_map(|(min_kinds, forbid_names)| {
+            PasswordRule::Complexity(ComplexityRule { min_kinds, forbid_names })
+        }),
+        (1_u32..9, proptest::option::of(1_u32..9), any::<bool>()).prop_map(
+            |(most, other, case_sensitive)| {
+                PasswordRule::Repetition(RepetitionRule {
+                    in_a_row: Some(most),
+                    anywhere: other,
+                    case_sensitive,
+                })
+            }
+        ),
+        (2_u32..9, any::<bool>()).prop_map(|(longest, case_sensitive)| {
+            PasswordRule::Sequence(SequenceRule { longest, case_sensitive })
+        }),
+        (proptest::option::of(1_u32..9), proptest::option::of(1_u32..9)).prop_map(|(ends, part)| {
+            PasswordRule::Symmetry(SymmetryRule { refuse_whole: true, ends, part, case_sensitive: false })
+        }),
+        (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>())
+            .prop_map(|(words, anywhere)| { PasswordRule::Dictionary(DictionaryRule { words, anywhere }) }),
+        (btree_set(prop::sample::select(UserProperty::ALL.to_vec()), 1..4), 1_u32..9).prop_map(
+            |(properties, shortest)| PasswordRule::Properties(PropertiesRule { properties, shortest })
+        ),
+        Just(PasswordRule::Breached(BreachedRule {})),
+    ]
 }

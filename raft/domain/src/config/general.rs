@@ -148,7 +148,11 @@ impl GeneralSettings {
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         let refuses_common = self.passwords.policies.iter().any(|policy| policy.refuses_common());
-        let later = if refuses_common { FeatureLevel::EIGHTH } else { later };
+        let later = if refuses_common || self.factors.staff.first_factor_needs_passcode {
+            FeatureLevel::EIGHTH
+        } else {
+            later
+        };
         let later = self.factors.issuers.iter().map(|issuer| issuer.needs()).fold(later, Ord::max);
         self.mail.as_ref().map_or(FeatureLevel::START, |mail| mail.needs()).max(self.looks.needs()).max(later)
     }

@@ -7,6 +7,7 @@
 use crate::config::DomainConnection;
 use crate::directory::DistinguishedName;
 use crate::policy::ManagementPolicy;
+use crate::policy::methods::ListedMethod;
 use crate::policy::profile::RequirementsDigest;
 use crate::policy::scope::UserScope;
 use crate::state::State;
@@ -94,7 +95,12 @@ impl Projection {
             id: policy.id,
             name: policy.name.clone(),
             scope: policy.scope.iter().map(domain).collect(),
-            requirements: Some(RequirementsDigest::of(&policy.qa)),
+            // Clients see only profiles, and would keep reminding users who have registered other methods.
+            requirements: policy
+                .methods
+                .as_ref()
+                .is_none_or(|list| list.offered == [ListedMethod::Questions])
+                .then(|| RequirementsDigest::of(&policy.qa)),
         };
         let node = |instance: &Instance| ServingNode {
             id: instance.id,

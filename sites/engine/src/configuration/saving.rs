@@ -1,6 +1,6 @@
 //! Warnings that do not prevent saving a configuration: groups and OUs that do not exist in the directory, a profile
 //! attribute that is too small, policies that serve no user, passkeys that stop working, issuers that may take only
-//! the domain password, resets that a policy begins to refuse, and parts that were already unusable.
+//! the domain password, resets that a policy begins to refuse, weaker ways in, and parts that were already unusable.
 
 use crate::ports::Ports;
 use futures::future::join_all;
@@ -33,6 +33,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
         ))
     }));
     told.extend(next.policies.iter().flat_map(|policy| about_methods(present, next, policy)));
+    told.extend(super::ways_in::weakened(present, next, ports.now()));
     told.extend(super::password_warnings::of(present, next));
     told.extend(useless_passkeys(ports, present, next).await);
     let is_new = |issuer: &&Issuer| present.unassured_issuers().all(|known| known != *issuer);

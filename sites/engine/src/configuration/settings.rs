@@ -344,7 +344,13 @@ pub const ALL: &[Described] = &[
         &[
             &[factors::STAFF_ISSUERS, factors::KERBEROS],
             factors::WAYS,
-            &[factors::EMERGENCY, factors::ROLES, factors::SECOND_FACTORS, factors::FRESH_FOR],
+            &[
+                factors::EMERGENCY,
+                factors::ROLES,
+                factors::SECOND_FACTORS,
+                factors::FIRST_FACTOR,
+                factors::FRESH_FOR,
+            ],
             &[factors::BULK_APPROVAL],
         ],
     ),

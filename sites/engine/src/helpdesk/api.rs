@@ -4,7 +4,10 @@
 //! Invariants: a token alone allows nothing: the operator signs in as at the site, and the program keeps the session. Session and proofs
 //! about callers are sealed, expire, and are worthless with another token. No cookies are used here, so forms need no CSRF token.
 
+mod operator_sign_in;
+
 pub use super::person_json::{OutcomeJson, PersonJson};
+pub use operator_sign_in::{FactorRequest, FactorTurn, SignIn, SignedIn, pass_factor, sign_in};
 
 use super::lookup::NOT_SERVED;
 use super::operator::OperatorContext;
@@ -13,52 +16,26 @@ use super::{another_way, by_method, passcode, prepared_task, verify, workflow};
 use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::{Texts, text};
+use crate::locale::Texts;
 use crate::offline::{CHALLENGE, COMPUTER};
 use crate::self_service::refusal::ApiRefusal;
-use crate::staff::sign_in;
-use crate::visitor::session::{KeptRun, STAFF_SESSION, SealedCookie, Staff};
+use crate::staff::sign_in::lacks_helpdesk_factor;
+use crate::visitor::session::{KeptRun, OperatorSession, SealedCookie};
 use crate::visitor::{Form, Visitor};
+use operator_sign_in::needs_second_factor;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, WorkflowId};
-use passquorum_domain::types::language::Language;
-use passquorum_domain::types::time::Timestamp;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SignIn {
-    name: String,
-    password: String,
-    /// The language of the texts for the operator.
-    #[serde(default)]
-    language: Option<Language>,
-}
-
-/// A session, which the program has to keep.
-#[derive(Serialize)]
-pub struct SignedIn {
-    session: String,
-    until: Timestamp,
-    display_name: String,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub struct SignOut {
     session: String,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Session {
-    staff: Staff,
-    language: Option<Language>,
 }
 
 /// A search for a user.
@@ -171,35 +148,6 @@ impl Fields {
     }
 }
 
-pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<SignedIn, ApiRefusal> {
-    let SignIn { name, password, language } = typed;
-    let (ports, texts) = (&app.ports, app.texts_in(language.as_ref()));
-    let form = Form::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
-    let mut problems = Problems::default();
-    let Some((name, password)) = sign_in::credentials(&form, &mut problems) else {
-        return Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, &texts));
-    };
-    let signing_in = async {
-        let attempt = sign_in::sign_in_from(ports, Site::Helpdesk, &name, &password, visitor.origin());
-        let admission = app.with_fixed_timing(attempt).await.map_err(|failure| match failure.code {
-            ErrorCode::WrongCredentials if failure.message.is_none() => failure.saying(text::WRONG_PASSWORD),
-            _ => failure,
-        })?;
-        let staff = match admission {
-            sign_in::Admission::Session(staff) => *staff,
-            sign_in::Admission::Pending(pending) => {
-                return Err(pending.refuse(ports, visitor, needs_second_factor()).await);
-            }
-        };
-        let (until, display_name) = (ports.now().plus(STAFF_SESSION), staff.display_name.clone());
-        let session =
-            SealedCookie::Operator.seal(ports, visitor.browser(), until, &Session { staff, language })?;
-        Ok::<_, Failure>(SignedIn { session, until, display_name })
-    };
-    signing_in.await.map_err(|failure| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now()))
-}
-
-/// Ends an operator's session on every node.
 pub async fn sign_out(app: &App, visitor: &Visitor, over: SignOut) -> Result<(), ApiRefusal> {
     let context = context(app, visitor, &over.session, None)?;
     let ended = if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
@@ -294,15 +242,15 @@ fn context(
     session: &str,
     proof: Option<String>,
 ) -> Result<OperatorContext, ApiRefusal> {
-    let opened: Option<Session> = SealedCookie::Operator.open(&app.ports, visitor.browser(), session);
-    let Some(Session { staff, language }) =
+    let opened: Option<OperatorSession> = SealedCookie::Operator.open(&app.ports, visitor.browser(), session);
+    let Some(OperatorSession { staff, language }) =
         opened.filter(|opened| !opened.staff.has_ended(&app.ports, session))
     else {
         let over = "The session has ended or belongs to another token. Sign in again.";
         let failure = Failure::new(ErrorCode::SessionExpired).saying(over);
         return Err(ApiRefusal::of(&failure, visitor.request(), &Texts::english(), app.ports.now()));
     };
-    if app.ports.local_config().is_some_and(|config| sign_in::lacks_helpdesk_factor(&config, &staff)) {
+    if app.ports.local_config().is_some_and(|config| lacks_helpdesk_factor(&config, &staff)) {
         return Err(ApiRefusal::of(
             &needs_second_factor(),
             visitor.request(),
@@ -312,11 +260,6 @@ fn context(
     }
     let (texts, proofs) = (app.texts_in(language.as_ref()), proof.into_iter().collect());
     Ok(OperatorContext { app: app.clone(), visitor: visitor.clone(), texts, staff, proofs })
-}
-
-fn needs_second_factor() -> Failure {
-    let why = "Operators need a second factor, which the API cannot ask for. Sign in on the Helpdesk site.";
-    Failure::new(ErrorCode::Forbidden).saying(why)
 }
 
 /// Opens the session, and adds the user to the form.

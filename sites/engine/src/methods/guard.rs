@@ -17,6 +17,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, Strength};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
 
 /// The right to change what proves a user's identity.
 #[derive(Clone)]
@@ -38,6 +39,11 @@ impl ChangePermit {
                 Err(Failure::new(ErrorCode::Forbidden))
             }
         }
+    }
+
+    /// The permit of a member of staff who is signing in, and has shown an administrator's passcode or has just set the realm up.
+    pub(crate) fn of_enrolment(subject: KeyedHash) -> Self {
+        Self { actor: Actor::User(subject), run: None }
     }
 
     pub(crate) fn actor(&self) -> &Actor {
@@ -107,7 +113,8 @@ pub(crate) async fn check(
     }
     // Used-up recovery codes are no way to confirm, but they show that the user had a factor.
     let never_had_one = ways.is_empty() && state.credentials(subject).next().is_none();
-    Ok(if never_had_one { granted } else { Clearance::Confirm(ways) })
+    let needs_passcode = settings.staff.first_factor_needs_passcode && !of_staff.is_empty();
+    Ok(if never_had_one && !needs_passcode { granted } else { Clearance::Confirm(ways) })
 }
 
 /// Whether the user cannot pass some step of the policy without a passkey.

@@ -23,6 +23,7 @@ use passquorum_domain::policy::workflow::{Activity, Registrable, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
@@ -175,12 +176,12 @@ pub async fn remove(
 /// A passcode that was just assigned.
 #[derive(Serialize)]
 pub struct UserPasscode {
-    user: String,
-    passcode: String,
-    until: Timestamp,
+    pub user: String,
+    pub passcode: String,
+    pub until: Timestamp,
 }
 
-/// Assigns a passcode that works for staff too. Fails if the user could use it nowhere.
+/// Assigns a passcode that works for staff too. Fails if the user could use it neither in a workflow nor at their sign-in.
 pub async fn assign_passcode(
     ports: &Ports,
     actor: &Actor,
@@ -189,27 +190,38 @@ pub async fn assign_passcode(
 ) -> Result<UserPasscode, Failure> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, .. } = find(ports, &config, name).await?;
-    let unusable = |why: &'static str| Err(Failure::bad_input(why));
-    let Some((policy, matched)) = users::serving(&config, &matches).await? else {
-        return unusable(
-            "No policy serves this user. Add them to one that has the workflow I Have a Passcode.",
-        );
-    };
-    if !policy.takes_passcodes() {
-        return unusable(
-            "No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.",
-        );
+    if *actor == Actor::Administrator(subject) {
+        return Err(Failure::bad_input(
+            "This is your own account. Ask another administrator, or use passquorum methods passcode.",
+        ));
     }
-    if config.is_delegated(policy.id) && roles::is_staff(&config, &matches).await? {
-        return unusable(
-            "Staff cannot register in a policy that has administrators of its own. Let another policy serve this user.",
-        );
+    let serving = users::serving(&config, &matches).await?;
+    let record = &serving.map_or(&matches.first, |(_, matched)| matched).record;
+    let enrols = ports.is_at(FeatureLevel::EIGHTH)
+        && !roles::second_factors(ports, &config, &record.user).await?.is_empty();
+    let why_unusable = match serving {
+        _ if enrols => None,
+        None => Some("No policy serves this user. Add them to one that has the workflow I Have a Passcode."),
+        Some((policy, _)) if !policy.takes_passcodes() => {
+            Some("No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.")
+        }
+        Some((policy, _)) if config.is_delegated(policy.id) && roles::is_staff(&config, &matches).await? => {
+            Some(
+                "Staff cannot register in a policy that has administrators of its own. Let another policy serve this user.",
+            )
+        }
+        Some(_) => None,
+    };
+    if let Some(why) = why_unusable {
+        return Err(Failure::bad_input(why));
     }
     let passcode = NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::USUAL)?;
-    let (until, action) = (ports.now().plus(life), passcode.assignment(ports, &matched.record, life));
+    let (until, action) = (ports.now().plus(life), passcode.assignment(ports, record, life));
     ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
     let what = ("Administrator: assign passcode", MailTemplate::PasscodeAssigned);
-    notify::helped(ports, actor.clone(), policy, (&matched.record, subject), what).await;
+    if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
+        notify::helped(ports, actor.clone(), policy, (record, subject), what).await;
+    }
     Ok(UserPasscode { user: name, passcode: passcode.text.grouped().to_string(), until })
 }
 

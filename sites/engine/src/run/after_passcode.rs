@@ -4,21 +4,21 @@
 //! Invariant: the added step is one that the user could reach with their new answers alone, or with the policy's list of methods.
 
 use super::plan;
-use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, EditProfile, Workflow, WorkflowKind};
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::Timestamp;
 
 /// The steps of a workflow, in a realm at this feature level.
 pub(crate) fn steps(
-    ports: &Ports,
     config: &RealmConfig,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     level: FeatureLevel,
+    now: Timestamp,
 ) -> Vec<Activity> {
-    let mut steps = plan(&config.activities(policy, workflow, ports.now()));
+    let mut steps = plan(&config.activities(policy, workflow, now));
     // Nodes of the previous release do not know the added step.
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
         steps.extend(new_password(policy, &workflow.activities));

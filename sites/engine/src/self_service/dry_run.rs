@@ -57,11 +57,11 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>,
     let ports = &app.ports;
     let activities = match trial.config.policy(trial.policy) {
         Some(policy) => after_passcode::steps(
-            ports,
             &trial.config,
             policy,
             trial.workflow,
             ports.consensus.local().level(),
+            ports.now(),
         ),
         None => plan(&trial.workflow.activities),
     };

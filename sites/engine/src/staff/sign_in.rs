@@ -11,7 +11,8 @@ mod running;
 
 use crate::users::roles::Member;
 pub use password::{credentials, sign_in, sign_in_from};
-pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn};
+pub(crate) use pending::OTHER as OTHER_FACTOR;
+pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, first_administrator};
 pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
 
 use crate::attempt::limits::Origin;

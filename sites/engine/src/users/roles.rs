@@ -4,7 +4,7 @@ use super::{DirectoryMatch, DirectoryMatches};
 use crate::ports::Ports;
 use crate::users;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::{Belonging, RoleScope};
@@ -74,14 +74,10 @@ impl Member {
 
 /// Whether the role of any of these groups needs a second factor.
 pub(crate) fn need_factor(config: &RealmConfig, groups: &[&AdministratorGroup]) -> bool {
-    let role = |group: &&AdministratorGroup| match group.role {
-        AdminRole::Full => StaffRole::Full,
-        AdminRole::ReadOnly => StaffRole::ReadOnly,
-        AdminRole::Auditor => StaffRole::Auditor,
-        AdminRole::Responder => StaffRole::Responder,
-        AdminRole::PolicyAdministrator(_) => StaffRole::PolicyAdministrator,
-    };
-    groups.iter().map(role).any(|role| config.general.factors.staff.second_factor_roles.contains(&role))
+    groups
+        .iter()
+        .map(|group| StaffRole::from(&group.role))
+        .any(|role| config.general.factors.staff.second_factor_roles.contains(&role))
 }
 
 pub(crate) fn operators_need_factor(config: &RealmConfig) -> bool {

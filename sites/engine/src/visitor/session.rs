@@ -7,7 +7,7 @@
 mod staff;
 pub mod stored;
 
-pub use staff::{GroupMark, STAFF_SESSION, SignInMethod, SignInProof, Staff};
+pub use staff::{GroupMark, OperatorSession, STAFF_SESSION, SignInMethod, SignInProof, Staff};
 
 use crate::failure::Failure;
 use crate::ports::Ports;

@@ -9,7 +9,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffSignIn};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    BULK_APPROVAL, EMERGENCY, FRESH_FOR, KERBEROS, ROLES, SECOND_FACTORS, STAFF_ISSUERS, WAYS,
+    BULK_APPROVAL, EMERGENCY, FIRST_FACTOR, FRESH_FOR, KERBEROS, ROLES, SECOND_FACTORS, STAFF_ISSUERS, WAYS,
 };
 
 const AT: &str = "staff";
@@ -38,7 +38,7 @@ impl PartForm for SignIn {
                 EMERGENCY.hint,
                 group_inputs(EMERGENCY_AT, config, &staff.emergency),
             ),
-            Section::new(ROLES.label, ROLES.hint, described::inputs(AT, &[ROLES], staff)),
+            Section::new(ROLES.label, ROLES.hint, described::inputs(AT, &[ROLES, FIRST_FACTOR], staff)),
             Section::new(
                 "Second factors",
                 "",
@@ -58,7 +58,12 @@ impl PartForm for SignIn {
             kerberos: domains.into_iter().map(|connection| KerberosDomain { connection }).collect(),
             emergency: read_groups(fields, EMERGENCY_AT, config),
             second_factors: checkboxes::read(fields, AT, &SECOND_FACTORS, &present.second_factors),
-            ..described::read(fields, AT, &[WAYS, &[ROLES, FRESH_FOR, BULK_APPROVAL]].concat(), present)
+            ..described::read(
+                fields,
+                AT,
+                &[WAYS, &[ROLES, FIRST_FACTOR, FRESH_FOR, BULK_APPROVAL]].concat(),
+                present,
+            )
         };
     }
 }

@@ -1,4 +1,4 @@
-//! The tab *Methods* of a policy: its list of methods, and its safeguards.
+//! The tab *Methods* of a policy: its list of methods, its safeguards, and the ways in that result.
 
 use crate::admin::form::fields::Fields;
 use crate::admin::form::groups::{group_inputs, read_groups};
@@ -18,6 +18,7 @@ use passquorum_sites_engine::configuration::settings::policy::{
     OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
 };
 use passquorum_sites_engine::configuration::starter;
+use passquorum_sites_engine::configuration::ways_in::PolicyAudit;
 use passquorum_sites_engine::ports::Ports;
 
 const AT: &str = "methods";
@@ -77,12 +78,14 @@ pub(super) fn sections(
         Input { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .saying(PROTECTED_GROUPS.hint)
     }));
+    let ways_in = PolicyAudit::of(config, policy, context.now).sentences().join("\n");
     vec![
         Section::new(OFFERED_METHODS.label, note(policy, context), offered),
         needs.with_rare(|input| input.name != COUNT && list.needs.is_usual()),
         Section::new("Privileged users", "", privileged_inputs(AT, list.privileged.as_ref(), config))
             .folded(),
         Section::new("Safeguards", "", safeguards).reserved(),
+        Section::new("The weakest way in", ways_in, Vec::new()),
     ]
 }
 

@@ -6,19 +6,22 @@ use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::Fields;
 use crate::admin::form::preset;
+use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{Directory, Found, fresh_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_sites_engine::configuration::delegation::{AccountName, Delegation};
 use passquorum_sites_engine::configuration::starter;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Records what is wrong in `fields`.
 pub(super) async fn of(
@@ -155,7 +158,26 @@ async fn administrators(
             }
         }
     }
+    if ports.is_at(FeatureLevel::EIGHTH) {
+        let factors = &mut next.general.factors;
+        let passkey = starter::has_passkeys(factors).then_some(Factor::Passkey);
+        factors.staff.second_factors =
+            passkey.into_iter().chain([Factor::App, Factor::RecoveryCode]).collect();
+        factors.staff.second_factor_roles = StaffRole::ALL.into();
+        factors.staff.first_factor_needs_passcode = true;
+    }
     Ok(Some(ConfigChange::Replace(Box::new(next))))
+}
+
+/// The key of the user whom the last step names as the first administrator.
+pub(super) async fn first_administrator(
+    ports: &Ports,
+    config: &RealmConfig,
+    fields: &Fields,
+) -> Result<Option<KeyedHash>, Failure> {
+    let Ok(name) = LoginName::parse(fields.raw(YOU)) else { return Ok(None) };
+    let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return Ok(None) };
+    Ok(Some(users::subject(ports, matches.guid())?))
 }
 
 /// Where the access account needs its rights: in the OUs of the policy, or in the whole search base if groups choose users too.

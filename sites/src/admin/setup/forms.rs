@@ -74,9 +74,9 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
         Step::Administrators | Step::Finish => one(
             "Who administers the service?",
             if config.policies.first().is_some_and(ManagementPolicy::uses_questions) {
-                "This ends the set-up by link. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
+                "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
             } else {
-                "This ends the set-up by link. Members of these groups need a passkey or two methods to reset their own password."
+                "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. Members of these groups need a passkey or two methods to reset their own password."
             },
             vec![
                 Input::line(

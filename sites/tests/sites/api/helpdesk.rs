@@ -1,6 +1,7 @@
 //! The helpdesk's work over the API: a program does what its operator could do in a browser, and nothing more.
 
 mod by_method;
+mod second_factor;
 
 use super::{Answer, Api};
 use crate::browser::{ANSWERS, Browser, register, start};

@@ -252,6 +252,8 @@ async fn each_kind_of_step_is_told_as_its_page_shows_it() {
     let kinds = include_str!("../../../src/api/openapi.yaml").split_once("    Activity:\n").unwrap().1;
     let kinds = kinds.lines().skip_while(|line| !line.ends_with("properties:")).skip(1);
     let kinds = kinds.map_while(|line| line.strip_prefix("        ")?.split_once(':'));
-    let kinds = kinds.map(|(kind, _)| kind.to_owned()).filter(|kind| kind != "RestartOnError" && !kind.ends_with("PolicyMethods"));
+    let kinds = kinds
+        .map(|(kind, _)| kind.to_owned())
+        .filter(|kind| kind != "RestartOnError" && !kind.ends_with("PolicyMethods"));
     assert_eq!(pair.seen, kinds.collect());
 }

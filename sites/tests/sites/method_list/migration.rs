@@ -77,5 +77,8 @@ async fn users_with_only_questions_are_invited_and_count_as_not_registered() {
     let invited = mails(&world).into_iter().filter(|(_, _, subject)| subject == "Register for self-service");
     assert_eq!(invited.map(|(to, ..)| to).collect::<Vec<_>>(), ["bob@corp.example"]);
     let dashboard = administrator(&world).await.get("/admin/").await.html;
-    assert!(dashboard.contains("Security questions end on ") && dashboard.contains("last count 1 of "), "{dashboard}");
+    assert!(
+        dashboard.contains("Security questions end on ") && dashboard.contains("last count 1 of "),
+        "{dashboard}"
+    );
 }

@@ -171,7 +171,8 @@ async fn the_cluster_page_names_each_controller_that_does_not_enforce_and_the_au
 
 #[tokio::test]
 async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hides_is_named() {
-    let world = world_with(&[policy(1, "on", &[], &[at_least(14)]), policy(2, "on", &[PILOTS], &[at_least(20)])]);
+    let world =
+        world_with(&[policy(1, "on", &[], &[at_least(14)]), policy(2, "on", &[PILOTS], &[at_least(20)])]);
     let mut browser = administrator(&world).await;
     let list = browser.get("/admin/passwords").await.html;
     assert_eq!(list.matches("Reaches no user").count(), 2, "the second, and the management policy's: {list}");
@@ -184,7 +185,8 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
     let mut next = (*present).clone();
     let only_words = serde_json::from_value(policy(3, "on", &[], &[])).unwrap();
     next.general.passwords.policies.insert(0, only_words);
-    let warnings = passquorum_sites_engine::configuration::saving::warnings(&world.ports(), &present, &next).await;
+    let warnings =
+        passquorum_sites_engine::configuration::saving::warnings(&world.ports(), &present, &next).await;
     for said in ["Their minimum length falls from 14 to that of the domain.", "Policy 1 reaches no user"] {
         assert!(warnings.iter().any(|warning| warning.contains(said)), "{warnings:?}");
     }

@@ -55,7 +55,7 @@ pub(crate) async fn is_in(browser: &mut Browser) -> bool {
 }
 
 /// A browser in which Rita has given her password.
-async fn asked(world: &World) -> (Browser, Page) {
+pub(super) async fn asked(world: &World) -> (Browser, Page) {
     let mut browser = Browser::new(world.node("n1"));
     assert_eq!(location(&sign_in(&mut browser, "admin", "root", PASSWORD).await), FACTOR);
     let page = browser.get(FACTOR).await;
@@ -160,9 +160,10 @@ async fn a_sign_in_that_waits_ends_with_its_time_its_account_and_its_role() {
 }
 
 #[tokio::test]
-async fn staff_without_a_factor_read_how_to_register_and_other_roles_need_none() {
+async fn staff_who_cannot_register_a_factor_here_read_how_to_and_other_roles_need_none() {
     let world = World::raised();
     demand(&world, StaffRole::Helpdesk);
+    configure(&world, |factors| factors.staff.second_factors = vec![Factor::RecoveryCode]);
     let mut browser = Browser::new(world.node("n1"));
     sign_in(&mut browser, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
     let page = browser.get("/helpdesk/sign-in").await;

@@ -1,6 +1,7 @@
 //! How administrators and operators sign in to the Admin and Helpdesk sites.
 
 use super::FactorFault;
+use crate::config::admin_role::AdminRole;
 use crate::config::{Checker, Fault};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{Factor, Identifier};
@@ -29,6 +30,9 @@ pub struct StaffSignIn {
     /// The factors that serve as the second one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub second_factors: Vec<Factor>,
+    /// Staff whose role needs a second factor register their first one only with an administrator's passcode.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub first_factor_needs_passcode: bool,
     /// Let staff sign in with a passkey alone.
     pub passkeys: bool,
     /// How long after a sign-in an administrator may change roles, tokens, nodes and sign-ins, or start bulk tasks.
@@ -54,6 +58,29 @@ pub enum StaffRole {
     Responder,
 }
 
+impl StaffRole {
+    pub const ALL: [Self; 6] = [
+        Self::Full,
+        Self::ReadOnly,
+        Self::Auditor,
+        Self::PolicyAdministrator,
+        Self::Helpdesk,
+        Self::Responder,
+    ];
+}
+
+impl From<&AdminRole> for StaffRole {
+    fn from(role: &AdminRole) -> Self {
+        match role {
+            AdminRole::Full => Self::Full,
+            AdminRole::ReadOnly => Self::ReadOnly,
+            AdminRole::Auditor => Self::Auditor,
+            AdminRole::Responder => Self::Responder,
+            AdminRole::PolicyAdministrator(_) => Self::PolicyAdministrator,
+        }
+    }
+}
+
 /// Why staff could not sign in with these settings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
@@ -75,6 +102,7 @@ impl Default for StaffSignIn {
             emergency: Vec::new(),
             second_factor_roles: BTreeSet::new(),
             second_factors: Vec::new(),
+            first_factor_needs_passcode: false,
             passkeys: false,
             fresh_for: Span::minutes(10),
             bulk_approval: false,

@@ -300,8 +300,19 @@ pub const ROLES: Setting = setting(
     ]),
 );
 
-pub const SECOND_FACTORS: Setting =
-    setting("second_factors", "Second factor", "Staff register theirs on the Self-Service site.", Entry::Own);
+pub const SECOND_FACTORS: Setting = setting(
+    "second_factors",
+    "Second factor",
+    "Staff who have none register an app or a passkey when they sign in, with an administrator's passcode.",
+    Entry::Own,
+);
+
+pub const FIRST_FACTOR: Setting = setting(
+    "first_factor_needs_passcode",
+    "The first factor of these roles needs a passcode",
+    "Otherwise a stolen password is enough to register one on the Self-Service site.",
+    Entry::Check,
+);
 
 pub const FRESH_FOR: Setting = setting(
     "fresh_for",

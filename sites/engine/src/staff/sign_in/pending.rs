@@ -3,6 +3,10 @@
 //! Invariants: it gives one session at most, and a repeated request gets that same session; account and role are checked again at its end;
 //! until a passkey has signed, pages and answers are the same for every name.
 
+mod enrolment;
+
+pub use enrolment::first_administrator;
+
 use super::{Admission, Refusal, counter, lockout_policy, record_sign_in, refused, running, session_of};
 use crate::app::App;
 use crate::attempt::limits;
@@ -12,10 +16,11 @@ use crate::locale::{Key, Texts};
 use crate::methods::{Claim, MethodOutcome, Position, method, openid};
 use crate::ports::Ports;
 use crate::users::UserMatch;
-use crate::visitor::session::{BrowserId, SealedCookie, SignInMethod, SignInProof, Staff};
-use crate::visitor::step_form::StepForm;
+use crate::visitor::session::{BrowserId, OperatorSession, SealedCookie, SignInMethod, SignInProof, Staff};
+use crate::visitor::step_form::{Button, StepForm};
 use crate::visitor::{Form, Visitor};
 use crate::{methods, users};
+use enrolment::EnrolmentStep;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::config::RealmConfig;
@@ -25,6 +30,7 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash, PolicyId};
+use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
@@ -36,7 +42,9 @@ const SIGN_IN_TIMEOUT: Span = Span::seconds(10);
 /// The most characters of a name that the cookie keeps.
 const NAME: usize = 100;
 /// The field with which the user chooses another factor.
-const OTHER: &str = "other-factor";
+pub(crate) const OTHER: &str = "other-factor";
+/// The button with which a user who has lost their factors begins to register one.
+const ENROL: &str = "enrol";
 
 #[derive(Serialize, Deserialize)]
 pub struct PendingSignIn {
@@ -58,6 +66,12 @@ pub struct PendingSignIn {
     /// None until [`SigningIn::begin`] has chosen one.
     factor: Option<Factor>,
     position: Position,
+    /// Set while the user registers `factor`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    enrolment: Option<EnrolmentStep>,
+    /// The language that a program has asked for.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) language: Option<Language>,
 }
 
 impl PendingSignIn {
@@ -92,6 +106,8 @@ impl PendingSignIn {
             first: None,
             factor: None,
             position: Position::default(),
+            enrolment: None,
+            language: None,
         }
     }
 
@@ -115,7 +131,7 @@ impl PendingSignIn {
     }
 
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
-    pub async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: Failure) -> Failure {
+    async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: Failure) -> Failure {
         let way = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
         let note = format!("{} from {}{way}: {:?}", self.name, visitor.origin(), Refusal::NoSecondFactor);
         refused(ports, self.site, &note, failure).await
@@ -148,7 +164,7 @@ pub struct FactorPage {
 
 /// The result of that page's form.
 pub enum FactorOutcome {
-    /// The value of the session cookie.
+    /// The value of the session cookie, or the session of a program.
     Session(String),
     Next(Box<PendingSignIn>),
     Wrong(Box<PendingSignIn>, Problems),
@@ -185,11 +201,19 @@ impl SigningIn<'_> {
         Ok(Admission::Pending(Box::new(pending)))
     }
 
-    /// Chooses the first factor that the user has. Fails with [`ErrorCode::Forbidden`] if they have none.
-    pub async fn begin(&self, pending: PendingSignIn) -> Result<PendingSignIn, Failure> {
+    /// Chooses the first factor that the user has, or lets them register one. Fails with [`ErrorCode::Forbidden`] if they can do
+    /// neither. `setup` is the browser's cookie of the set-up.
+    pub async fn begin(
+        &self,
+        mut pending: PendingSignIn,
+        setup: Option<&str>,
+    ) -> Result<PendingSignIn, Failure> {
         let ports = &self.app.ports;
         let config = ports.current_config().await?;
         let Some((factor, _)) = self.offered(&config, &pending).await?.into_iter().next() else {
+            if self.begin_enrolment(&config, &mut pending, setup) {
+                return Ok(pending);
+            }
             let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-factor"));
             return Err(pending.refuse(ports, &self.visitor, failure).await);
         };
@@ -198,9 +222,15 @@ impl SigningIn<'_> {
 
     pub async fn page(&self, pending: &PendingSignIn) -> Result<FactorPage, Failure> {
         let config = self.app.ports.current_config().await?;
+        if pending.enrolment.is_some() {
+            return self.enrolment_page(&config, pending).await;
+        }
         let factor = pending.factor(&config)?;
         let claim = self.claim(&config, pending, &factor)?;
-        let form = method(&factor, &config.general.factors)?.form(&claim).await?;
+        let mut form = method(&factor, &config.general.factors)?.form(&claim).await?;
+        if !self.registrable(&config, pending).is_empty() && !form.buttons.is_empty() {
+            form.buttons.push(Button::new(ENROL, self.texts.text("sign-in-enrol")));
+        }
         let mut others = self.offered(&config, pending).await?;
         others.retain(|(other, _)| *other != factor);
         Ok(FactorPage { name: pending.name.clone(), is_second: pending.first.is_some(), form, others })
@@ -214,10 +244,16 @@ impl SigningIn<'_> {
             pending.position = pending.position.after(&MethodOutcome::Next(None));
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
+        if form.text(ENROL).is_some() && self.begin_enrolment(&config, &mut pending, None) {
+            return Ok(FactorOutcome::Next(Box::new(pending)));
+        }
         let factor = pending.factor(&config)?;
         // Another site can make a browser send a return, which must not start or spend another factor.
         if form.text(openid::RETURNED).is_some() && !matches!(factor, Factor::Identity(_)) {
             return Ok(FactorOutcome::Next(Box::new(pending)));
+        }
+        if pending.enrolment.is_some() {
+            return self.enrol(&config, pending, form).await;
         }
         let claim = self.claim(&config, &pending, &factor)?;
         let turn = methods::submit(&*method(&factor, &config.general.factors)?, &claim, form).await?;
@@ -272,7 +308,12 @@ impl SigningIn<'_> {
             );
         };
         let (staff, _) = session_of(&ports, claim.config, pending.site, &member, proof, &note).await?;
-        let session = staff.seal(&ports, self.visitor.browser())?;
+        let session = if self.visitor.is_program() {
+            OperatorSession { staff: staff.clone(), language: pending.language.clone() }
+                .seal(&ports, self.visitor.browser())?
+        } else {
+            staff.seal(&ports, self.visitor.browser())?
+        };
         let work = async move {
             record_sign_in(&ports, &staff, &note).await.map_err(|failure| failure.to_string())?;
             Ok(session)

@@ -16,6 +16,7 @@ use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -102,6 +103,19 @@ impl GroupMark {
             [b"passquorum administrators: ", group.connection.0.as_bytes().as_slice(), name.as_bytes()];
         let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Subject, &data.concat())?;
         Ok(Self(hash.iter().take(8).fold(0, |mark, byte| (mark << 8) | u64::from(*byte))))
+    }
+}
+
+/// The session of an operator who works through a program.
+#[derive(Serialize, Deserialize)]
+pub struct OperatorSession {
+    pub staff: Staff,
+    pub language: Option<Language>,
+}
+
+impl OperatorSession {
+    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
+        SealedCookie::Operator.seal(ports, browser, ports.now().plus(STAFF_SESSION), self)
     }
 }
 

@@ -1,0 +1,135 @@
+//! A member of staff registers a factor during their sign-in. It then counts as their second factor.
+//!
+//! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser.
+
+use super::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, expired};
+use crate::failure::Failure;
+use crate::methods::guard::ChangePermit;
+use crate::methods::staff_passcode::StaffPasscode;
+use crate::methods::{self, Dialogue, MethodOutcome, credential_of};
+use crate::ports::Ports;
+use crate::visitor::Form;
+use crate::visitor::session::{BrowserId, SealedCookie};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::time::Span;
+use serde::{Deserialize, Serialize};
+
+/// Long enough to install an app.
+const AFTER_SETUP: Span = Span::hours(1);
+
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum EnrolmentStep {
+    Passcode,
+    Registration,
+}
+
+#[derive(Serialize, Deserialize)]
+struct FirstAdministrator {
+    subject: KeyedHash,
+}
+
+/// The value of the set-up's cookie once it has ended. With it this user registers their first factor without a passcode.
+pub fn first_administrator(ports: &Ports, browser: BrowserId, subject: KeyedHash) -> Result<String, Failure> {
+    SealedCookie::Setup.seal(ports, browser, ports.now().plus(AFTER_SETUP), &FirstAdministrator { subject })
+}
+
+impl SigningIn<'_> {
+    /// The accepted factors that the user could register here. An app comes first, since it works at any address of the site.
+    pub(super) fn registrable(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
+        let (accepted, may_enrol) =
+            (pending.accepted(config), pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH));
+        [Factor::App, Factor::Passkey]
+            .into_iter()
+            .filter(|factor| may_enrol && accepted.contains(factor))
+            .collect()
+    }
+
+    /// Begins the enrolment, if there is anything to register. `setup` is the browser's cookie of the set-up.
+    pub(super) fn begin_enrolment(
+        &self,
+        config: &RealmConfig,
+        pending: &mut PendingSignIn,
+        setup: Option<&str>,
+    ) -> bool {
+        let Some(factor) = self.registrable(config, pending).into_iter().next() else { return false };
+        let first: Option<FirstAdministrator> =
+            setup.and_then(|held| SealedCookie::Setup.open(&self.app.ports, self.visitor.browser(), held));
+        let is_first = first.is_some_and(|first| first.subject == pending.subject);
+        pending.enrolment =
+            Some(if is_first { EnrolmentStep::Registration } else { EnrolmentStep::Passcode });
+        (pending.factor, pending.position) =
+            (Some(factor), pending.position.after(&MethodOutcome::Next(None)));
+        true
+    }
+
+    fn dialogue<'c>(
+        &self,
+        config: &'c RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<Box<dyn Dialogue + 'c>, Failure> {
+        let (factor, settings) = (pending.factor(config)?, &config.general.factors);
+        if pending.enrolment != Some(EnrolmentStep::Registration) {
+            return Ok(Box::new(StaffPasscode));
+        }
+        let kind =
+            credential_of(&factor, settings).filter(|_| self.registrable(config, pending).contains(&factor));
+        methods::enrolment(kind.ok_or_else(expired)?, settings, ChangePermit::of_enrolment(pending.subject))
+    }
+
+    pub(super) async fn enrolment_page(
+        &self,
+        config: &RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<FactorPage, Failure> {
+        let factor = pending.factor(config)?;
+        let form = self.dialogue(config, pending)?.form(&self.claim(config, pending, &factor)?).await?;
+        let mut others = self.registrable(config, pending);
+        others.retain(|other| *other != factor && pending.enrolment == Some(EnrolmentStep::Registration));
+        let labelled = |other: Factor| {
+            let label = if other == Factor::App {
+                self.texts.text("add-app")
+            } else {
+                self.texts.text("add-passkey")
+            };
+            (other, label)
+        };
+        Ok(FactorPage {
+            name: pending.name.clone(),
+            is_second: true,
+            form,
+            others: others.into_iter().map(labelled).collect(),
+        })
+    }
+
+    pub(super) async fn enrol(
+        &self,
+        config: &RealmConfig,
+        pending: PendingSignIn,
+        form: &Form,
+    ) -> Result<FactorOutcome, Failure> {
+        if self.app.ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
+            return Err(expired());
+        }
+        let factor = pending.factor(config)?;
+        let claim = self.claim(config, &pending, &factor)?;
+        let turn = methods::submit(&*self.dialogue(config, &pending)?, &claim, form).await?;
+        let position = pending.position.after(&turn);
+        Ok(match turn {
+            MethodOutcome::Done if pending.enrolment == Some(EnrolmentStep::Registration) => {
+                FactorOutcome::Session(self.finish(&pending, &claim, factor).await?)
+            }
+            MethodOutcome::Done => FactorOutcome::Next(Box::new(PendingSignIn {
+                position,
+                enrolment: Some(EnrolmentStep::Registration),
+                ..pending
+            })),
+            MethodOutcome::Wrong(problems) => {
+                FactorOutcome::Wrong(Box::new(PendingSignIn { position, ..pending }), problems)
+            }
+            MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
+        })
+    }
+}

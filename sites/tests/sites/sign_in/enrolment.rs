@@ -1,0 +1,106 @@
+//! Staff register their second factor when they sign in.
+
+#![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
+
+use super::second_factor::{FACTOR, PASSWORD, asked, configure, demand, is_in};
+use crate::browser::{Browser, Page, STEP};
+use crate::factors::{SITE, add_app, between, code, options, overview, registering, shown};
+use crate::fakes::{Quorum, World};
+use crate::staff::{administrator, location, sign_in};
+use http::StatusCode;
+use passquorum_domain::config::factors::StaffRole;
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::types::time::Span;
+use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::totp;
+use passquorum_sites_engine::profiles::user_methods::assign_passcode;
+
+pub(crate) async fn passcode(world: &World, name: &str) -> String {
+    let name = LoginName::parse(name).unwrap();
+    assign_passcode(&world.ports(), &Actor::Realm, &name, Span::hours(1)).await.unwrap().passcode
+}
+
+/// Registers the app that a sign-in's page shows.
+pub(crate) async fn enrol_app(world: &World, browser: &mut Browser, path: &str) -> Page {
+    let key = totp::Key::parse(shown(&browser.get(path).await)).unwrap();
+    browser.submit(path, &[("code", &code(world, &key, 0))]).await
+}
+
+#[tokio::test]
+async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost() {
+    let world = World::raised();
+    demand(&world, StaffRole::Full);
+    let ((mut browser, page), (mut other, _)) = (asked(&world).await, asked(&world).await);
+    assert_eq!(page.heading(), "Enter your passcode");
+    let wrong = browser.submit(FACTOR, &[("passcode", "01234-56789")]).await;
+    assert!(wrong.html.contains("4 attempts left"), "{}", wrong.html);
+    browser.submit(FACTOR, &[("other-factor", "recovery-code")]).await;
+    assert_eq!(browser.get(FACTOR).await.heading(), "Enter your passcode");
+    browser.submit(FACTOR, &[("other-factor", "app")]).await;
+    browser.get(FACTOR).await;
+
+    let typed = passcode(&world, "root").await;
+    browser.clone().submit(FACTOR, &[("passcode", &typed)]).await;
+    browser.node = world.node("n2");
+    assert_eq!(location(&browser.submit(FACTOR, &[("passcode", &typed)]).await), FACTOR);
+    assert_eq!(other.submit(FACTOR, &[("passcode", &typed)]).await.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(!is_in(&mut browser).await);
+    let key = totp::Key::parse(shown(&browser.get(FACTOR).await)).unwrap();
+    let fields = [("code", &*code(&world, &key, 0))];
+    world.consensus.set_quorum(Quorum::Silent);
+    browser.clone().submit(FACTOR, &fields).await;
+    world.consensus.set_quorum(Quorum::Whole);
+    browser.submit(FACTOR, &fields).await;
+    assert!(is_in(&mut browser).await);
+    assert_eq!(world.consensus.state().all_credentials().count(), 1);
+    assert_eq!(asked(&world).await.1.heading(), "Enter the code from your app");
+}
+
+#[tokio::test]
+async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
+    let world = registering();
+    add_app(&world, &mut overview(&world, "root", PASSWORD).await.0, 0).await;
+    demand(&world, StaffRole::Full);
+    configure(&world, |factors| factors.staff.second_factors.push(Factor::Passkey));
+    let (mut browser, page) = asked(&world).await;
+    assert!(page.html.contains("Register a new factor"));
+    let typed = passcode(&world, "root").await;
+    for fields in [("enrol", "on"), ("passcode", &typed), ("other-factor", "passkey")] {
+        browser.get(FACTOR).await;
+        browser.submit(FACTOR, &[fields]).await;
+    }
+    let device = Authenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
+    let response = device.create(&options(&browser.get(FACTOR).await)).unwrap();
+    browser.submit(FACTOR, &[("passkey", &response)]).await;
+    assert!(is_in(&mut browser).await);
+}
+
+#[tokio::test]
+async fn an_administrator_gives_a_passcode_to_an_operator_but_not_to_themselves() {
+    const PAGE: &str = "/admin/factors/passcode";
+    let world = World::raised();
+    demand(&world, StaffRole::Helpdesk);
+    let mut root = administrator(&world).await;
+    root.get(PAGE).await;
+    let given = root.submit(PAGE, &[("name", "hilda")]).await;
+    let mut hilda = Browser::new(world.node("n2"));
+    let path = location(&sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await).to_owned();
+    hilda.get(&path).await;
+    hilda.submit(&path, &[("passcode", between(&given, "class=\"passcode\">", "<"))]).await;
+    assert_eq!(location(&enrol_app(&world, &mut hilda, &path).await), "/helpdesk/");
+    let own = root.submit(PAGE, &[("name", "root")]).await;
+    assert!(own.html.contains("This is your own account"), "{}", own.html);
+}
+
+#[tokio::test]
+async fn the_password_alone_registers_no_first_factor_for_staff_where_that_needs_a_passcode() {
+    let world = registering();
+    demand(&world, StaffRole::Full);
+    configure(&world, |factors| factors.staff.first_factor_needs_passcode = true);
+    let (mut thief, page) = overview(&world, "root", PASSWORD).await;
+    assert!(page.html.contains("staff ask an administrator"), "{}", page.html);
+    assert!(!thief.post(STEP, &[("add-app", "on")]).await.html.contains("otpauth:"));
+    add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
+}
