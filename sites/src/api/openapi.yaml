@@ -2324,7 +2324,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Serve protected accounts in these groups', description: 'They must be in the policy''s scope too. The members count as privileged.'}
+        protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are served if they are in the policy''s scope. All members count as privileged.'}
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'It takes a mail server, Notify the user, and an email address in the directory.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
     Notices:

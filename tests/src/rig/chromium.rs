@@ -38,6 +38,8 @@ pub(super) fn capabilities(build: ChromiumBuild, profile: &Path) -> Value {
             arguments.extend(
                 ["--in-process-gpu", "--enable-features=NetworkServiceInProcess2"].map(str::to_owned),
             );
+            // The driver's default would be a file beside the program.
+            arguments.push("--enable-logging=stderr".to_owned());
             json!({ "args": arguments, "binary": SHELL })
         }
         ChromiumBuild::Full => json!({ "args": arguments }),
@@ -47,7 +49,8 @@ pub(super) fn capabilities(build: ChromiumBuild, profile: &Path) -> Value {
         }
     };
     json!({
-        "browserName": "chrome",
+        // Under the other name the driver waits for the shell in vain.
+        "browserName": if build == ChromiumBuild::HeadlessShell { "chrome-headless-shell" } else { "chrome" },
         "acceptInsecureCerts": true,
         "goog:loggingPrefs": { "browser": "ALL" },
         "goog:chromeOptions": options,

@@ -76,7 +76,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     let other = leader % 3 + 1;
     let is_led = || async { realm.leader(other).await.filter(|new| *new != leader) };
     wait::until("another node leads", TIMEOUT, is_led).await.unwrap();
-    let site = realm.cluster.node(other).unwrap().health.clone();
+    let site = realm.cluster.node(other).unwrap().health.replace("127.0.0.1", "localhost");
     browser.open(&format!("{site}/admin/setup")).await.unwrap();
     send(&browser, &[("Users in these OUs", &format!("OU=Outside,{BASE}"))], "The access account cannot: ")
         .await;
@@ -118,7 +118,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     realm.passquorum(other, &["tasks", "run", "statistics"]).await.unwrap();
     let is_counted = || async {
         browser.open(&format!("{site}/admin/")).await.ok()?;
-        browser.text().await.ok()?.contains("1 of 10 users have registered").then_some(())
+        browser.text().await.ok()?.contains("1 of 8 users have registered").then_some(())
     };
     wait::until("the dashboard has the count", TIMEOUT, is_counted).await.unwrap();
     look(&browser, "dashboard").await;

@@ -118,7 +118,7 @@ async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
     browser.submit().await.unwrap();
     browser.wait_for_text("Realm Instances").await.unwrap();
     browser.press("Sign out").await.unwrap();
-    browser.wait_for_text("signed out").await.unwrap();
+    browser.wait_for_text("Use your directory account.").await.unwrap();
     sign_in(&browser, &site).await;
     browser.wait_for_text("Enter the code from your app").await.unwrap();
     look(&browser, "52-staff-second-factor").await;

@@ -26,7 +26,7 @@ impl Preset {
     #[must_use]
     pub fn label(self) -> &'static str {
         match self {
-            Self::Standard => "Standard: a passkey, an authenticator app or a recovery code",
+            Self::Standard => "Standard: passkey, app or recovery code",
             Self::Strict => "Strict: a passkey, or two methods",
             Self::Classic => "Classic: security questions (weak)",
         }

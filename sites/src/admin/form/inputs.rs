@@ -15,6 +15,8 @@ pub(crate) struct Section {
     pub(crate) is_locked: bool,
     /// Whether it shows only its title until the administrator opens it.
     is_folded: bool,
+    /// Whether it only has a note. Any other section without inputs lacks a domain.
+    pub(crate) is_note: bool,
     /// The tab that shows it. Empty if it is always shown.
     pub(crate) tab: &'static str,
 }
@@ -64,7 +66,20 @@ pub(crate) enum Control {
 impl Section {
     pub(crate) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
         let (title, note) = (title.into(), note.into());
-        Self { title, note, inputs, is_reserved: false, is_locked: false, is_folded: false, tab: "" }
+        Self {
+            title,
+            note,
+            inputs,
+            is_reserved: false,
+            is_locked: false,
+            is_folded: false,
+            is_note: false,
+            tab: "",
+        }
+    }
+
+    pub(crate) fn note(title: &str, paragraphs: &[String]) -> Self {
+        Self { is_note: true, ..Self::new(title, paragraphs.join("\n"), Vec::new()) }
     }
 
     pub(crate) fn in_tab(self, tab: &'static str) -> Self {

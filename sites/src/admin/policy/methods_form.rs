@@ -78,14 +78,14 @@ pub(super) fn sections(
         Input { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .saying(PROTECTED_GROUPS.hint)
     }));
-    let ways_in = PolicyAudit::of(config, policy, context.now).sentences().join("\n");
+    let ways_in = PolicyAudit::of(config, policy, context.now).sentences();
     vec![
         Section::new(OFFERED_METHODS.label, note(policy, context), offered),
         needs.with_rare(|input| input.name != COUNT && list.needs.is_usual()),
+        Section::note("The weakest way in, as last saved", &ways_in),
         Section::new("Privileged users", "", privileged_inputs(AT, list.privileged.as_ref(), config))
             .folded(),
         Section::new("Safeguards", "", safeguards).reserved(),
-        Section::new("The weakest way in", ways_in, Vec::new()),
     ]
 }
 

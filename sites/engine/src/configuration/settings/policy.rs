@@ -35,8 +35,8 @@ pub const SAFEGUARDS: &[Setting] = &[
 
 pub const PROTECTED_GROUPS: Setting = setting(
     "protected_groups",
-    "Serve protected accounts in these groups",
-    "They must be in the policy's scope too. The members count as privileged.",
+    "Exceptions",
+    "Protected accounts in these groups are served if they are in the policy's scope. All members count as privileged.",
     Entry::Own,
 );
 
