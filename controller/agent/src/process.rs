@@ -2,7 +2,10 @@
 
 use crate::agent::Agent;
 use crate::config::Config;
-use crate::platform::{SambaHost, SambaLdap};
+#[cfg(unix)]
+use crate::samba::{SambaHost as PlatformHost, SambaLdap as PlatformLdap};
+#[cfg(windows)]
+use crate::windows::{WindowsHost as PlatformHost, WindowsLdap as PlatformLdap};
 use passquorum_local::event::Event;
 use passquorum_local::folder::{Folder, Item};
 use std::fs::{File, TryLockError};
@@ -45,8 +48,8 @@ pub(crate) fn once(config: &Config) -> io::Result<()> {
     Ok(())
 }
 
-fn agent(config: &Config) -> Agent<SambaLdap, SambaHost> {
-    Agent::new(config.clone(), SambaLdap::new(config), SambaHost::new(config))
+fn agent(config: &Config) -> Agent<PlatformLdap, PlatformHost> {
+    Agent::new(config.clone(), PlatformLdap::new(config), PlatformHost::new(config))
 }
 
 fn repeat(pause: Duration, stop: &Receiver<()>, mut work: impl FnMut()) {

@@ -2818,7 +2818,7 @@ components:
         digits: {type: integer, title: 'Digits of a code', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: 'A minute to half an hour. Mail may take a minute or two.'}
         to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity for it.'}
-    Factor: {type: string, pattern: '^(app|passkey|radius|recovery-code|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
+    Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
       type: object
       additionalProperties: false

@@ -103,8 +103,13 @@ fn with_every_setting(mut document: String) -> String {
         }
     }
     let (before, rest) = document.split_once("    Factor: {type: string, pattern: '^(").unwrap();
-    let mut names = Factor::UNNAMED.map(|factor| factor.to_string());
-    names.sort();
+    // The released pattern stays as it is, and new names follow it.
+    let mut names: Vec<_> = rest.split_once("|(").unwrap().0.split('|').map(str::to_owned).collect();
+    for name in Factor::UNNAMED.map(|factor| factor.to_string()) {
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
     format!(
         "{before}    Factor: {{type: string, pattern: '^({}|({}",
         names.join("|"),

@@ -121,7 +121,7 @@ pub struct Step {
     pub saw: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub fault: Option<Fault>,
-    #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(rename = "mend", skip_serializing_if = "Option::is_none")]
     pub remedy: Option<&'static str>,
 }
 
