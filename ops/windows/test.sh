@@ -27,7 +27,10 @@ shut_down() {
 
 finish() {
     local code=$?
-    if ((code != 0)); then tail -n 30 "$events" >&2 || true; fi
+    if ((code != 0)); then
+        tail -n 30 "$events" >&2 || true
+        echo "windows: the last command was: $BASH_COMMAND" >&2
+    fi
     if [[ -d $WINEPREFIX ]]; then shut_down; fi
     if [[ -n ${relay:-} ]]; then kill "$relay" || true; wait "$relay" || true; fi
     if [[ -n ${screen:-} ]]; then kill "$screen" || true; wait "$screen" || true; fi
@@ -203,6 +206,7 @@ publish() {
 
 configure() { cat "$work/settings" - <<<"socket = '$1'" >"$folder/agent.toml"; }
 service_is() { windows sc query passquorum-agent | grep "STATE.*$1" >/dev/null; }
+status_has() { windows 'C:\agent.exe' status | grep "$1" >/dev/null; }
 
 report_has() {
     directory search --scope base --basedn "CN=passquorum-agent,CN=DC1,OU=Domain Controllers,$base" |
@@ -245,7 +249,8 @@ without_the_bind_the_service_installs_the_rules_and_reports() {
     expect_soon refuses carol '' Glacier-Owl-7
     expect accepts ivan '' short
     (($(grep --count '^"crowd' "$folder/rules") == crowd)) || fail "the agent did not read all pages"
-    windows 'C:\agent.exe' status | grep 'policy: Büro' >/dev/null
+    # The agent writes its report to the directory first, and then the local copy that `status` reads.
+    wait_until 60 'the status is good' status_has 'policy: Büro'
     stop_service
     report_has '"runs":false'
 }
