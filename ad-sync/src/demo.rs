@@ -20,6 +20,7 @@ use account::Verdict;
 use async_trait::async_trait;
 use domain::{Domain, User};
 use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid, PersonQuery, UserRecord,
     UserRef, implicit_upn,
@@ -298,6 +299,13 @@ impl Directory for DemoDirectory {
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         self.on_user("read password rules", user.guid, |user, rules, _| Ok(user.password_rules(rules))).await
+    }
+
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        self.run("read password rules", |Domain { rules, .. }, _| {
+            Ok(Some(DomainLockout { threshold: rules.lockout_threshold, window: rules.lockout_window }))
+        })
+        .await
     }
 
     async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {

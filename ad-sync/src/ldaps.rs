@@ -16,6 +16,7 @@ use crate::users::{computers, objects, password, password_rules, profile, scope}
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::{AccountUse, DomainLockout};
 use passquorum_domain::directory::{
     AdSite, ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges,
     DomainPasswordRules, ListedUser, LoginName, PersonQuery, Server, UserRecord, UserRef,
@@ -324,6 +325,22 @@ impl Directory for Ldaps {
         self.pool
             .run("read password rules", Prefer::This(&user.dc), |lease| async move {
                 password_rules::ages(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        self.pool
+            .run("read password rules", Prefer::First, |lease| async move {
+                password_rules::strictest_lockout(&lease.connection).await
+            })
+            .await
+    }
+
+    async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
+        self.pool
+            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+                find::account_use(&lease.connection, user.guid).await
             })
             .await
     }

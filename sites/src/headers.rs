@@ -126,7 +126,7 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     }
     let for_people = !visit.path.starts_with("/api/") && !visit.path.starts_with("/static/");
     if known.is_none() && for_people {
-        response.headers_mut().append(header::SET_COOKIE, cookies::set_browser(visit.browser));
+        response.headers_mut().append(header::SET_COOKIE, cookies::set_browser(&app.ports, visit.browser));
     }
     if let Some(language) = chosen {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_language(&language));

@@ -9,6 +9,10 @@ impl Suite<'_> {
         let known = &self.fixture.lockable;
         let user = self.user(known).await?;
         let locked = PasswordCheck::Barred(BarredReason::Locked);
+        let rule = "the directory knows its threshold";
+        let threshold =
+            seen(rule, self.directory.strictest_lockout().await)?.map(|lockout| lockout.threshold);
+        same(rule, &threshold, &Some(self.fixture.lockout_threshold))?;
         self.lock_out(&user).await?;
         let rule = "a locked account does not take even the right password";
         self.password_is(rule, &user, &known.password, locked).await?;

@@ -3,6 +3,7 @@
 use crate::connection::{Connection, Entry, dn_of, filter};
 use crate::error::Fault;
 use ldap3::Scope;
+use passquorum_domain::directory::AccountUse;
 use passquorum_domain::directory::{
     AccountStatus, DistinguishedName, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef, implicit_upn,
 };
@@ -132,6 +133,18 @@ pub(crate) async fn values(
     let entry = entry.ok_or(Fault::Because(DirectoryReason::NotFound))?;
     let all = wanted.iter().map(|attribute| (attribute.clone(), entry.texts(attribute.as_str()).to_vec()));
     Ok(all.filter(|(_, values)| !values.is_empty()).collect())
+}
+
+/// `lastLogonTimestamp` is set at the first logon and replicated. The other two count only at the controller that answers.
+pub(crate) async fn account_use(connection: &Connection, guid: ObjectGuid) -> Result<AccountUse, Fault> {
+    const ATTRIBUTES: [&str; 4] = ["whenCreated", "lastLogonTimestamp", "lastLogon", "logonCount"];
+    let entry = connection.read(&dn_of(guid), filter::USER, &ATTRIBUTES).await?;
+    let entry = entry.ok_or(Fault::Because(DirectoryReason::NotFound))?;
+    let [created, logons @ ..] = ATTRIBUTES;
+    Ok(AccountUse {
+        created: entry.text(created).and_then(instant),
+        has_logged_on: logons.iter().any(|name| entry.number(name).is_some_and(|number| number != 0)),
+    })
 }
 
 async fn record(connection: &Connection, origin: Origin<'_>, entry: &Entry) -> Result<UserRecord, Fault> {

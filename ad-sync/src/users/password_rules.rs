@@ -4,6 +4,7 @@
 use crate::connection::{Connection, Entry, dn_of, filter};
 use crate::error::Fault;
 use crate::users::find;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource,
 };
@@ -48,6 +49,21 @@ pub(crate) async fn ages(connection: &Connection, guid: ObjectGuid) -> Result<Do
         most: most.map(span),
         resets_obey_history: connection.offers_policy_hints(),
     })
+}
+
+pub(crate) async fn strictest_lockout(connection: &Connection) -> Result<Option<DomainLockout>, Fault> {
+    const OF_DOMAIN: [&str; 2] = ["lockoutThreshold", "lockOutObservationWindow"];
+    const OF_PSO: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
+    let lockout = |entry: &Entry, [threshold, window]: [&str; 2]| {
+        let threshold = count(entry, threshold).filter(|threshold| *threshold > 0)?;
+        Some(DomainLockout { threshold, window: Span(entry.number(window)?.unsigned_abs() / 10_000) })
+    };
+    let head = connection.read(connection.domain(), filter::ANY, &OF_DOMAIN).await?;
+    let head = head.ok_or(Fault::Because(DirectoryReason::AccessDenied))?;
+    let container = format!("CN=Password Settings Container,CN=System,{}", connection.domain());
+    let psos = connection.search_all(&container, filter::ANY, &OF_PSO).await?;
+    let of_psos = psos.iter().filter_map(|pso| lockout(pso, OF_PSO));
+    Ok(of_psos.chain(lockout(&head, OF_DOMAIN)).reduce(DomainLockout::stricter))
 }
 
 /// An age of the PSO in units of 100 ns, or that of the domain if the PSO cannot be read.

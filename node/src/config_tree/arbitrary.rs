@@ -10,6 +10,7 @@ use general::{looks, mail, schedules, webhooks};
 use helpdesk::helpdesk;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::*;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
 use passquorum_domain::mail::Notices;
@@ -473,6 +474,11 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     offline: Box::default(),
                     reports: Box::default(),
                     history: Box::default(),
+                    attempts: if revision % 2 == 0 {
+                        AttemptSettings::RECOMMENDED
+                    } else {
+                        Default::default()
+                    },
                 },
                 connections,
             }

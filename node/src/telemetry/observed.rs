@@ -7,6 +7,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
+use passquorum_domain::directory::{AccountUse, DomainLockout};
 use passquorum_domain::directory::{
     ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
     LoginName, PersonQuery, UserRecord, UserRef,
@@ -56,8 +57,10 @@ enum Counted {
 impl Counted {
     fn of(action: &Action) -> Self {
         match action {
-            Action::CountAttempt { .. } => Self::Attempt,
-            Action::DecideAttempt { right, .. } => Self::Decision(*right),
+            Action::CountAttempt { .. } | Action::CountMethodAttempt(_) => Self::Attempt,
+            Action::DecideAttempt { right, .. } | Action::DecideMethodAttempt { right, .. } => {
+                Self::Decision(*right)
+            }
             Action::CloseTicket { ticket, result } => Self::Ticket(*ticket, result.clone()),
             _ => Self::Nothing,
         }
@@ -69,7 +72,8 @@ impl ObservedConsensus {
         match (counted, outcome) {
             (
                 Counted::Attempt,
-                Ok(Effect::Attempt(AttemptVerdict::Locked { .. })) | Err(Rejection::Locked { .. }),
+                Ok(Effect::Attempt(AttemptVerdict::Locked { .. }))
+                | Err(Rejection::Locked { .. } | Rejection::MethodOff),
             ) => {
                 self.metrics.count_attempt("locked");
             }
@@ -217,6 +221,14 @@ impl Directory for ObservedDirectory {
         wanted: &BTreeSet<Attribute>,
     ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
         self.count("attributes", self.inner.values(user, wanted)).await
+    }
+
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        self.count("password-rules", self.inner.strictest_lockout()).await
+    }
+
+    async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
+        self.count("attributes", self.inner.account_use(user)).await
     }
 
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {

@@ -6,6 +6,7 @@ pub mod credential;
 pub mod exchange;
 pub mod lockout;
 pub mod mail_code;
+pub mod method_attempt;
 pub mod passcode;
 pub mod password_record;
 pub mod revocation;

@@ -4,6 +4,7 @@
 //! sealed before they get here.
 
 pub mod admin_role;
+pub mod attempts;
 mod authorities;
 mod bundled;
 mod checker;
@@ -49,6 +50,7 @@ pub use sharing::ConnectionUse;
 pub use undo::{CannotUndo, undone};
 
 use self::fault::between;
+use crate::authentication::method_attempt::{AttemptPlace, GuessRules};
 use crate::config::admin_role::AdministratorGroup;
 use crate::directory::{AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DistinguishedName};
 use crate::policy::ManagementPolicy;
@@ -205,6 +207,28 @@ pub struct Problem {
 }
 
 impl RealmConfig {
+    /// The rules against guesses at one place, for a user of this policy.
+    #[must_use]
+    pub fn guess_rules(&self, place: AttemptPlace, policy: Option<PolicyId>) -> GuessRules {
+        let (separate_counters, max_failures) = match (place, policy.and_then(|id| self.policy(id))) {
+            (AttemptPlace::SignIn, _) => {
+                (self.general.attempts.staff_separate_counters, self.general.attempts.staff_max_failures)
+            }
+            (_, Some(policy)) => (policy.safeguards.separate_counters, policy.safeguards.max_failures),
+            (_, None) => (false, None),
+        };
+        GuessRules { separate_counters, max_failures }
+    }
+
+    /// Whether some rule spares the browsers in which a user has succeeded.
+    #[must_use]
+    pub fn remembers_browsers(&self) -> bool {
+        let of_policy =
+            |policy: &ManagementPolicy| self.guess_rules(AttemptPlace::SelfService, Some(policy.id));
+        self.guess_rules(AttemptPlace::SignIn, None).are_on()
+            || self.policies.iter().map(of_policy).any(GuessRules::are_on)
+    }
+
     /// The configuration of a new realm.
     #[must_use]
     pub fn empty() -> Self {
@@ -286,6 +310,7 @@ impl RealmConfig {
         let mut check = Checker { known, sends_mail, factors, problems: Vec::new() };
         check.text("general.organisation", &self.general.organisation, 1..=100);
         check.lockout("general.source_limit", &self.general.source_limit);
+        check.max_failures("general.attempts.staff_max_failures", self.general.attempts.staff_max_failures);
         check.span("general.session", self.general.session, Span::minutes(1), Span::hours(8));
         check.span(
             "general.certificate_life",

@@ -349,6 +349,30 @@ pub struct DomainPasswordAges {
     pub resets_obey_history: bool,
 }
 
+/// When a domain locks an account after wrong passwords.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DomainLockout {
+    pub threshold: u32,
+    /// The domain forgets wrong passwords this long after the last one.
+    pub window: Span,
+}
+
+impl DomainLockout {
+    /// A lockout that is reached no later than either.
+    #[must_use]
+    pub fn stricter(self, other: Self) -> Self {
+        Self { threshold: self.threshold.min(other.threshold), window: self.window.max(other.window) }
+    }
+}
+
+/// How new an account is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct AccountUse {
+    /// `None` if the directory does not say.
+    pub created: Option<Timestamp>,
+    pub has_logged_on: bool,
+}
+
 /// Which object set the rules.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RulesSource {

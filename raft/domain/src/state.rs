@@ -27,6 +27,7 @@ use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
+use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, RightAttempts, StreakKey};
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
@@ -150,6 +151,13 @@ pub struct State {
     pub(crate) cookies: OrdMap<CookieId, StoredCookie>,
     /// The RADIUS servers that accept decoys, and since when.
     pub(crate) failing_open: OrdMap<HostPort, Timestamp>,
+    pub(crate) streaks: OrdMap<StreakKey, FailureStreak>,
+    /// By subject, the latest first.
+    pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
+    /// By source.
+    pub(crate) right_attempts: OrdMap<KeyedHash, RightAttempts>,
+    /// An index, rebuilt from `streaks`.
+    pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

@@ -61,6 +61,12 @@ fn may_propose(role: Role, action: &Action) -> bool {
                 | Action::WithdrawPasscode(_)
                 | Action::FinishRun { .. }
                 | Action::StoreCookie { .. }
+                | Action::CountMethodAttempt(_)
+                | Action::DecideMethodAttempt { .. }
+                | Action::RememberBrowser { .. }
+                | Action::TakeBackAttempts { .. }
+                | Action::SendMailCodeAfterProof(_)
+                | Action::SpendMailCodeAfterProof { .. }
                 | Action::NoteRadiusServer { .. }
         ),
         Role::DmzLearner => false,

@@ -3,7 +3,7 @@
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::mail_code::{CodeMail, NewMailCode};
+use passquorum_domain::authentication::mail_code::{NewMailCode, SealedMail};
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
@@ -58,7 +58,7 @@ fn edits() -> impl Iterator<Item = Action> {
 pub(crate) fn actions() -> Vec<Action> {
     let subject = KeyedHash([4; 32]);
     let code = |secret, mail: Option<u128>| {
-        let mail = mail.map(|number| CodeMail { id: MailId(Uuid::from_u128(number)), content: sealed(2) });
+        let mail = mail.map(|number| SealedMail { id: MailId(Uuid::from_u128(number)), content: sealed(2) });
         Action::SendMailCode(Box::new(NewMailCode { subject, secret, life: Span::minutes(10), mail }))
     };
     let attempt = AttemptId(Uuid::from_u128(10));

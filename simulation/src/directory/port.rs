@@ -6,6 +6,7 @@ use crate::ledger::Change;
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
+use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     Computer, ComputerName, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid,
     PersonQuery, UserRecord, UserRef, implicit_upn,
@@ -59,6 +60,14 @@ impl SimulatedDirectory {
 
 #[async_trait]
 impl Directory for SimulatedDirectory {
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        self.call("read password rules", Kind::Reads, |domain, _, _| {
+            let (threshold, window) = (domain.rules.lockout_threshold, domain.rules.lockout_duration);
+            Ok(Some(DomainLockout { threshold, window }))
+        })
+        .await
+    }
+
     async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
         let (this, name) = (self.clone(), name.clone());
         self.call("find user", Kind::Reads, move |domain, now, _| {

@@ -1,6 +1,7 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
 pub mod address_book;
+mod domain_lockouts;
 pub mod issuers;
 pub mod script_runs;
 pub mod server_health;
@@ -10,6 +11,7 @@ use crate::hashing::Hasher;
 use crate::locale::Texts;
 use crate::ports::{Ports, SiteSettings};
 use address_book::AddressBooks;
+use domain_lockouts::DomainLockouts;
 use issuers::Discoveries;
 use passquorum_domain::types::language::Language;
 use script_runs::ScriptRuns;
@@ -33,6 +35,7 @@ pub struct Shared {
     pub script_runs: ScriptRuns,
     pub radius_health: ServerHealth,
     pub address_books: AddressBooks,
+    pub domain_lockouts: DomainLockouts,
     /// Held while this node takes a census for a page.
     pub census: Arc<tokio::sync::Mutex<()>>,
 }
@@ -49,7 +52,8 @@ impl App {
     pub fn new(ports: Ports, sources: SourceLimits) -> Self {
         let settings = Arc::clone(sources.settings());
         let hasher = Hasher::new(settings.hashing);
-        let (discoveries, script_runs, radius_health, address_books, census) = Default::default();
+        let (discoveries, script_runs, radius_health, address_books, domain_lockouts, census) =
+            Default::default();
         Self(Arc::new(Shared {
             ports,
             settings,
@@ -59,6 +63,7 @@ impl App {
             script_runs,
             radius_health,
             address_books,
+            domain_lockouts,
             census,
         }))
     }

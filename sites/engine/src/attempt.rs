@@ -1,19 +1,26 @@
 //! Attempts to prove a secret. Each is committed as counted before the secret is checked, and decided afterwards.
 
+mod claimant;
 pub mod limits;
 pub mod source_limits;
 
+pub use claimant::Claimant;
+
+use crate::app::App;
 use crate::failure::Failure;
 use crate::locale::{Key, Message, text};
 use crate::ports::Ports;
+use limits::SourceAttempts;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
+use passquorum_domain::authentication::method_attempt::{GuessableMethod, MethodAttempt};
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::{Effect, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{AttemptId, KeyedHash, PolicyId, RequestId};
+use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId};
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::{Builder, Uuid};
@@ -27,6 +34,14 @@ pub struct Counted {
     operator: Option<Actor>,
     /// Attempts left before the lock.
     remaining: u32,
+    /// Set if rules beyond the policy's lockout apply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    details: Option<Box<MethodAttempt>>,
+    /// Why the next such attempt is refused if this one is wrong.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    next_refusal: Option<Rejection>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    source: Option<SourceAttempts>,
 }
 
 /// The ids of an attempt and of the command that counts it. A repetition with the same ids is not another attempt.
@@ -62,64 +77,98 @@ fn two(hash: [u8; 32]) -> Result<(Uuid, Uuid), Failure> {
     Ok((id(one).map_err(Failure::internal)?, id(other).map_err(Failure::internal)?))
 }
 
-/// Counts an attempt. Fails with the end of the lock if the subject is locked. `note` (name, address) goes sealed into the audit.
-pub async fn count(
-    ports: &Ports,
-    subject: KeyedHash,
-    policy: Option<PolicyId>,
-    note: &str,
-) -> Result<Counted, Failure> {
-    count_as(ports, AttemptNames::fresh(ports), None, (subject, policy), note).await
+/// An attempt that is not counted yet.
+pub struct Attempt<'a> {
+    pub app: &'a App,
+    pub config: &'a RealmConfig,
+    pub claimant: Claimant,
+    /// `None` for a method that cannot be guessed.
+    pub method: Option<GuessableMethod>,
+    /// The operator, if one makes the attempt for a caller.
+    pub operator: Option<Actor>,
+    /// The name and the address. They go sealed into the audit.
+    pub note: &'a str,
 }
 
-/// Counts an attempt that an operator makes with a caller's answers. `form` identifies the form, so that a repetition is not counted again.
-pub async fn count_for(
-    ports: &Ports,
-    form: Option<KeyedHash>,
-    operator: Actor,
-    of: (KeyedHash, Option<PolicyId>),
-    note: &str,
-) -> Result<Counted, Failure> {
-    let names = match form {
-        Some(form) => AttemptNames::for_a_day(form)?,
-        None => AttemptNames::fresh(ports),
-    };
-    count_as(ports, names, Some(operator), of, note).await
-}
-
-/// Counts an attempt with these ids.
-pub async fn count_as(
-    ports: &Ports,
-    mut names: AttemptNames,
-    operator: Option<Actor>,
-    (subject, policy): (KeyedHash, Option<PolicyId>),
-    note: &str,
-) -> Result<Counted, Failure> {
-    let actor = operator.clone().unwrap_or(Actor::Anonymous);
-    let target = AttemptTarget::User(subject);
-    // Attempts of operators go to the log even during a lock, so that the audit has them.
-    if operator.is_none()
-        && let Some(until) = ports.locked_until(target).await?
-    {
-        return Err(Rejection::Locked { until }.into());
+impl Attempt<'_> {
+    /// Fails if the attempt would be refused now. This writes nothing to the log.
+    pub async fn check_locks(&self) -> Result<(), Failure> {
+        let details = self.details(AttemptId(Uuid::nil())).await?;
+        self.refusal(details.as_deref()).await?.map_or(Ok(()), |refusal| Err(refusal.into()))
     }
-    let detail = ports.seal_detail(note)?;
-    let counted = loop {
-        let AttemptNames { request, attempt } = names;
-        let action = Action::CountAttempt { attempt, target, policy };
-        match ports.commit_as(request, actor.clone(), action, Some(detail.clone())).await {
-            // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
-            Err(failure) if failure.until.is_some_and(|until| until <= ports.now()) => {
-                names = AttemptNames::fresh(ports);
+
+    /// Counts it with these ids. `source` is what the request was counted as against its address.
+    pub async fn count(
+        self,
+        mut names: AttemptNames,
+        source: Option<SourceAttempts>,
+    ) -> Result<Counted, Failure> {
+        let (ports, Claimant { counter: subject, policy, .. }) = (&self.app.ports, self.claimant);
+        let actor = self.operator.clone().unwrap_or(Actor::Anonymous);
+        // Attempts of operators go to the log even during a lock, so that the audit has them.
+        if self.operator.is_none() {
+            self.check_locks().await?;
+        }
+        let detail = ports.seal_detail(self.note)?;
+        let (counted, details) = loop {
+            let AttemptNames { request, attempt } = names;
+            let details = self.details(attempt).await?;
+            let plain = Action::CountAttempt { attempt, target: AttemptTarget::User(subject), policy };
+            let action = details.clone().map_or(plain, Action::CountMethodAttempt);
+            match ports.commit_as(request, actor.clone(), action, Some(detail.clone())).await {
+                // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
+                Err(failure) if failure.until.is_some_and(|until| until <= ports.now()) => {
+                    names = AttemptNames::fresh(ports);
+                }
+                other => break (other.map_err(unsure)?, details),
             }
-            other => break other.map_err(unsure)?,
+        };
+        let Effect::Attempt(AttemptVerdict::Counted { remaining }) = counted else {
+            return Err(Failure::internal(format!("an attempt was answered with {counted:?}")));
+        };
+        let next_refusal = match details.as_deref().filter(|_| remaining == 0) {
+            Some(last) => ports.current().await?.refusal_of(last, ports.now()),
+            None => None,
+        };
+        Ok(Counted {
+            attempt: names.attempt,
+            subject,
+            operator: self.operator,
+            remaining,
+            details,
+            next_refusal,
+            source,
+        })
+    }
+
+    async fn details(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, Failure> {
+        let (app, config) = (self.app, self.config);
+        let password_limit = match self.method {
+            Some(GuessableMethod::Password) if config.general.attempts.one_password_counter => {
+                app.domain_lockouts.password_limit(&app.ports, config).await
+            }
+            _ => None,
+        };
+        if password_limit.is_none() && !self.claimant.rules(config).are_on() {
+            return Ok(None);
         }
-    };
-    match counted {
-        Effect::Attempt(AttemptVerdict::Counted { remaining }) => {
-            Ok(Counted { attempt: names.attempt, subject, operator, remaining })
+        Ok(Some(Box::new(MethodAttempt {
+            password_limit,
+            ..self.claimant.attempt(&app.ports, id, self.method)?
+        })))
+    }
+
+    /// The cluster is asked only if this node knows of a lock, which may have ended since.
+    async fn refusal(&self, details: Option<&MethodAttempt>) -> Result<Option<Rejection>, Failure> {
+        let ports = &self.app.ports;
+        let Some(details) = details else {
+            let until = ports.locked_until(AttemptTarget::User(self.claimant.counter)).await?;
+            return Ok(until.map(|until| Rejection::Locked { until }));
+        };
+        if ports.consensus.local().refusal_of(details, ports.now()).is_none() {
+            return Ok(None);
         }
-        other => Err(Failure::internal(format!("an attempt was answered with {other:?}"))),
+        Ok(ports.current().await?.refusal_of(details, ports.now()))
     }
 }
 
@@ -132,7 +181,11 @@ impl Counted {
     /// Commits the result. It is no error if the counter is gone by now, because the helpdesk or a successful attempt reset it: this
     /// attempt was counted before it was checked.
     pub async fn decide(&self, ports: &Ports, right: bool) -> Result<(), Failure> {
-        match self.settle(ports, right).await {
+        let settled = self.settle(ports, right).await;
+        if let Some(source) = self.source.as_ref().filter(|_| right) {
+            source.take_back(ports).await;
+        }
+        match settled {
             Err(failure) if failure.code != ErrorCode::NotFound => Err(failure),
             _ => Ok(()),
         }
@@ -143,7 +196,10 @@ impl Counted {
         let target = AttemptTarget::User(self.subject);
         let person = || if right { Actor::User(self.subject) } else { Actor::Anonymous };
         let actor = self.operator.clone().unwrap_or_else(person);
-        let action = Action::DecideAttempt { attempt: self.attempt, target, right };
+        let action = match self.details.clone() {
+            Some(attempt) => Action::DecideMethodAttempt { attempt, right },
+            None => Action::DecideAttempt { attempt: self.attempt, target, right },
+        };
         ports.commit(actor, action).await.map(drop).map_err(unsure)
     }
 
@@ -167,7 +223,7 @@ impl Counted {
         match self.remaining {
             0 => {
                 let until = ports.now().plus(lockout.duration);
-                Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) })
+                Err(self.next_refusal.clone().unwrap_or(Rejection::Locked { until }).into())
             }
             left => Ok(Key("attempts-left").with("wrong", Message::from(message)).with("count", left)),
         }

@@ -5,7 +5,7 @@ pub mod problems;
 mod status;
 
 use crate::locale::text;
-use crate::locale::{Message, Texts};
+use crate::locale::{Key, Message, Texts};
 use passquorum_domain::policy::qa::HashError;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{
@@ -174,6 +174,9 @@ impl From<Rejection> for Failure {
         let mut failure = Self::new(rejection.code()).because(&rejection);
         if let Rejection::Locked { until } = rejection {
             failure.until = Some(until);
+        }
+        if rejection == Rejection::MethodOff {
+            failure = failure.saying(Key("method-off"));
         }
         if rejection == Rejection::NoRealm {
             failure = failure.status(UNAVAILABLE);

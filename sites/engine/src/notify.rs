@@ -6,11 +6,11 @@
 use crate::failure::Failure;
 use crate::locale::{Key, text};
 use crate::ports::Ports;
-use passquorum_domain::authentication::mail_code::{CodeMail, MailCodeText};
+use passquorum_domain::authentication::mail_code::{MailCodeText, SealedMail};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::mail::{
-    Mail, MailAddress, MailSettings, MailTemplate, Notices, Parameter, Parameters, words,
+    Mail, MailAddress, MailSettings, MailTemplate, Notices, Parameter, Parameters, QueuedMail, words,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
@@ -29,8 +29,6 @@ use std::time::Duration;
 use tokio::time::timeout;
 use zeroize::Zeroizing;
 
-/// After this time a notice is no longer sent.
-pub(crate) const NOTICE_LIFE: Span = Span::hours(24);
 /// After this time a test mail is no longer sent.
 const TEST_LIFE: Span = Span::hours(1);
 /// How long a user's task waits for the directory to return their mail address.
@@ -167,7 +165,7 @@ impl Notice {
 }
 
 /// Reads the account that a mail is about. Errors are only logged.
-pub(crate) async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
+async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
     let read = async { ports.directories.open(user.connection).await?.read(user).await };
     match timeout(LOOK_UP, read).await {
         Ok(Ok(record)) => Some(record),
@@ -275,10 +273,10 @@ pub fn code(
     (record, to): (&UserRecord, &MailAddress),
     (template, task, language): (MailTemplate, &str, Option<&Language>),
     code: &MailCodeText,
-) -> Result<CodeMail, Failure> {
+) -> Result<SealedMail, Failure> {
     let values = about(ports, record, task).with(Parameter::Code, code.expose());
     let (id, content) = written(ports, settings, to.clone(), (template, language, &values))?;
-    Ok(CodeMail { id, content })
+    Ok(SealedMail { id, content })
 }
 
 /// Writes a mail that tests the mail servers.
@@ -329,7 +327,7 @@ async fn queue_or_log(
     words: Words<'_>,
 ) {
     let queued = async {
-        let (id, action) = compose(ports, settings, to, subject, words, NOTICE_LIFE)?;
+        let (id, action) = compose(ports, settings, to, subject, words, QueuedMail::NOTICE_LIFE)?;
         ports.commit(actor, action).await.map(|_| id)
     };
     if let Err(failure) = queued.await {

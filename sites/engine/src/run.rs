@@ -39,6 +39,7 @@ use crate::methods::guard::{Clearance, RunProofs};
 use crate::methods::{Claim, Position, guard};
 use crate::notify::{self, Notice, NotifiedTask};
 use crate::visitor::Visitor;
+use crate::visitor::session::BrowserId;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::revocation::Revocation;
 use passquorum_domain::config::RealmConfig;
@@ -64,6 +65,7 @@ pub struct Context<'a> {
     pub origin: Origin,
     /// The id of the request on error pages and in the log.
     pub request: uuid::Uuid,
+    browser: Option<BrowserId>,
     stage: &'a Stage,
 }
 
@@ -276,7 +278,14 @@ fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
 
 impl<'a> Context<'a> {
     pub(crate) fn new(app: &'a App, stage: &'a Stage, progress: &'a Progress, visitor: &Visitor) -> Self {
-        Self { app, progress, origin: visitor.origin(), request: visitor.request(), stage }
+        Self {
+            app,
+            progress,
+            origin: visitor.origin(),
+            request: visitor.request(),
+            browser: visitor.own_browser(),
+            stage,
+        }
     }
 
     /// The present activity. None at the end of the run.
@@ -375,7 +384,7 @@ impl<'a> Context<'a> {
             session: format!("run {run} at {position} {tickets} {:?}", within.method),
             expires: self.progress.expires,
             position: Position { tries: within.tries, pending: within.pending },
-            counter: (self.subject(), Some(self.progress.policy)),
+            claimant: self.claimant(),
             operator: None,
             origin: self.origin,
             request: self.request,

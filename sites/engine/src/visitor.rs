@@ -74,6 +74,11 @@ impl Visitor {
         self.browser
     }
 
+    /// The browser, unless it stands for all visitors of a program.
+    pub fn own_browser(&self) -> Option<BrowserId> {
+        (!self.is_program).then_some(self.browser)
+    }
+
     pub fn origin(&self) -> Origin {
         Origin { address: self.source, by_way_of: self.by_way_of }
     }

@@ -417,6 +417,8 @@ remedy-staff-unknown = Prüfen Sie, ob es wirksam geworden ist, bevor Sie es ern
 remedy-staff-locked = Warten Sie, bis die Sperre endet.
 remedy-staff-no-profile = Der Benutzer muss sich zuerst registrieren. Hat er einen Passcode, kann er sich damit registrieren.
 lock-ends = Die Sperre endet in { $span }, um { $at }.
+method-locked = Diese Methode ist hier nach zu vielen falschen Versuchen gesperrt. Andere Methoden können noch funktionieren, etwa ein Passkey oder ein Wiederherstellungscode. { $ends }
+method-off = Diese Methode ist nach zu vielen falschen Versuchen abgeschaltet. Nutzen Sie eine andere Methode oder einen Browser, in dem Sie sie schon verwendet haben, oder bitten Sie um einen Passcode.
 span-minutes = { $count ->
     [one] einer Minute
    *[other] { $count } Minuten
@@ -502,6 +504,12 @@ locked-for = Noch gesperrt, Ende in { $span }
 lock-imposed = Ein Administrator hat den Self-Service für diesen Benutzer gesperrt, vielleicht nach einem Sicherheitsvorfall. Andere könnten die Antworten kennen. Fragen Sie die Administratoren, bevor Sie die Sperre aufheben.
 locked-until = bis { $at }
 not-locked = Nicht gesperrt
+locked-in-part = Für das Kennwort oder in einem Browser gesperrt
+fact-methods-off = Abgeschaltet
+methods-off-remedy = Es gab zu viele falsche Versuche in Folge. Mit einem Passcode wird es wieder eingeschaltet.
+off-email-code = Code per E-Mail
+off-radius = RADIUS-Token
+off-provider = Telefon oder Push-Benachrichtigung
 attempts-count = { $count ->
     [one] 1 Versuch gezählt
    *[other] { $count } Versuche gezählt
@@ -813,6 +821,8 @@ sign-in-no-factor = Ihre Rolle verlangt einen zweiten Faktor, und Sie haben kein
 sign-in-expired = Diese Anmeldung ist abgelaufen. Melden Sie sich erneut an.
 sign-in-second-factor = Ihre Rolle verlangt einen zweiten Faktor.
 sign-in-passcode-lead = Um einen zu registrieren, geben Sie den Passcode ein, den Sie von der Administration erhalten haben. Auf einem Server erzeugt auch „passquorum methods passcode“ einen.
+sign-in-have-passcode = Ich habe einen Passcode
+sign-in-passcode-hint = Nur wenn Ihr Kennwort oder ein Faktor gesperrt oder abgeschaltet ist. Er kommt von einem Administrator und gilt einmal.
 sign-in-other-factors = Andere Wege
 sign-in-enrol = Einen neuen Faktor registrieren
 sign-in-no-ticket = Ihr Browser hat kein Kerberos-Ticket gesendet. Er braucht eine Anmeldung in der Domäne und muss dieser Website vertrauen. Wählen Sie einen anderen Weg oder fragen Sie die Administration.

@@ -394,6 +394,8 @@ remedy-staff-unknown = Check whether it took effect before you try again.
 remedy-staff-locked = Wait until the lock ends.
 remedy-staff-no-profile = The user has to register first. A user with a passcode can register with it.
 lock-ends = The lock ends in { $span }, at { $at }.
+method-locked = This method is locked here after too many wrong attempts. Other methods may still work, such as a passkey or a recovery code. { $ends }
+method-off = This method is turned off after too many wrong attempts. Use another method or a browser in which you have used it before, or ask for a passcode.
 span-minutes = { $count ->
     [one] 1 minute
    *[other] { $count } minutes
@@ -479,6 +481,12 @@ locked-for = Locked for { $span }
 lock-imposed = An administrator has locked self-service for this user, perhaps after a breach. Others may know the answers. Ask the administrators before you unlock it.
 locked-until = until { $at }
 not-locked = Not locked
+locked-in-part = Locked for the password or in one browser
+fact-methods-off = Turned off
+methods-off-remedy = There were too many wrong attempts in a row. Using a passcode turns it on again.
+off-email-code = Code by email
+off-radius = RADIUS token
+off-provider = Phone or push notification
 attempts-count = { $count ->
     [one] 1 attempt counted
    *[other] { $count } attempts counted
@@ -790,6 +798,8 @@ sign-in-no-factor = Your role needs a second factor, and you have registered non
 sign-in-expired = This sign-in has expired. Sign in again.
 sign-in-second-factor = Your role needs a second factor.
 sign-in-passcode-lead = To register one, enter the passcode that an administrator gave you. On a server, “passquorum methods passcode” creates one too.
+sign-in-have-passcode = I have a passcode
+sign-in-passcode-hint = Only if your password or a factor is locked or turned off. It comes from an administrator and works once.
 sign-in-other-factors = Other ways
 sign-in-enrol = Register a new factor
 sign-in-no-ticket = Your browser sent no Kerberos ticket. It needs a logon in the domain, and it must trust this site. Choose another way, or ask an administrator.

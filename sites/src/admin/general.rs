@@ -27,6 +27,7 @@ pub(super) const PART: &str = "/admin/general";
 
 const AT: &str = "general";
 const SOURCE_LIMIT: &str = "general.source_limit";
+const ATTEMPTS: &str = "general.attempts";
 const MIRROR: &str = "general.mirror";
 const OFFLINE: &str = "general.offline";
 const HISTORY: &str = "general.history";
@@ -55,6 +56,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
             "Behind a proxy or address translation many users share one address.",
             described::inputs(SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
         ).in_tab("Limits"),
+        Section::new("Counting of attempts", "", described::inputs(ATTEMPTS, settings::ATTEMPTS, &general.attempts)).in_tab("Limits"),
         daily_tasks(general).in_tab("Daily tasks"),
         section("Nodes", "", settings::NODES).in_tab("Nodes and logs"),
         section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING).in_tab("Nodes and logs"),
@@ -163,6 +165,7 @@ fn read(fields: &mut Fields, present: &RealmConfig) -> GeneralSettings {
         [settings::ORGANISATION, settings::PERSONAL_DATA, settings::NODES, settings::MONITORING].concat();
     GeneralSettings {
         source_limit: described::read(fields, SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
+        attempts: described::read(fields, ATTEMPTS, settings::ATTEMPTS, &general.attempts),
         mirror: read_mirror(fields, present),
         offline: described::read(fields, OFFLINE, settings::OFFLINE, &general.offline),
         history: described::read(fields, HISTORY, settings::HISTORY, &general.history),

@@ -2326,6 +2326,8 @@ components:
       properties:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are served if they are in the policy''s scope. All members count as privileged.'}
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'It takes a mail server, Notify the user, and an email address in the directory.'}
+        separate_counters: {type: boolean}
+        max_failures: {type: [integer, 'null']}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
@@ -2889,8 +2891,17 @@ components:
         offline: {$ref: '#/components/schemas/OfflineSettings'}
         reports: {$ref: '#/components/schemas/ReportSettings'}
         history: {$ref: '#/components/schemas/HistorySettings'}
+        attempts: {$ref: '#/components/schemas/AttemptSettings'}
         leavers: {type: array, items: {$ref: '#/components/schemas/UserScope'}, description: 'Users who have left: their profiles are removed once a day. At most one entry for each domain.'}
         schedules: {type: object, propertyNames: {$ref: '#/components/schemas/DailyTaskName'}, additionalProperties: {$ref: '#/components/schemas/Schedule'}, description: The sorts of daily tasks that have days or a time of their own.}
+    AttemptSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        source_counts_only_failures: {type: boolean}
+        one_password_counter: {type: boolean}
+        staff_separate_counters: {type: boolean}
+        staff_max_failures: {type: [integer, 'null']}
     ReportSettings:
       type: object
       additionalProperties: false
@@ -4003,6 +4014,7 @@ components:
         policy: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
         registration: {enum: [not-registered, foreign, rewritten, registered, outdated, not-enough, other-methods], description: 'State of the security questions. `other-methods`: the user has credentials instead. `foreign`: another program uses the attribute. `rewritten`: they were replaced outside this service. `outdated`: the user must choose new ones at the next password reset. `not-enough`: fewer than the policy asks for.'}
         locked_until: {$ref: '#/components/schemas/TimeOrNone'}
+        methods_off: {type: array, items: {enum: [password, questions, email-code, app, radius, provider]}, description: 'The methods that only a passcode turns on again.'}
         attempts: {type: integer, minimum: 0, description: Wrong ones that count.}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
         passcode_until: {$ref: '#/components/schemas/TimeOrNone'}

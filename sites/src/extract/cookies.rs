@@ -11,6 +11,8 @@ use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::session::{BrowserId, KeptRun, SealedCookie, Staff};
 
 const BROWSER: &str = "__Host-pq-browser";
+/// The maximum that browsers accept.
+const BROWSER_KEPT: time::Duration = time::Duration::days(400);
 /// The cookie with the language that a visitor chose.
 const LANGUAGE: &str = "__Host-pq-language";
 const LANGUAGE_KEPT: time::Duration = time::Duration::days(365);
@@ -37,9 +39,14 @@ pub(crate) fn browser(headers: &HeaderMap) -> Option<BrowserId> {
     BrowserId::parse(value(headers, BROWSER)?)
 }
 
-/// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id.
-pub(crate) fn set_browser(browser: BrowserId) -> HeaderValue {
-    set(BROWSER, browser.text(), SameSite::Lax)
+/// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id. It outlives the browser's session only if
+/// the realm remembers browsers.
+pub(crate) fn set_browser(ports: &Ports, browser: BrowserId) -> HeaderValue {
+    let mut cookie = build(BROWSER, browser.text(), SameSite::Lax);
+    if ports.local_config().is_some_and(|config| config.remembers_browsers()) {
+        cookie.set_max_age(BROWSER_KEPT);
+    }
+    header_value(&cookie)
 }
 
 /// Sets a cookie to a sealed value.

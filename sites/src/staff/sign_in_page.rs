@@ -32,6 +32,8 @@ pub(super) struct SignInPage {
     ways: Vec<(String, String)>,
     has_passkeys: bool,
     is_single_sign_on_only: bool,
+    /// Whether strangers can turn methods off, so that staff may need a passcode.
+    takes_passcode: bool,
     /// Whether a signed-in user was sent here for a fresh proof.
     is_again: bool,
     /// Whether the realm has no administrators yet.
@@ -63,6 +65,9 @@ impl SignInPage {
             ways: issuers.chain(kerberos).collect(),
             has_passkeys: settings.staff.passkeys,
             is_single_sign_on_only: settings.staff.single_sign_on_only,
+            takes_passcode: config
+                .as_ref()
+                .is_some_and(|config| config.general.attempts.staff_max_failures.is_some()),
             is_again: page.signed_in.is_some() && return_path(visit, site).is_some(),
             needs_setup: site == Site::Admin && config.as_deref().is_some_and(setup::is_open),
             page,
@@ -89,16 +94,19 @@ pub(crate) async fn sign_in(app: App, visit: Visit, form: Form, site: Site) -> R
         };
         app.with_fixed_timing(factor::signing_in(&app, &visit).by_passkey(site, &name)).await
     } else {
-        let Some((name, password)) = sign_in::credentials(&form, &mut problems) else {
+        let Some(credentials) = sign_in::credentials(&form, &mut problems) else {
             return sign_in_again(&app, &visit, site, typed, problems);
         };
-        app.with_fixed_timing(sign_in::sign_in(&app.ports, site, &name, &password, visit.source.address))
-            .await
+        app.with_fixed_timing(sign_in::sign_in(&app, &visit.visitor(), site, &credentials)).await
     };
     match attempt {
         Ok(admission) => admitted(&app, &visit, admission).await,
         Err(failure) if failure.code == ErrorCode::WrongCredentials => {
             problems.add("", failure.message.unwrap_or_else(|| text::WRONG_PASSWORD.into()));
+            sign_in_again(&app, &visit, site, typed, problems)
+        }
+        Err(failure) if failure.code == ErrorCode::Locked && failure.until.is_none() => {
+            problems.add("", failure.what());
             sign_in_again(&app, &visit, site, typed, problems)
         }
         Err(failure) => Err(failure.again(sign_in_path(site)).into()),

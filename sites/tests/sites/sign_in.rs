@@ -10,7 +10,6 @@ mod single_sign_on;
 use crate::fakes::*;
 use crate::staff::{administrator, fields_of, location, look, send, set};
 use http::StatusCode;
-use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, LdapsSettings};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::DirectoryReason;
@@ -20,14 +19,24 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::Failure;
+use passquorum_sites::{SiteSettings, SourceLimits};
+use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::staff::sign_in as engine;
 use passquorum_sites_engine::staff::sign_in::Admission;
+use passquorum_sites_engine::visitor::session::BrowserId;
 use passquorum_sites_engine::visitor::session::Staff;
+use passquorum_sites_engine::visitor::{Form, Visitor};
+use std::net::IpAddr;
 
 async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Result<Staff, Failure> {
-    let name = LoginName::parse(name).map_err(Failure::internal)?;
-    let password = Password::parse(password.into()).map_err(Failure::internal)?;
-    match engine::sign_in(&world.ports(), site, &name, &password, [192, 0, 2, 9].into()).await? {
+    let form =
+        Form::from(vec![("name".to_owned(), name.to_owned()), ("password".to_owned(), password.to_owned())]);
+    let typed = engine::credentials(&form, &mut Default::default())
+        .ok_or_else(|| Failure::internal("not readable"))?;
+    let app = App::new(world.ports(), SourceLimits::new(SiteSettings::new("n1").into()));
+    let (request, browser) = BrowserId::fresh(&*app.ports.entropy);
+    let visitor = Visitor::new(request, browser, IpAddr::from([192, 0, 2, 9]).into());
+    match engine::sign_in(&app, &visitor, site, &typed).await? {
         Admission::Session(staff) => Ok(*staff),
         Admission::Pending(_) => Err(Failure::internal("a second factor is needed")),
     }

@@ -76,6 +76,8 @@ fn section(key: &CellKey) -> &'static str {
         CellKey::Webhook(_) => "places of webhooks",
         CellKey::EndedSession(_) => "ended sessions",
         CellKey::Revocation(_) => "revocations",
+        CellKey::Streak(_) | CellKey::RightAttempts(_) => "counts of attempts",
+        CellKey::KnownBrowsers(_) => "known browsers",
         CellKey::Cookie(_) => "stored cookies",
         CellKey::FailingOpen(_) => "RADIUS servers that fail open",
         CellKey::JoinTokenRecord(_) | CellKey::ApiTokenRecord(_) => "uses of tokens",

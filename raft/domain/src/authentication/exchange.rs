@@ -22,13 +22,15 @@ pub enum ExchangeKind {
     Identity,
     /// A member of staff uses a Kerberos ticket or finishes a sign-in.
     SignIn,
+    /// A message to a user who has passed a proof. These have an allowance of their own, from feature level 8 on.
+    MessageAfterProof,
 }
 
 impl fmt::Display for ExchangeKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Radius => "Request to a RADIUS server",
-            Self::Message => "Message, call or push notification requested",
+            Self::Message | Self::MessageAfterProof => "Message, call or push notification requested",
             Self::CodeCheck => "Code sent to its provider",
             Self::Identity => "Request to an identity provider",
             Self::SignIn => "Proof used for a sign-in",
@@ -58,13 +60,14 @@ impl Exchange {
     /// The least time between two messages to a user.
     pub const PAUSE: Span = Span::seconds(30);
 
-    /// When a user with these exchanges may get the next message, if not at once.
+    /// When a user with these exchanges may get the next message of this kind, if not at once.
     pub(crate) fn next_message<'e>(
         earlier: impl Iterator<Item = &'e Self>,
+        kind: ExchangeKind,
         at: Timestamp,
     ) -> Option<Timestamp> {
         let is_recent = |exchange: &&Self| at < exchange.begun.plus(Self::WINDOW);
-        let messages = earlier.filter(|exchange| exchange.kind == ExchangeKind::Message).filter(is_recent);
+        let messages = earlier.filter(|exchange| exchange.kind == kind).filter(is_recent);
         let mut begun: Vec<_> = messages.map(|exchange| exchange.begun).collect();
         begun.sort_unstable_by(|one, other| other.cmp(one));
         let after_pause = begun.first().map(|latest| latest.plus(Self::PAUSE));

@@ -32,6 +32,12 @@ pub enum AttemptTarget {
     User(KeyedHash),
     /// Where requests come from, by keyed hash of the network address.
     Source(KeyedHash),
+    /// All who guess at a user from browsers that are not known. Its lock stops only their attempts.
+    UnknownBrowsers(KeyedHash),
+    /// One known browser, or one run or sign-in with a method that cannot be guessed.
+    Separate(KeyedHash),
+    /// The passwords of a user that go to the domain, from all sites.
+    Password(KeyedHash),
 }
 
 /// The state of one counter.
@@ -97,14 +103,24 @@ impl Counter {
         at: Timestamp,
         settings: &LockoutSettings,
     ) -> AttemptVerdict {
-        let last = self.last_attempt;
-        let is_old = self.locked_until.is_none() && at.since(last) >= settings.reset_after;
+        let is_old = self.locked_until.is_none() && at.since(self.last_attempt) >= settings.reset_after;
         if is_old && at < self.forget_at && !self.undecided.is_empty() {
             // The old failures expire, but undecided attempts still count.
             self.failures = u32::try_from(self.undecided.len()).unwrap_or(u32::MAX);
             self.last_attempt = at;
             return self.count(attempt, at, settings);
         }
+        self.count_in_period(attempt, at, settings)
+    }
+
+    /// Like [`Self::count`], but the counter is reset a fixed time after its first attempt, however many follow.
+    pub(crate) fn count_in_period(
+        &mut self,
+        attempt: AttemptId,
+        at: Timestamp,
+        settings: &LockoutSettings,
+    ) -> AttemptVerdict {
+        let last = self.last_attempt;
         let verdict = self.count(attempt, at, settings);
         if self.failures > 1 {
             self.last_attempt = last;
@@ -117,6 +133,12 @@ impl Counter {
         let until = at.plus(span).max(self.locked_until.unwrap_or_default());
         *self = Self { last_attempt: at, locked_until: Some(until), forget_at: until, ..Self::default() };
         until
+    }
+
+    /// Sets or lifts the lock as these settings would have, for a counter that has several thresholds.
+    pub(crate) fn judge_by(&mut self, settings: &LockoutSettings) {
+        let until = self.locked_until.unwrap_or(self.last_attempt.plus(settings.duration));
+        self.locked_until = (self.failures >= settings.threshold).then_some(until);
     }
 
     /// When the lock of an administrator ends, if there is one. Only such a lock has no failures.

@@ -10,6 +10,7 @@ use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use zeroize::Zeroizing;
 
 /// A new code.
@@ -22,12 +23,12 @@ pub struct NewMailCode {
     /// How long it is valid; at most [`MailCode::MOST_LIFE`].
     pub life: Span,
     /// The mail; `None` if there is no address to send it to.
-    pub mail: Option<CodeMail>,
+    pub mail: Option<SealedMail>,
 }
 
-/// The mail that brings a code.
+/// A mail that a command queues beside its own work.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CodeMail {
+pub struct SealedMail {
     pub id: MailId,
     /// The sealed [`crate::mail::Mail`].
     pub content: Sealed,
@@ -61,6 +62,13 @@ impl MailCode {
     pub const MOST_WRONG: u32 = 5;
     /// The minimum time between two codes.
     pub const PAUSE: Span = Span::seconds(30);
+
+    /// The key of the codes that a user has asked for after a proof. No stranger can replace them or use up their allowance.
+    pub(crate) fn key_after_proof(subject: KeyedHash) -> KeyedHash {
+        KeyedHash(
+            Sha256::new_with_prefix(b"mail code after a proof").chain_update(subject.0).finalize().into(),
+        )
+    }
 
     /// Returns the record after a new code is issued. If the rate limit refuses the code, the error is the time at
     /// which the next one is allowed.

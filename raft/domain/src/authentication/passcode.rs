@@ -2,6 +2,7 @@
 //!
 //! The text never enters the log: only its keyed hash does. Attempts are counted as for answers.
 
+use super::method_attempt::GuessableMethod;
 use super::revocation::PasswordDate;
 use crate::types::document;
 use crate::types::ids::KeyedHash;
@@ -91,6 +92,12 @@ impl PasscodeText {
     #[must_use]
     pub fn expose(&self) -> &str {
         self.0.expose_secret()
+    }
+
+    /// From the default length on, 50 bits, the limit for each address is enough against guesses.
+    #[must_use]
+    pub fn guessable_as(&self) -> Option<GuessableMethod> {
+        (self.expose().len() < Self::USUAL).then_some(GuessableMethod::ShortPasscode)
     }
 
     /// In groups of five, to be read aloud.

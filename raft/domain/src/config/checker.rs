@@ -78,6 +78,12 @@ impl Checker {
         );
     }
 
+    pub(super) fn max_failures(&mut self, field: &str, max: Option<u32>) {
+        if max.is_some_and(|max| !(10..=1000).contains(&max)) {
+            self.add(field.to_owned(), between(10, 1000, Unit::Attempts));
+        }
+    }
+
     pub(super) fn connection_id(&mut self, field: String, id: ConnectionId) {
         if !self.known.contains(&id) {
             self.add(field, Fault::UnknownConnection);
@@ -154,6 +160,7 @@ impl Checker {
             self.scope(&format!("{at}.scope[{index}]"), scope);
         }
         self.lockout(&format!("{at}.lockout"), &policy.lockout);
+        self.max_failures(&format!("{at}.safeguards.max_failures"), policy.safeguards.max_failures);
         self.qa(&format!("{at}.qa"), &policy.qa);
         self.rules(&format!("{at}.password_rules"), &policy.password_rules);
         self.helpdesk(&format!("{at}.helpdesk"), policy);

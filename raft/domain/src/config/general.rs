@@ -4,6 +4,7 @@ use super::{
     Checker, Fault, HistorySettings, LogonSettings, Looks, OfflineSettings, PersonalData, ReportSettings,
 };
 use crate::authentication::lockout::LockoutSettings;
+use crate::config::attempts::AttemptSettings;
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::FactorSettings;
 use crate::config::log_rule::LogRule;
@@ -83,6 +84,8 @@ pub struct GeneralSettings {
     /// How long the history keeps its entries, and the company's database for it.
     #[serde(default, with = "document::only", skip_serializing_if = "HistorySettings::is_usual")]
     pub history: Box<HistorySettings>,
+    #[serde(default, with = "document::only", skip_serializing_if = "AttemptSettings::is_usual")]
+    pub attempts: AttemptSettings,
 }
 
 fn certificate_life() -> Span {
@@ -127,6 +130,7 @@ impl GeneralSettings {
             offline: Box::default(),
             reports: Box::default(),
             history: Box::default(),
+            attempts: AttemptSettings::default(),
         }
     }
 
@@ -148,7 +152,10 @@ impl GeneralSettings {
             && !self.schedules.contains_key(&TaskKind::PasswordAge);
         let later = if is_of_first_release { FeatureLevel::START } else { FeatureLevel::SEVENTH };
         let refuses_common = self.passwords.policies.iter().any(|policy| policy.refuses_common());
-        let later = if refuses_common || self.factors.staff.first_factor_needs_passcode {
+        let later = if refuses_common
+            || !self.attempts.is_usual()
+            || self.factors.staff.first_factor_needs_passcode
+        {
             FeatureLevel::EIGHTH
         } else {
             later

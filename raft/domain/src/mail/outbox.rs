@@ -157,6 +157,8 @@ pub struct OutboxCount {
 }
 
 impl QueuedMail {
+    /// After this time a notice is no longer sent.
+    pub const NOTICE_LIFE: Span = Span::hours(24);
     /// The maximum number of waiting mails.
     pub const MOST_WAITING: usize = 2_000;
     /// The maximum total size of the waiting mails.

@@ -5,6 +5,7 @@ use super::helpdesk::{CallerVerification, HelpdeskTask};
 use super::methods::{ListedMethod, MethodList};
 use super::password_rules::{CommonRule, LengthRule, PasswordRule};
 use super::workflow::{Factor, Privileged, Requirement};
+use crate::authentication::method_attempt::GuessRules;
 use std::fmt;
 use std::str::FromStr;
 
@@ -56,6 +57,8 @@ impl Preset {
             vec![PasswordRule::Length(LengthRule { min, max: 128 }), PasswordRule::Common(CommonRule {})];
         policy.safeguards.exclude_protected = true;
         policy.safeguards.require_notification = self == Self::Strict;
+        policy.safeguards.separate_counters = true;
+        policy.safeguards.max_failures = Some(GuessRules::RECOMMENDED_MAX);
         let helpdesk = &mut policy.helpdesk;
         helpdesk.tasks = [
             HelpdeskTask::UnlockProfile,

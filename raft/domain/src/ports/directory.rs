@@ -3,6 +3,7 @@
 use super::directory_error::DirectoryError;
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
+use crate::directory::{AccountUse, DomainLockout};
 use crate::directory::{
     ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
     ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
@@ -252,6 +253,15 @@ pub trait Directory: Send + Sync {
     /// The ages that the domain or a PSO sets for this user's password; none in directories without ages.
     async fn password_ages(&self, _: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
         Ok(DomainPasswordAges::default())
+    }
+
+    /// The strictest lockout of the domain and of the PSOs that the access account may read; none if nothing locks.
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        Ok(None)
+    }
+
+    async fn account_use(&self, _: &UserRef) -> Result<AccountUse, DirectoryError> {
+        Ok(AccountUse::default())
     }
 
     /// Reads the profile attribute, and how often it was written if the directory reports that.

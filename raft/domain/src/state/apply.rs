@@ -14,6 +14,7 @@ mod label;
 mod level;
 mod mail;
 mod memory;
+mod method_attempt;
 mod node;
 mod offline;
 mod passcode;
@@ -27,6 +28,7 @@ mod webhook;
 
 pub use epoch::{ApiTokens, EpochError, Founder, NewEpoch};
 
+use crate::authentication::mail_code::MailCode;
 use crate::config::{InvalidField, Problem};
 #[cfg(feature = "planted")]
 use crate::planted::{self, Plant};
@@ -116,6 +118,13 @@ impl Change<'_> {
             }
             Action::CountAttempt { attempt, target, policy } => self.count_attempt(attempt, target, policy),
             Action::DecideAttempt { attempt, target, right } => self.decide_attempt(attempt, target, right),
+            Action::CountMethodAttempt(attempt) => self.count_method_attempt(&attempt),
+            Action::DecideMethodAttempt { attempt, right } => self.decide_method_attempt(&attempt, right),
+            Action::RememberBrowser { subject, browser, methods } => {
+                self.remember_browser(subject, browser, methods);
+                Ok(Effect::Done)
+            }
+            Action::TakeBackAttempts { source, attempts } => self.take_back_attempts(source, &attempts),
             Action::LiftLock(subject) => self.lift_lock(subject),
             Action::OpenTicket { ticket, subject, kind, node, life } => {
                 self.open_ticket(ticket, subject, kind, node, life)
@@ -151,8 +160,14 @@ impl Change<'_> {
             }
             Action::ClaimMail { id, claim } => self.claim_mail(id, claim),
             Action::CloseMail { id, result } => self.close_mail(id, result),
-            Action::SendMailCode(new) => self.send_mail_code(*new),
-            Action::SpendMailCode { subject, secret } => self.spend_mail_code(subject, secret),
+            Action::SendMailCode(new) => self.send_mail_code(new.subject, *new),
+            Action::SpendMailCode { subject, secret } => self.spend_mail_code(subject, subject, secret),
+            Action::SendMailCodeAfterProof(new) => {
+                self.send_mail_code(MailCode::key_after_proof(new.subject), *new)
+            }
+            Action::SpendMailCodeAfterProof { subject, secret } => {
+                self.spend_mail_code(MailCode::key_after_proof(subject), subject, secret)
+            }
             Action::TurnOffNotifications { subject, events } => self.turn_off(subject, events),
             Action::DailyTask { task, step } => self.daily_task(task, step),
             Action::MoveWebhook { webhook, from, step } => self.move_webhook(webhook, from, step),
@@ -165,7 +180,9 @@ impl Change<'_> {
             Action::ReleaseMail(id) => self.release_mail(id),
             Action::AddCredential { subject, credential } => self.add_credential(subject, credential, None),
             Action::RemoveCredential { subject, id } => self.remove_credential(subject, id, None),
-            Action::ChangeCredential { subject, by, change } => self.change_credential(subject, by, change),
+            Action::ChangeCredential { subject, by, change, mails } => {
+                self.change_credential(subject, by, change, mails)
+            }
             Action::UseCredential { subject, id, used } => self.use_credential(subject, id, used),
             Action::ResealCredentials(resealed) => self.reseal_credentials(resealed),
             Action::BeginExchange { subject, id, kind, life } => self.begin_exchange(subject, id, kind, life),
@@ -207,7 +224,10 @@ impl Change<'_> {
     /// Whether the audit already shows this refusal's cause: the attempt that set the lock. Anonymous visitors can
     /// cause any number of such refusals, whose records would push all others out.
     fn is_told_already(&self, rejection: &Rejection) -> bool {
-        matches!((&self.actor, rejection), (Actor::Anonymous, Rejection::Locked { .. }))
+        matches!(
+            (&self.actor, rejection),
+            (Actor::Anonymous, Rejection::Locked { .. } | Rejection::MethodOff)
+        )
     }
 
     /// Appends an audit record, and drops the oldest when the window is full.

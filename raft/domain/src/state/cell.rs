@@ -5,6 +5,7 @@ use crate::authentication::credential::Credential;
 use crate::authentication::exchange::Exchange;
 use crate::authentication::lockout::{AttemptTarget, Counter};
 use crate::authentication::mail_code::MailCode;
+use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, RightAttempts, StreakKey};
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
@@ -107,6 +108,11 @@ pub enum CellKey {
     Cookie(CookieId),
     /// A RADIUS server that accepts decoys.
     FailingOpen(HostPort),
+    Streak(StreakKey),
+    /// The known browsers of a user.
+    KnownBrowsers(KeyedHash),
+    /// The right attempts of a source.
+    RightAttempts(KeyedHash),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -178,6 +184,9 @@ pub enum Cell {
     Revocation(Revocation),
     Cookie(StoredCookie),
     FailingOpen(Timestamp),
+    Streak(FailureStreak),
+    KnownBrowsers(Vec<KnownBrowser>),
+    RightAttempts(RightAttempts),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -236,6 +245,9 @@ impl State {
             .chain(self.revocations.keys().map(|subject| CellKey::Revocation(*subject)))
             .chain(self.cookies.keys().map(|id| CellKey::Cookie(*id)))
             .chain(self.failing_open.keys().cloned().map(CellKey::FailingOpen))
+            .chain(self.streaks.keys().copied().map(CellKey::Streak))
+            .chain(self.known_browsers.keys().copied().map(CellKey::KnownBrowsers))
+            .chain(self.right_attempts.keys().copied().map(CellKey::RightAttempts))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -296,6 +308,9 @@ impl State {
             CellKey::Revocation(subject) => self.revocations.get(subject).copied().map(Cell::Revocation),
             CellKey::Cookie(id) => self.cookies.get(id).cloned().map(Cell::Cookie),
             CellKey::FailingOpen(server) => self.failing_open.get(server).copied().map(Cell::FailingOpen),
+            CellKey::Streak(key) => self.streaks.get(key).copied().map(Cell::Streak),
+            CellKey::KnownBrowsers(user) => self.known_browsers.get(user).cloned().map(Cell::KnownBrowsers),
+            CellKey::RightAttempts(from) => self.right_attempts.get(from).copied().map(Cell::RightAttempts),
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }
@@ -386,6 +401,13 @@ impl State {
             (CellKey::Cookie(id), Cell::Cookie(cookie)) => drop(self.cookies.insert(id, cookie)),
             (CellKey::FailingOpen(server), Cell::FailingOpen(since)) => {
                 self.failing_open.insert(server, since);
+            }
+            (CellKey::Streak(key), Cell::Streak(streak)) => self.put_streak(key, Some(streak)),
+            (CellKey::KnownBrowsers(subject), Cell::KnownBrowsers(browsers)) => {
+                self.known_browsers.insert(subject, browsers);
+            }
+            (CellKey::RightAttempts(source), Cell::RightAttempts(right)) => {
+                self.right_attempts.insert(source, right);
             }
             (key, _) => return Err(MismatchedCell { key }),
         }

@@ -1,6 +1,7 @@
 //! What can be asked of the cluster. A command carries everything that its application needs: the actor, the time,
 //! new ids.
 
+mod levels;
 mod nodes;
 
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
@@ -9,6 +10,8 @@ use crate::authentication::credential::{Credential, CredentialChange, Credential
 use crate::authentication::exchange::ExchangeKind;
 use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::mail_code::NewMailCode;
+use crate::authentication::mail_code::SealedMail;
+use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt};
 use crate::authentication::password_record::LongPassword;
 use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
@@ -340,11 +343,13 @@ pub enum Action {
         /// The run that set it, which continues.
         by: Option<SessionId>,
     },
-    /// Adds or removes a credential in a user's own run. That run continues, although a removal revokes proofs.
+    /// Adds or removes a credential, and queues the mails about that.
     ChangeCredential {
         subject: KeyedHash,
-        by: SessionId,
+        /// The user's own run. It continues, although a removal revokes proofs.
+        by: Option<SessionId>,
         change: CredentialChange,
+        mails: Vec<SealedMail>,
     },
     /// As [`Action::AssignPasscode`], for as long as the user keeps this password.
     IssuePasscode {
@@ -369,6 +374,29 @@ pub enum Action {
     NoteRadiusServer {
         address: HostPort,
         fails_open: bool,
+    },
+    /// As [`Action::CountAttempt`], on the counters that fit its method and browser.
+    CountMethodAttempt(Box<MethodAttempt>),
+    DecideMethodAttempt {
+        attempt: Box<MethodAttempt>,
+        right: bool,
+    },
+    /// Notes a browser in which a user has registered these methods. Leaves no record in the audit.
+    RememberBrowser {
+        subject: KeyedHash,
+        browser: KeyedHash,
+        methods: BTreeSet<GuessableMethod>,
+    },
+    /// Uncounts the attempts of a network address that have led to a success. Leaves no record in the audit.
+    TakeBackAttempts {
+        source: KeyedHash,
+        attempts: Vec<AttemptId>,
+    },
+    /// As [`Action::SendMailCode`], with the allowance of a user who has passed a proof.
+    SendMailCodeAfterProof(Box<NewMailCode>),
+    SpendMailCodeAfterProof {
+        subject: KeyedHash,
+        secret: KeyedHash,
     },
 }
 
@@ -409,45 +437,13 @@ impl Action {
     /// must not: the webhook would have to receive that record.
     #[must_use]
     pub fn leaves_a_record(&self) -> bool {
-        !matches!(self, Self::MoveWebhook { .. } | Self::NoteTokenUse(_) | Self::StoreCookie { .. })
-    }
-
-    /// The lowest feature level that allows this action. Every action added after the first release must be listed
-    /// here.
-    #[must_use]
-    pub fn needs(&self) -> FeatureLevel {
-        match self {
-            Self::Record { event, .. } => event.needs(),
-            Self::ChangeConfig { change, .. } | Self::EditConfig { change: Document(change), .. } => {
-                change.needs()
-            }
-            // This cannot require the new level. Instead, the leader asks every node whether it supports it.
-            Self::RaiseLevel { from, .. } => *from,
-            Self::MoveWebhook { step, .. } => step.needs(),
-            Self::EndSession { .. }
-            | Self::RevokeJoinToken(_)
-            | Self::NoteTokenUse(_)
-            | Self::PutOffMail { .. }
-            | Self::ReleaseMail(_)
-            | Self::AddCredential { .. }
-            | Self::RemoveCredential { .. }
-            | Self::UseCredential { .. }
-            | Self::ResealCredentials(_)
-            | Self::BeginExchange { .. }
-            | Self::EndExchange { .. }
-            | Self::DailyTask { task: DailyTask::PasswordAge(_) | DailyTask::Reports, .. }
-            | Self::RememberPasswords { .. }
-            | Self::Offline(_)
-            | Self::BulkTask { .. }
-            | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
-            Self::RevokeProofs { .. }
-            | Self::ChangeCredential { .. }
-            | Self::IssuePasscode { .. }
-            | Self::WithdrawPasscode(_)
-            | Self::FinishRun { .. }
-            | Self::StoreCookie { .. }
-            | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
-            _ => FeatureLevel::START,
-        }
+        !matches!(
+            self,
+            Self::MoveWebhook { .. }
+                | Self::NoteTokenUse(_)
+                | Self::StoreCookie { .. }
+                | Self::RememberBrowser { .. }
+                | Self::TakeBackAttempts { .. }
+        )
     }
 }

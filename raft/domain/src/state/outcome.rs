@@ -88,6 +88,8 @@ pub enum Rejection {
     /// The change would not be valid. Up to feature level 6 this is [`Rejection::InvalidConfig`].
     #[error("the configuration would not be valid ({} problems)", .0.len())]
     InvalidFields(Vec<InvalidField>),
+    #[error("the method is off after too many failures in a row")]
+    MethodOff,
 }
 
 impl Rejection {
@@ -98,7 +100,7 @@ impl Rejection {
             Self::StaleRevision { .. } => ErrorCode::StaleRevision,
             Self::InvalidConfig(_) | Self::InvalidFields(_) => ErrorCode::InvalidConfig,
             Self::TokenInvalid => ErrorCode::TokenInvalid,
-            Self::Locked { .. } => ErrorCode::Locked,
+            Self::Locked { .. } | Self::MethodOff => ErrorCode::Locked,
             Self::TicketUsed => ErrorCode::TicketUsed,
             Self::ConditionFailed { .. } => ErrorCode::ConditionFailed,
             Self::NotFound => ErrorCode::NotFound,

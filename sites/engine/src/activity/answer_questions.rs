@@ -4,7 +4,6 @@
 
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
-use crate::attempt::limits;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
@@ -14,6 +13,7 @@ use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Answer;
 use passquorum_domain::policy::qa::{AnswerHash, HashCost, HashError, ProfileEntry, QaPolicy, QaProfile};
 use passquorum_domain::policy::workflow::{AskedQuestions, QuestionAuthentication, QuestionSort, TooFew};
@@ -62,8 +62,9 @@ impl ActivityHandler for QuestionAuthentication {
             return Ok(Verdict::Again(problems).into());
         }
         let app = context.app;
-        limits::count_source(&app.ports, context.origin).await?;
-        let counted = count_typed(context, answers.iter().map(Answer::expose)).await?;
+        let counted =
+            count_typed(context, Some(GuessableMethod::Questions), answers.iter().map(Answer::expose))
+                .await?;
         let stored = stored(context).await?;
         if matches!(stored, Stored::Rewritten(_)) {
             tell_rewritten(context).await;

@@ -61,7 +61,8 @@ impl ActivityHandler for PasscodeAuthentication {
         };
         let (source, secret) = hashed(context, &typed).await?;
         let by = |subject, secret| Action::SpendPasscode { subject, secret };
-        let verdict = spend(context, "passcode", text::WRONG_PASSCODE, secret, by).await?;
+        let verdict =
+            spend(context, "passcode", text::WRONG_PASSCODE, (secret, typed.guessable_as()), by).await?;
         if matches!(verdict, Verdict::Passed) {
             // The user may have got their role after the assignment.
             if source == PasscodeSource::Helpdesk

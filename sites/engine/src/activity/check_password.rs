@@ -2,7 +2,7 @@
 
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
-use crate::attempt::{Counted, limits};
+use crate::attempt::Counted;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
@@ -10,6 +10,7 @@ use crate::run::{Context, StepView, Verdict, count_typed};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::policy::workflow::PasswordAuthentication;
 use passquorum_domain::ports::PasswordCheck;
@@ -74,8 +75,7 @@ pub(super) enum Checked {
 /// Counts an attempt, tries the password, and reports how it ended.
 pub(super) async fn check(context: &Context<'_>, password: &Password) -> Result<Checked, Failure> {
     let ports = &context.app.ports;
-    limits::count_source(ports, context.origin).await?;
-    let counted = count_typed(context, [password.expose()]).await?;
+    let counted = count_typed(context, Some(GuessableMethod::Password), [password.expose()]).await?;
     let right = match context.user() {
         None => false,
         Some(user) => {

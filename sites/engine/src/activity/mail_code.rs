@@ -23,6 +23,7 @@ use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::authentication::mail_code::{MailCodeText, NewMailCode};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::mail::{MailAddress, MailTemplate};
 use passquorum_domain::policy::workflow::{CodeAddress, MailCodeAuthentication};
@@ -242,7 +243,7 @@ pub(super) async fn send(
     to: Option<(&UserRecord, &MailAddress)>,
 ) -> Result<Result<(), Problems>, Failure> {
     let (ports, subject) = (&context.app.ports, context.subject());
-    limits::count_source(ports, context.origin).await?;
+    limits::count_step(ports, context.origin, context.progress.run).await?;
     let servers = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
     let mut random = [0; 16];
     ports.entropy.fill(&mut random);
@@ -258,7 +259,8 @@ pub(super) async fn send(
     let secret = secret(context, &code, proof)?;
     let new = Box::new(NewMailCode { subject, secret, life: settings.life, mail });
     let detail = Some(ports.seal_detail(&context.note())?);
-    match ports.commit_with(Actor::Anonymous, Action::SendMailCode(new), detail).await {
+    let send = if context.has_own_messages() { Action::SendMailCodeAfterProof } else { Action::SendMailCode };
+    match ports.commit_with(Actor::Anonymous, send(new), detail).await {
         Ok(_) => Ok(Ok(())),
         Err(failure) if failure.code == ErrorCode::Locked => {
             let mut problems = Problems::default();
@@ -281,8 +283,12 @@ pub(super) async fn take(
         problems.add("code", text::not_a_code(settings.digits));
         return Ok(Verdict::Again(problems));
     };
-    let by = |subject, secret| Action::SpendMailCode { subject, secret };
-    spend(context, "code", text::WRONG_CODE, secret(context, &typed, proof)?, by).await
+    let by = match context.has_own_messages() {
+        true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },
+        false => |subject, secret| Action::SpendMailCode { subject, secret },
+    };
+    let code = (secret(context, &typed, proof)?, Some(GuessableMethod::EmailCode));
+    spend(context, "code", text::WRONG_CODE, code, by).await
 }
 
 /// The keyed hash under which a code is stored. The same digits give another hash in another run.

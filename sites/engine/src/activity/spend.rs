@@ -4,11 +4,11 @@
 //! A browser may send the form with the right code twice, after a reload or because the node died. Then the same run continues at the same
 //! step as it would have the first time. Any other run is told that the code was used.
 
-use crate::attempt::limits;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
 use crate::run::{Context, Verdict, count_typed};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -21,7 +21,7 @@ pub(super) async fn spend(
     context: &Context<'_>,
     field: &'static str,
     wrong: Key,
-    code: KeyedHash,
+    (code, method): (KeyedHash, Option<GuessableMethod>),
     by: fn(KeyedHash, KeyedHash) -> Action,
 ) -> Result<Verdict, Failure> {
     let ports = &context.app.ports;
@@ -32,9 +32,8 @@ pub(super) async fn spend(
         Some(_) => RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)),
         None => request,
     };
-    limits::count_source(ports, context.origin).await?;
     let policy = context.policy()?;
-    let counted = count_typed(context, [code.to_string().as_str()]).await?;
+    let counted = count_typed(context, method, [code.to_string().as_str()]).await?;
     let action = by(context.subject(), code);
     let spent = match ports.commit_as(request, Actor::Anonymous, action, None).await {
         Ok(_) => true,

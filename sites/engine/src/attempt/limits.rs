@@ -10,8 +10,10 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, AttemptId, KeyedHash, NodeId};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::net::IpAddr;
+use uuid::Uuid;
 
 /// The address of a visitor: as this node saw it, or as a perimeter node or a program reported it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,18 +69,48 @@ pub fn source_hash(ports: &Ports, origin: Origin) -> Result<KeyedHash, VaultErro
     ports.vault.keyed_hash(Purpose::Source, &bytes)
 }
 
-/// Counts one attempt against the source address. Successful attempts stay counted too: otherwise an attacker with one account could
-/// guess at others without limit.
-pub async fn count_source(ports: &Ports, origin: Origin) -> Result<(), Failure> {
-    let target = AttemptTarget::Source(source_hash(ports, origin)?);
+/// What a visitor has counted against their address on the way to one proof.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct SourceAttempts {
+    source: KeyedHash,
+    attempts: Vec<AttemptId>,
+}
+
+impl SourceAttempts {
+    /// Adds the step that [`count_step`] may have counted for this run or sign-in.
+    pub fn in_dialogue(mut self, dialogue: Uuid) -> Self {
+        self.attempts.push(AttemptId(dialogue));
+        self
+    }
+
+    /// Uncounts them after a success, if the realm counts only failures. Other attempts stay counted: otherwise an attacker with one
+    /// account could guess at others without limit. An error is only logged.
+    pub async fn take_back(&self, ports: &Ports) {
+        let Self { source, attempts } = self.clone();
+        if ports.local_config().is_some_and(|config| config.general.attempts.source_counts_only_failures)
+            && let Err(failure) =
+                ports.commit(Actor::Anonymous, Action::TakeBackAttempts { source, attempts }).await
+        {
+            tracing::warn!(%failure, "could not take back a right attempt of an address");
+        }
+    }
+}
+
+/// Counts one attempt against the source address.
+pub async fn count_source(ports: &Ports, origin: Origin) -> Result<SourceAttempts, Failure> {
+    count_step(ports, origin, fresh_uuid(&*ports.entropy)).await
+}
+
+/// Counts a step that comes before the attempt of a run or sign-in, such as a message with a code. A success takes one such step back.
+pub async fn count_step(ports: &Ports, origin: Origin, dialogue: Uuid) -> Result<SourceAttempts, Failure> {
+    let (source, attempt) = (source_hash(ports, origin)?, AttemptId(dialogue));
+    let target = AttemptTarget::Source(source);
     if let Some(until) = ports.locked_until(target).await? {
         return Err(too_many_until(until));
     }
-    let attempt = AttemptId(fresh_uuid(&*ports.entropy));
-    let action = Action::CountAttempt { attempt, target, policy: None };
-    match ports.commit(Actor::Anonymous, action).await {
+    match ports.commit(Actor::Anonymous, Action::CountAttempt { attempt, target, policy: None }).await {
         Err(Failure { code: ErrorCode::Locked, until: Some(until), .. }) => Err(too_many_until(until)),
-        other => other.map(drop),
+        other => other.map(|_| SourceAttempts { source, attempts: vec![attempt] }),
     }
 }
 
@@ -97,7 +129,7 @@ mod tests {
         assert_eq!(Origin::from(address).to_string(), "192.0.2.1");
         let told = |way| Origin { address, by_way_of: Some(way) }.to_string();
         assert_eq!(told(Intermediary::Node(NodeId(4))), "192.0.2.1 by way of node 4");
-        let token = ApiTokenId(uuid::Uuid::nil());
+        let token = ApiTokenId(Uuid::nil());
         assert_eq!(
             told(Intermediary::Program(token)),
             "192.0.2.1 by way of API token 00000000-0000-0000-0000-000000000000"

@@ -122,7 +122,7 @@ pub const ALL: &[Described] = &[
         "Safeguards",
         "Safeguards of a policy",
         "policies/NAME/policy.toml, [safeguards]",
-        &[policy::SAFEGUARDS, &[policy::PROTECTED_GROUPS]],
+        &[policy::SAFEGUARDS, policy::GUESSES, &[policy::PROTECTED_GROUPS]],
     ),
     described("Notices", "Mail about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
     described(
@@ -137,6 +137,7 @@ pub const ALL: &[Described] = &[
         "policies/NAME/policy.toml, [lockout]; general.toml, [source_limit]",
         &[general::LOCKOUT],
     ),
+    described("AttemptSettings", "Counting of attempts", "general.toml, [attempts]", &[general::ATTEMPTS]),
     described("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTIONS]),
     described("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH]),
     described(

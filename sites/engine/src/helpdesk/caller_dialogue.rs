@@ -3,6 +3,7 @@
 use super::caller::Pair;
 use super::operator::OperatorContext;
 use super::person_status::{Offered, PersonStatus, pair};
+use crate::attempt::Claimant;
 use crate::failure::Failure;
 use crate::methods;
 use crate::methods::{Claim, Position};
@@ -50,7 +51,10 @@ impl CallerRun {
             session: format!("caller {} {}", self.id, self.factor),
             expires: self.expires,
             position: self.position,
-            counter: (user.subject, Some(user.policy.id)),
+            claimant: Claimant {
+                dialogue: self.id,
+                ..Claimant::caller(&context.app.ports, user.subject, Some(user.policy.id))
+            },
             operator: Some(context.staff.actor()),
             origin: context.visitor.origin(),
             request: context.visitor.request(),

@@ -16,7 +16,7 @@ use crate::users;
 use crate::users::roles::Member;
 use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch, roles};
 use crate::visitor::Form;
-use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::authentication::method_attempt::AttemptPlace;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
@@ -103,8 +103,10 @@ async fn status_of(
     // An issuer's claim may make an operator of a user whom the directory does not show as staff.
     let is_own = subject == context.staff.subject;
     let is_staff = is_own || roles::is_staff(config, matches).await?;
-    let target = AttemptTarget::User(subject);
-    let locked = state.locked_until(target, now).map(|until| (text::in_words(until.since(now)), until));
+    let counter = state.user_counter(subject, now);
+    let locked = counter
+        .and_then(|counter| counter.locked_at(now))
+        .map(|until| (text::in_words(until.since(now)), until));
     let history = state
         .audit_of(subject)
         .take(LATEST)
@@ -129,8 +131,12 @@ async fn status_of(
                 Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
             ),
         locked,
-        is_lock_imposed: state.counter(target).is_some_and(|counter| counter.imposed_lock(now).is_some()),
-        failures: state.counter(target).map_or(0, |counter| counter.failures),
+        any_lock: state.any_lock(subject, now),
+        methods_off: (policy.safeguards.max_failures.into_iter())
+            .flat_map(|max| state.methods_off(subject, AttemptPlace::SelfService, max))
+            .collect(),
+        is_lock_imposed: counter.is_some_and(|counter| counter.imposed_lock(now).is_some()),
+        failures: counter.map_or(0, |counter| counter.failures),
         passcode: passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now)
             .map(|passcode| passcode.until),
         is_staff,

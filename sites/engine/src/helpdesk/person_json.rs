@@ -11,6 +11,7 @@ use super::workflow::WorkflowOffer;
 use crate::activity::custom;
 use crate::profiles::user_methods::CredentialJson;
 use crate::self_service::step_json::StepJson;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::directory::AccountStatus;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChange};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -32,6 +33,9 @@ pub struct PersonJson {
     locked_until: Option<Timestamp>,
     /// Wrong or undecided attempts that count towards a lock.
     attempts: u32,
+    /// The methods that only a passcode turns on again.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    methods_off: Vec<GuessableMethod>,
     passcode_until: Option<Timestamp>,
     account: AccountStatus,
     is_staff: bool,
@@ -216,6 +220,7 @@ impl PersonJson {
             policy: Policy { id: user.policy.id, name: user.policy.name.clone() },
             registration: user.registration,
             credentials: user.credentials.iter().map(CredentialJson::from).collect(),
+            methods_off: user.methods_off.clone(),
             locked_until: user.locked.as_ref().map(|(_, until)| *until),
             attempts: user.failures,
             passcode_until: user.passcode,

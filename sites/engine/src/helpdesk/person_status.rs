@@ -4,11 +4,13 @@ use super::caller;
 use super::caller::{Caller, Pair};
 use super::operator::OperatorContext;
 use crate::notify;
+use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Factor;
 
 use crate::failure::Failure;
 use crate::locale::{Key, Message, Texts};
-use crate::methods::credentials::CredentialSummary;
+use crate::methods::credentials::{self, CredentialSummary};
 use crate::passwords::UserRules;
 use crate::passwords::wording::Reader;
 use crate::profiles::profile_store::Stored;
@@ -36,7 +38,11 @@ pub struct PersonStatus {
     pub may_be_outdated: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
     pub locked: Option<(Message, Timestamp)>,
-    /// Whether an administrator has set that lock.
+    /// When the last lock ends, including those of the password alone or of one browser.
+    pub any_lock: Option<Timestamp>,
+    /// The methods that only a passcode turns on again.
+    pub methods_off: Vec<GuessableMethod>,
+    /// Whether an administrator has set the lock.
     pub is_lock_imposed: bool,
     /// Wrong or undecided attempts that count towards a lock.
     pub failures: u32,
@@ -193,7 +199,7 @@ impl PersonStatus {
     pub fn has_use_of(&self, task: HelpdeskTask) -> bool {
         let AccountStatus { locked, disabled, must_change_password, .. } = self.record.status;
         match task {
-            HelpdeskTask::UnlockProfile => self.locked.is_some(),
+            HelpdeskTask::UnlockProfile => self.any_lock.is_some(),
             HelpdeskTask::AssignPasscode => self.policy.takes_passcodes(),
             HelpdeskTask::EnforceUpdate => self.may_be_outdated,
             HelpdeskTask::ResetPassword => true,
@@ -207,6 +213,20 @@ impl PersonStatus {
     /// The rules for a new password, in words for the operator.
     pub fn rule_texts(&self, texts: &Texts) -> Vec<RuleText> {
         self.rules.as_ref().map(|rules| rules.lines(Reader::Operator, true, texts)).unwrap_or_default()
+    }
+
+    /// The names of [`Self::methods_off`].
+    pub fn methods_off_in(&self, texts: &Texts) -> String {
+        let name = |method: &GuessableMethod| match method {
+            GuessableMethod::Password => Key("label-password"),
+            GuessableMethod::Questions => Key("fact-questions"),
+            GuessableMethod::EmailCode => Key("off-email-code"),
+            GuessableMethod::App => credentials::title(CredentialKind::App),
+            GuessableMethod::Radius => Key("off-radius"),
+            GuessableMethod::Provider => Key("off-provider"),
+            GuessableMethod::ShortPasscode => Key("passcode"),
+        };
+        self.methods_off.iter().map(|method| texts.text(name(method).0)).collect::<Vec<_>>().join(", ")
     }
 
     /// What keeps the user from logging on to the domain.

@@ -43,7 +43,7 @@ pub(crate) struct Known {
 /// Ends the self-service lock that wrong answers caused.
 pub(crate) async fn lift_lock(help: &Help<'_>) -> Result<Message, Failure> {
     let Help { context, user, .. } = help;
-    if user.locked.is_none() {
+    if user.any_lock.is_none() {
         return Ok(NO_LOCK.into());
     }
     let (ports, actor) = (&context.app.ports, context.staff.actor());

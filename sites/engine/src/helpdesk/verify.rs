@@ -13,13 +13,13 @@ use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::{PersonStatus, pair};
 use super::verification::{nothing_to_verify, verified};
 use super::{another_way, by_method, caller};
-use crate::attempt;
-use crate::attempt::Counted;
+use crate::attempt::{Attempt, AttemptNames, Claimant, Counted};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::text;
 use crate::visitor::Form;
 use crate::visitor::session::SealedCookie;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Answer;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification};
 use passquorum_domain::state::audit::AuditEvent;
@@ -178,8 +178,16 @@ async fn count(
         let data = Zeroizing::new([state.as_bytes(), said.as_bytes()].concat());
         ports.vault.keyed_hash(Purpose::Session, &data)
     });
-    let of = (user.subject, Some(user.policy.id));
-    attempt::count_for(ports, named.transpose()?, context.staff.actor(), of, &context.note(user)).await
+    let names = named.transpose()?.map_or_else(|| Ok(AttemptNames::fresh(ports)), AttemptNames::for_a_day)?;
+    let attempt = Attempt {
+        app: &context.app,
+        config: &user.config,
+        claimant: Claimant::caller(ports, user.subject, Some(user.policy.id)),
+        method: Some(GuessableMethod::Questions),
+        operator: Some(context.staff.actor()),
+        note: &context.note(user),
+    };
+    attempt.count(names, None).await
 }
 
 async fn refused(

@@ -10,6 +10,7 @@ use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::mail_code::MailCodeText;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::state::State;
 use passquorum_factors::totp::{self, Match};
 
@@ -54,7 +55,9 @@ impl Dialogue for AppCode {
         };
         // The same digits are another guess in the next time step.
         let moment = totp::step_at(now).to_string();
-        claim.spend((CODE, text::WRONG_CODE), (typed.expose(), &moment), find).await
+        claim
+            .spend(Some(GuessableMethod::App), (CODE, text::WRONG_CODE), (typed.expose(), &moment), find)
+            .await
     }
 }
 

@@ -3,20 +3,20 @@
 use super::MethodOutcome;
 use super::exchanges::Exchanges;
 use crate::app::App;
-use crate::attempt;
 use crate::attempt::limits::Origin;
-use crate::attempt::{AttemptNames, Counted, limits};
+use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use passquorum_domain::authentication::credential::CredentialUse;
 use passquorum_domain::authentication::lockout::LockoutSettings;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, PolicyId, RequestId};
+use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, RequestId};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -37,8 +37,7 @@ pub struct Claim<'a> {
     /// When the dialogue ends at the latest.
     pub expires: Timestamp,
     pub position: Position,
-    /// The counter of attempts, and the policy whose lockout applies.
-    pub counter: (KeyedHash, Option<PolicyId>),
+    pub claimant: Claimant,
     /// The operator who verifies a caller.
     pub operator: Option<Actor>,
     pub origin: Origin,
@@ -119,13 +118,25 @@ impl<'a> Claim<'a> {
 
     /// Counts an attempt with these values. A repetition of the same form is the same attempt, so the values must contain
     /// everything that decides the result.
-    pub async fn count(&self, values: &[&str]) -> Result<Counted, Failure> {
-        let ports = &self.app.ports;
-        if self.operator.is_none() {
-            limits::count_source(ports, self.origin).await?;
-        }
+    pub async fn count(&self, method: Option<GuessableMethod>, values: &[&str]) -> Result<Counted, Failure> {
+        let source = match self.operator {
+            None => Some(
+                limits::count_source(&self.app.ports, self.origin).await?.in_dialogue(self.claimant.dialogue),
+            ),
+            Some(_) => None,
+        };
         let names = AttemptNames::until(self.expires, self.draw_for_form("attempt", values)?)?;
-        attempt::count_as(ports, names, self.operator.clone(), self.counter, &self.note).await
+        self.attempt(method).count(names, source).await
+    }
+
+    pub(super) fn attempt(&self, method: Option<GuessableMethod>) -> Attempt<'_> {
+        let Self { app, config, claimant, .. } = *self;
+        Attempt { app, config, claimant, method, operator: self.operator.clone(), note: &self.note }
+    }
+
+    /// Whether messages count against an allowance that no stranger can use up.
+    pub(crate) fn has_own_messages(&self) -> bool {
+        !self.is_stranger && self.claimant.rules(self.config).separate_counters
     }
 
     /// Commits that an attempt was right.
@@ -146,7 +157,7 @@ impl<'a> Claim<'a> {
     ) -> Result<MethodOutcome, Failure> {
         let ports = &self.app.ports;
         counted.decide(ports, false).await?;
-        let policy = self.counter.1.and_then(|policy| self.config.policy(policy));
+        let policy = self.claimant.policy.and_then(|policy| self.config.policy(policy));
         let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
         Ok(MethodOutcome::wrong(field, counted.left_under(message, lockout, ports)?))
     }
@@ -155,6 +166,7 @@ impl<'a> Claim<'a> {
     /// `moment` names whatever else the result of `find` depends on.
     pub(super) async fn spend(
         &self,
+        method: Option<GuessableMethod>,
         (field, wrong): (&str, Key),
         (typed, moment): (&str, &str),
         find: impl FnOnce(&State) -> Option<(CredentialId, CredentialUse)>,
@@ -166,7 +178,7 @@ impl<'a> Claim<'a> {
         if matches!(state.answered(request), Some(Ok(_))) {
             return Ok(MethodOutcome::Done);
         }
-        let counted = self.count(&[typed, moment]).await?;
+        let counted = self.count(method, &[typed, moment]).await?;
         let Some((id, used)) = find(&state).filter(|_| self.user.is_some()) else {
             return self.failed(&counted, field, wrong).await;
         };

@@ -2,17 +2,21 @@
 
 use super::credentials::{Content, CredentialSummary};
 use super::guard::ChangePermit;
-use super::method_mails::{Change, Owner, queue_mails};
+use super::method_mails::Owner;
 use super::{Claim, MethodOutcome, method_mails, passcodes};
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::ports::Ports;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
+use passquorum_domain::authentication::mail_code::SealedMail;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::mail::MailTemplate;
+use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::RequestId;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
 use serde::Serialize;
@@ -46,30 +50,38 @@ pub(super) async fn add<T: Serialize>(
     let content = ports.vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
-    let action = action(ports, permit, subject, CredentialChange::Add(credential));
-    let detail = Some(ports.seal_detail(&claim.note)?);
-    match ports.commit_as(claim.command("add", &[])?, permit.actor().clone(), action, detail).await {
-        Ok(_) => {
-            method_mails::added(claim, id, kind).await;
-            Ok(MethodOutcome::Done)
-        }
+    let user = claim.user.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
+    let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
+    let owner = Owner { user, subject, policy, language: Some(claim.texts.language()) };
+    let notice = (MailTemplate::MethodAdded, &*format!("Add method: {kind}"));
+    let mails = method_mails::write(ports, &owner, (id, kind), notice).await?;
+    let change = (subject, CredentialChange::Add(credential), mails);
+    match commit(ports, permit, claim.command("add", &[])?, change, &claim.note).await {
         Err(failure) if failure.code == ErrorCode::TooLarge => {
-            Ok(MethodOutcome::wrong("", Key("credentials-full")))
+            return Ok(MethodOutcome::wrong("", Key("credentials-full")));
         }
-        Err(failure) => Err(failure),
+        other => other?,
     }
+    let guessable = match kind {
+        CredentialKind::App => GuessableMethod::App,
+        CredentialKind::Phone => GuessableMethod::Provider,
+        CredentialKind::Passkey | CredentialKind::RecoveryCodes => return Ok(MethodOutcome::Done),
+    };
+    claim.claimant.remember_browser(ports, claim.config, &[guessable]).await;
+    Ok(MethodOutcome::Done)
 }
 
-/// Removes a credential. Returns false if it is gone already.
+/// Removes a credential and queues these mails. Returns false if it is gone already.
 pub async fn remove(
     ports: &Ports,
     permit: &ChangePermit,
     (subject, id): (KeyedHash, CredentialId),
+    mails: Vec<SealedMail>,
     note: &str,
 ) -> Result<bool, Failure> {
-    let action = action(ports, permit, subject, CredentialChange::Remove(id));
-    match ports.commit_with(permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await {
-        Ok(_) => {
+    let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
+    match commit(ports, permit, request, (subject, CredentialChange::Remove(id), mails), note).await {
+        Ok(()) => {
             passcodes::end_unrevoked(ports, permit.actor(), subject).await;
             Ok(true)
         }
@@ -78,12 +90,23 @@ pub async fn remove(
     }
 }
 
-fn action(ports: &Ports, permit: &ChangePermit, subject: KeyedHash, change: CredentialChange) -> Action {
-    match (permit.run().filter(|_| ports.is_at(FeatureLevel::EIGHTH)), change) {
-        (Some(by), change) => Action::ChangeCredential { subject, by, change },
-        (None, CredentialChange::Add(credential)) => Action::AddCredential { subject, credential },
-        (None, CredentialChange::Remove(id)) => Action::RemoveCredential { subject, id },
-    }
+async fn commit(
+    ports: &Ports,
+    permit: &ChangePermit,
+    request: RequestId,
+    (subject, change, mails): (KeyedHash, CredentialChange, Vec<SealedMail>),
+    note: &str,
+) -> Result<(), Failure> {
+    let (action, left) = match change {
+        change if ports.is_at(FeatureLevel::EIGHTH) => {
+            (Action::ChangeCredential { subject, by: permit.run(), change, mails }, Vec::new())
+        }
+        CredentialChange::Add(credential) => (Action::AddCredential { subject, credential }, mails),
+        CredentialChange::Remove(id) => (Action::RemoveCredential { subject, id }, mails),
+    };
+    ports.commit_as(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await?;
+    method_mails::queue(ports, permit.actor(), subject, left).await;
+    Ok(())
 }
 
 /// Removes a credential and reports it. Returns false if it is gone already.
@@ -94,15 +117,11 @@ pub async fn remove_and_notify(
     &CredentialSummary { id, kind, .. }: &CredentialSummary,
     note: &str,
 ) -> Result<bool, Failure> {
-    let is_removed = remove(ports, permit, (owner.subject, id), note).await?;
-    if is_removed {
-        let actor = permit.actor().clone();
-        let task = match actor {
-            Actor::User(_) => format!("Remove method: {kind}"),
-            Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),
-            _ => format!("Administrator: remove method: {kind}"),
-        };
-        queue_mails(&Change { ports, owner, actor, id, kind }, MailTemplate::MethodRemoved, &task).await;
-    }
-    Ok(is_removed)
+    let task = match permit.actor() {
+        Actor::User(_) => format!("Remove method: {kind}"),
+        Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),
+        _ => format!("Administrator: remove method: {kind}"),
+    };
+    let mails = method_mails::write(ports, owner, (id, kind), (MailTemplate::MethodRemoved, &task)).await?;
+    remove(ports, permit, (owner.subject, id), mails, note).await
 }

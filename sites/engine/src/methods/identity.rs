@@ -72,7 +72,7 @@ impl Dialogue for OutsideIdentity<'_> {
             Ok(grant) => grant,
             Err(refused) => return Ok(MethodOutcome::wrong("", refused.key())),
         };
-        let counted = claim.count(&grant.values()).await?;
+        let counted = claim.count(None, &grant.values()).await?;
         let exchange = (&claim.exchanges(), claim.exchange("identity", &grant.values())?);
         let value = match self.0.redeem(claim.app, exchange, grant, |identity| identity.value).await? {
             Ok(value) => value,

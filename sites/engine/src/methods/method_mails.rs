@@ -3,14 +3,15 @@
 //! Invariants: users cannot turn these mails off, since an attacker would do that first; the id of a mail derives from the credential,
 //! so a repeated form queues no second one; no mail contains the name that a user gave to a credential.
 
-use super::{Claim, credentials};
+use super::credentials;
 use crate::failure::Failure;
 use crate::locale::Locales;
-use crate::notify::{NOTICE_LIFE, Words, about, account, address, written_as};
+use crate::notify::{Words, about, address, written_as};
 use crate::ports::Ports;
 use passquorum_domain::authentication::credential::CredentialKind;
+use passquorum_domain::authentication::mail_code::SealedMail;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::mail::{MailAddress, MailSettings, MailTemplate, Notices, Parameter};
+use passquorum_domain::mail::{MailAddress, MailTemplate, Notices, Parameter, QueuedMail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -28,66 +29,44 @@ pub struct Owner<'a> {
     pub language: Option<&'a Language>,
 }
 
-/// Reports a credential that the claim's user has registered.
-pub async fn added(claim: &Claim<'_>, id: CredentialId, kind: CredentialKind) {
-    let Some(user) = claim.user else { return };
-    let policy = claim.counter.1.and_then(|policy| claim.config.policy(policy));
-    let owner = Owner { user, subject: claim.subject, policy, language: Some(claim.texts.language()) };
-    let (actor, task) = (Actor::User(claim.subject), format!("Add method: {kind}"));
-    queue_mails(
-        &Change { ports: &claim.app.ports, owner: &owner, actor, id, kind },
-        MailTemplate::MethodAdded,
-        &task,
-    )
-    .await;
-}
-
-pub(crate) struct Change<'a> {
-    pub(super) ports: &'a Ports,
-    pub(super) owner: &'a Owner<'a>,
-    pub(super) actor: Actor,
-    pub(super) id: CredentialId,
-    pub(super) kind: CredentialKind,
-}
-
-/// Queues the mails. `task` names the change for administrators. Errors are only logged.
-pub(crate) async fn queue_mails(change: &Change<'_>, template: MailTemplate, task: &str) {
-    let Change { ports, owner, kind, .. } = change;
-    let Some(config) = ports.local_config() else { return };
+/// The mails about a change that is not committed yet. `task` names it for administrators. Fails if the user's account cannot be read.
+pub(super) async fn write(
+    ports: &Ports,
+    owner: &Owner<'_>,
+    (id, kind): (CredentialId, CredentialKind),
+    (event, task): (MailTemplate, &str),
+) -> Result<Vec<SealedMail>, Failure> {
+    let config = ports.local_config();
     let notices = owner.policy.map_or_else(Notices::default, |policy| policy.notices);
-    let Some(settings) = config.general.mail.as_ref().filter(|_| notices.user || notices.administrators)
-    else {
-        return;
+    let settings = config.as_ref().and_then(|config| config.general.mail.as_ref());
+    let Some(settings) = settings.filter(|_| notices.user || notices.administrators) else {
+        return Ok(Vec::new());
     };
-    let Some(record) = account(ports, owner.user).await else { return };
+    let record = ports.directories.open(owner.user.connection).await?.read(owner.user).await?;
     let texts = Locales::built_in().first_of(owner.language.into_iter().chain([&settings.language]));
-    let values =
-        about(ports, &record, task).with(Parameter::Method, &texts.text(credentials::title(*kind).0));
-    let to_user =
-        address(&record).filter(|_| notices.user).map(|to| (to, (template, owner.language, &values)));
+    let values = about(ports, &record, task).with(Parameter::Method, &texts.text(credentials::title(kind).0));
+    let to_user = address(&record).filter(|_| notices.user).map(|to| (to, (event, owner.language, &values)));
     let administrators = settings.administrators.iter().filter(|_| notices.administrators);
     let to_administrators =
         administrators.map(|to| (to.clone(), (MailTemplate::AdministratorDone, None, &values)));
-    let mails: Vec<_> = to_user.into_iter().chain(to_administrators).collect();
-    for (to, words) in mails {
-        if let Err(failure) = queue_once(change, template, settings, to, words).await {
-            tracing::warn!(%failure, mail = words.0.name(), "a mail could not be queued");
-        }
-    }
+    let sealed = |(to, words): (MailAddress, Words<'_>)| {
+        let named = format!("passquorum mail {} {} {id} {to}", event.name(), words.0.name());
+        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, named.as_bytes())?;
+        let id = MailId(
+            uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
+        );
+        Ok(SealedMail { id, content: written_as(id, ports, settings, to, words)? })
+    };
+    to_user.into_iter().chain(to_administrators).map(sealed).collect()
 }
 
-async fn queue_once(
-    Change { ports, owner, actor, id, .. }: &Change<'_>,
-    event: MailTemplate,
-    settings: &MailSettings,
-    to: MailAddress,
-    words: Words<'_>,
-) -> Result<(), Failure> {
-    let named = format!("passquorum mail {} {} {id} {to}", event.name(), words.0.name());
-    let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, named.as_bytes())?;
-    let id = uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid();
-    let content = written_as(MailId(id), ports, settings, to, words)?;
-    let not_after = ports.now().plus(NOTICE_LIFE);
-    let action = Action::QueueMail { id: MailId(id), subject: Some(owner.subject), content, not_after };
-    ports.commit_as(RequestId::Client(id), actor.clone(), action, None).await.map(drop)
+/// Queues the mails after their change, as realms below feature level 8 must. Errors are only logged.
+pub(super) async fn queue(ports: &Ports, actor: &Actor, subject: KeyedHash, mails: Vec<SealedMail>) {
+    for SealedMail { id, content } in mails {
+        let not_after = ports.now().plus(QueuedMail::NOTICE_LIFE);
+        let action = Action::QueueMail { id, subject: Some(subject), content, not_after };
+        if let Err(failure) = ports.commit_as(RequestId::Client(id.0), actor.clone(), action, None).await {
+            tracing::warn!(%failure, "a mail about a method could not be queued");
+        }
+    }
 }

@@ -14,6 +14,7 @@ use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::lockout::LockoutSettings;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::config::factors::{Radius, RadiusServer};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -145,7 +146,7 @@ impl RadiusCode<'_> {
         };
         let mut has_grace = false;
         if !had_grace {
-            let counted = claim.count(&[&id.to_string(), typed]).await?;
+            let counted = claim.count(Some(GuessableMethod::Radius), &[&id.to_string(), typed]).await?;
             has_grace = counted.left_under(WRONG, LockoutSettings::DEFAULT, &claim.app.ports).is_err();
             attempts.push(counted);
         }

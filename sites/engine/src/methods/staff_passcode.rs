@@ -1,4 +1,5 @@
-//! The page on which a member of staff enters an administrator's passcode, before they register a factor at their sign-in.
+//! The page on which a member of staff enters an administrator's passcode, to register a factor at their sign-in or to turn their
+//! methods on again.
 
 use super::passcodes::{self, PasscodeSource};
 use super::{Claim, Dialogue, MethodOutcome};
@@ -7,12 +8,13 @@ use crate::locale::{Key, text};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 
-const FIELD: &str = "passcode";
+pub(crate) const FIELD: &str = "passcode";
 
 pub(crate) struct StaffPasscode;
 
@@ -38,7 +40,7 @@ impl Dialogue for StaffPasscode {
         if matches!(state.answered(request), Some(Ok(_))) {
             return Ok(MethodOutcome::Done);
         }
-        let counted = claim.count(&[typed.expose()]).await?;
+        let counted = claim.count(typed.guessable_as(), &[typed.expose()]).await?;
         // An operator's passcode has another hash, and so never matches.
         let secret = passcodes::secret(ports, PasscodeSource::Administrator, subject, &typed)?;
         let (password, now) =
@@ -47,7 +49,10 @@ impl Dialogue for StaffPasscode {
             let spend = Action::SpendPasscode { subject, secret };
             match ports.commit_as(request, claim.actor(), spend, Some(ports.seal_detail(&claim.note)?)).await
             {
-                Ok(_) => return Ok(claim.passed(&counted).await),
+                Ok(_) => {
+                    claim.claimant.remember_browser(ports, claim.config, &GuessableMethod::ALL).await;
+                    return Ok(claim.passed(&counted).await);
+                }
                 Err(failure) if failure.code == ErrorCode::TokenInvalid => {}
                 Err(failure) => return Err(failure),
             }

@@ -4,6 +4,7 @@
 
 use super::{Claim, MethodOutcome, Position, method};
 use crate::app::App;
+use crate::attempt::Claimant;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Texts;
@@ -116,7 +117,7 @@ impl FactorTest {
             session,
             expires: self.expires,
             position: self.position,
-            counter: (counter, None),
+            claimant: Claimant::caller(&tester.app.ports, counter, None),
             operator: Some(tester.staff.actor()),
             origin: tester.visitor.origin(),
             request: tester.visitor.request(),

@@ -11,7 +11,6 @@ use crate::profiles::profile_tasks::Stopped;
 use crate::profiles::user_methods;
 use crate::users;
 use futures::future::join;
-use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::ManagementPolicy;
@@ -383,7 +382,7 @@ async fn count_in(
                 must_update: !has_enough
                     && answers_count
                     && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
-                locked: state.locked_until(AttemptTarget::User(subject), now).is_some(),
+                locked: state.any_lock(subject, now).is_some(),
             };
             let counts = tally.count(counted, guid, place, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);

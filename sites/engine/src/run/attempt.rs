@@ -1,23 +1,47 @@
 //! Counts the attempts of a run's user.
 
 use super::Context;
-use crate::attempt;
-use crate::attempt::{AttemptNames, Counted};
+use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
 use crate::failure::Failure;
+use passquorum_domain::authentication::method_attempt::{AttemptPlace, GuessableMethod};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
-/// Counts an attempt with the typed values. A repetition of the same form, at any node, is the same attempt and reveals nothing new.
+/// Counts an attempt with the typed values, against the address and the user. A repetition of the same form, at any node, is the same
+/// attempt and reveals nothing new.
 pub async fn count_typed<'t>(
     context: &Context<'_>,
+    method: Option<GuessableMethod>,
     typed: impl IntoIterator<Item = &'t str>,
 ) -> Result<Counted, Failure> {
-    let ports = &context.app.ports;
+    let (app, claimant) = (context.app, context.claimant());
+    let ports = &app.ports;
     // In the previous release all forms of a step have the same id.
     let names = if ports.consensus.local().level() < FeatureLevel::SEVENTH {
         AttemptNames::fresh(ports)
     } else {
         context.progress.attempt(ports, typed)?
     };
-    let policy = Some(context.policy()?.id);
-    attempt::count_as(ports, names, None, (context.subject(), policy), &context.note()).await
+    let source = limits::count_source(ports, context.origin).await?.in_dialogue(claimant.dialogue);
+    context.policy()?;
+    let attempt =
+        Attempt { app, config: context.config(), claimant, method, operator: None, note: &context.note() };
+    attempt.count(names, Some(source)).await
+}
+
+impl Context<'_> {
+    pub(crate) fn claimant(&self) -> Claimant {
+        Claimant {
+            subject: self.subject(),
+            counter: self.subject(),
+            policy: Some(self.progress.policy),
+            place: AttemptPlace::SelfService,
+            dialogue: self.progress.run,
+            browser: self.browser,
+        }
+    }
+
+    /// Whether messages count against an allowance that no stranger can use up.
+    pub(crate) fn has_own_messages(&self) -> bool {
+        self.claim(&"").has_own_messages()
+    }
 }

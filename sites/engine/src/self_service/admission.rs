@@ -11,10 +11,11 @@ use passquorum_domain::state::State;
 /// Counts a started task or search against its origin. Fails if the origin has reached its limit.
 pub(super) fn admit(app: &App, state: &State, config: &RealmConfig, origin: Origin) -> Result<(), Failure> {
     let now = app.ports.now();
-    let source = AttemptTarget::Source(limits::source_hash(&app.ports, origin)?);
-    if let Some(until) = state.locked_until(source, now) {
+    let source = limits::source_hash(&app.ports, origin)?;
+    if let Some(until) = state.locked_until(AttemptTarget::Source(source), now) {
         return Err(limits::too_many_until(until));
     }
-    let most = config.general.source_limit.threshold;
+    // Each node counts the starts for itself, and a task may succeed at another node. So successes raise the limit instead.
+    let most = config.general.source_limit.threshold.saturating_add(state.right_attempts(source, now));
     app.sources.begin(origin, most, now).map_err(|wait| limits::too_many_until(now.plus(wait)))
 }

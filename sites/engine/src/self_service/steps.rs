@@ -4,8 +4,10 @@ use crate::activity;
 use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
+use crate::locale::{Key, text};
 use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, basis, update};
 use crate::visitor::{Form, Visitor};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
 
@@ -43,6 +45,12 @@ pub(crate) async fn submit(
     basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     let verdict = match activity::submit(&context, present(stage, progress)?, form).await {
         Ok(verdict) => verdict,
+        Err(failure) if stops_one_method(&context, &failure) && !visitor.is_program() => {
+            let mut problems = Problems::default();
+            let ends = |until| Key("method-locked").with("ends", text::lock_ends(until, app.ports.now()));
+            problems.add("", failure.until.map_or_else(|| failure.what(), ends));
+            Verdict::Again(problems)
+        }
         Err(failure) => {
             let again = stage.after_failure(progress.clone(), &failure);
             let failure = stage.told(progress, failure);
@@ -54,6 +62,9 @@ pub(crate) async fn submit(
         }
     };
     let (verdict, strength) = verdict.without_factor();
+    if matches!((&verdict, stage.present(progress)), (Verdict::Acted, Some(Activity::EditProfile(_)))) {
+        context.claimant().remember_browser(&app.ports, stage.config(), &[GuessableMethod::Questions]).await;
+    }
     let mut next = progress.having_shown(strength);
     let mut moved = match verdict {
         Verdict::WithFactor(..) => return Err(Failure::internal("a verdict is still wrapped")),
@@ -91,6 +102,13 @@ pub(crate) async fn submit(
         basis::follow(&context, next).await;
     }
     Ok(moved)
+}
+
+/// Whether a lock leaves other methods open. Then the user stays on the page that leads to them.
+fn stops_one_method(context: &Context<'_>, failure: &Failure) -> bool {
+    let is_off = failure.until.is_none();
+    failure.code == ErrorCode::Locked
+        && (is_off || context.claimant().rules(context.config()).separate_counters)
 }
 
 /// The progress after a passed step. Skips activities that this user does not need.

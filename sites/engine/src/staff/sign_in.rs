@@ -9,11 +9,15 @@ mod password;
 mod pending;
 mod running;
 
+use crate::attempt::Claimant;
 use crate::users::roles::Member;
-pub use password::{credentials, sign_in, sign_in_from};
+use crate::visitor::Visitor;
+use passquorum_domain::authentication::method_attempt::AttemptPlace;
+pub use password::{credentials, sign_in};
 pub(crate) use pending::OTHER as OTHER_FACTOR;
 pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, first_administrator};
 pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
+use uuid::Uuid;
 
 use crate::attempt::limits::Origin;
 use crate::failure::Failure;
@@ -150,6 +154,17 @@ fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, V
         if is_apart { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
     let data = [place, &subject.0].concat();
     ports.vault.keyed_hash(Purpose::Subject, &data)
+}
+
+/// A visitor who signs in as this user. `dialogue` is the random id of the sign-in.
+fn claimant(
+    ports: &Ports,
+    (visitor, site, dialogue): (&Visitor, Site, Uuid),
+    subject: KeyedHash,
+    policy: Option<PolicyId>,
+) -> Result<Claimant, VaultError> {
+    let (counter, browser) = (counter(ports, site, subject)?, visitor.own_browser());
+    Ok(Claimant { subject, counter, policy, place: AttemptPlace::SignIn, dialogue, browser })
 }
 
 /// The keys of a user's counters at both sites.

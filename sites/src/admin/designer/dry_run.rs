@@ -12,7 +12,6 @@ use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
 use axum::response::Response;
-use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRecord};
 use passquorum_domain::mail::Notices;
@@ -207,7 +206,7 @@ async fn facts(
         facts.push(("At present the workflow is not offered to users.".to_owned(), false));
     }
     let now = ports.now();
-    if let Some(until) = ports.current().await?.locked_until(AttemptTarget::User(hash), now) {
+    if let Some(until) = ports.current().await?.any_lock(hash, now) {
         facts.push((format!("Self-service is locked for this user until {}.", text::utc(until)), true));
     }
     let status = &record.status;

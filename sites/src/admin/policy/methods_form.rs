@@ -15,7 +15,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT;
 use passquorum_sites_engine::configuration::settings::policy::{
-    OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
+    GUESSES, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
 };
 use passquorum_sites_engine::configuration::starter;
 use passquorum_sites_engine::configuration::ways_in::PolicyAudit;
@@ -86,6 +86,7 @@ pub(super) fn sections(
         Section::new("Privileged users", "", privileged_inputs(AT, list.privileged.as_ref(), config))
             .folded(),
         Section::new("Safeguards", "", safeguards).reserved(),
+        Section::new("Guesses", "", described::inputs("safeguards", GUESSES, &policy.safeguards)).reserved(),
     ]
 }
 
@@ -117,7 +118,7 @@ pub(super) fn read(
     }
     next.safeguards = Safeguards {
         protected_groups: read_groups(fields, GROUPS, config),
-        ..described::read(fields, "safeguards", SAFEGUARDS, &present.safeguards)
+        ..described::read(fields, "safeguards", &[SAFEGUARDS, GUESSES].concat(), &present.safeguards)
     };
     let shown = present.closest_methods();
     let mut list = MethodList {

@@ -6,6 +6,7 @@ use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION
 use crate::admin::directory::connection_form;
 use crate::admin::form::fields::Fields;
 use crate::admin::form::preset;
+use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
@@ -165,6 +166,7 @@ async fn administrators(
             passkey.into_iter().chain([Factor::App, Factor::RecoveryCode]).collect();
         factors.staff.second_factor_roles = StaffRole::ALL.into();
         factors.staff.first_factor_needs_passcode = true;
+        next.general.attempts = AttemptSettings::RECOMMENDED;
     }
     Ok(Some(ConfigChange::Replace(Box::new(next))))
 }

@@ -11,7 +11,7 @@ use crate::types::time::Timestamp;
 fn subject_of(target: AttemptTarget) -> Option<KeyedHash> {
     match target {
         AttemptTarget::User(subject) => Some(subject),
-        AttemptTarget::Source(_) => None,
+        _ => None,
     }
 }
 
@@ -20,6 +20,34 @@ impl State {
     #[must_use]
     pub fn locked_until(&self, target: AttemptTarget, at: Timestamp) -> Option<Timestamp> {
         self.counters.get(&target).and_then(|counter| counter.locked_at(at))
+    }
+
+    /// The counter that locks a user's self-service for every browser, or else the one for unknown browsers.
+    #[must_use]
+    pub fn user_counter(&self, subject: KeyedHash, at: Timestamp) -> Option<&Counter> {
+        let targets = [AttemptTarget::User(subject), AttemptTarget::UnknownBrowsers(subject)];
+        let counters = targets.into_iter().filter_map(|target| self.counter(target));
+        counters.max_by_key(|counter| (counter.imposed_lock(at), counter.locked_at(at), counter.last_attempt))
+    }
+
+    /// When the last lock of a user ends, including those of their password and of their known browsers.
+    #[must_use]
+    pub fn any_lock(&self, subject: KeyedHash, at: Timestamp) -> Option<Timestamp> {
+        self.targets_of(subject).filter_map(|target| self.locked_until(target, at)).max()
+    }
+
+    fn targets_of(&self, subject: KeyedHash) -> impl Iterator<Item = AttemptTarget> {
+        let browsers = self.known_browsers.get(&subject).into_iter().flatten();
+        [AttemptTarget::User, AttemptTarget::UnknownBrowsers, AttemptTarget::Password]
+            .map(|target| target(subject))
+            .into_iter()
+            .chain(browsers.map(|browser| AttemptTarget::Separate(browser.id)))
+    }
+
+    /// How many attempts from this address were right lately.
+    #[must_use]
+    pub fn right_attempts(&self, source: KeyedHash, at: Timestamp) -> u32 {
+        self.right_attempts.get(&source).map_or(0, |right| right.recent(at))
     }
 
     #[must_use]
@@ -38,16 +66,20 @@ impl Change<'_> {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         let settings = match (policy, target) {
             (Some(id), _) => config.policy(id).ok_or(Rejection::NotFound)?.lockout,
+            (None, AttemptTarget::Source(_)) => config.general.source_limit,
             // Guesses at a user are limited more strictly than attempts from a source, even if no policy says
             // how.
-            (None, AttemptTarget::User(_)) => LockoutSettings::DEFAULT,
-            (None, AttemptTarget::Source(_)) => config.general.source_limit,
+            (None, _) => LockoutSettings::DEFAULT,
         };
         let mut counter = self.state.counters.get(&target).cloned().unwrap_or_default();
         let verdict = match target {
-            AttemptTarget::User(_) => counter.count_apart(attempt, self.at, &settings),
+            // Right attempts must not keep the wrong ones of a busy office from expiring.
+            AttemptTarget::Source(_) if config.general.attempts.source_counts_only_failures => {
+                counter.count_in_period(attempt, self.at, &settings)
+            }
             // Attempts of a source are never decided.
             AttemptTarget::Source(_) => counter.count(attempt, self.at, &settings),
+            _ => counter.count_apart(attempt, self.at, &settings),
         };
         match verdict {
             AttemptVerdict::Locked { until } => Err(Rejection::Locked { until }),
@@ -66,28 +98,61 @@ impl Change<'_> {
         target: AttemptTarget,
         right: bool,
     ) -> Outcome {
-        let at = self.at;
-        let counter = self.state.counters.get_mut(&target).ok_or(Rejection::NotFound)?;
-        // Success clears only this attempt. Otherwise an attacker who knows one answer, or the password, could reset
-        // the counter and keep guessing the others.
-        let known = if right { counter.take_back(attempt) } else { counter.fail_at(attempt, at) };
-        let is_clean = right && counter.failures == 0;
-        if !known {
+        if !self.decide_on(target, attempt, right) {
             return Err(Rejection::NotFound);
         }
-        if is_clean {
-            self.state.counters.remove(&target);
-        }
-        self.touch(CellKey::Counter(target));
-        let event = if right { AuditEvent::AttemptSucceeded } else { AuditEvent::AttemptFailed };
-        self.audit(event, subject_of(target));
+        self.audit_decision(right, subject_of(target));
         Ok(Effect::Done)
     }
 
+    /// Returns false if the attempt is not among the undecided ones of this target.
+    pub(super) fn decide_on(&mut self, target: AttemptTarget, attempt: AttemptId, right: bool) -> bool {
+        let Some(counter) = self.state.counters.get_mut(&target) else { return false };
+        // Success clears only this attempt. Otherwise an attacker who knows one answer, or the password, could reset
+        // the counter and keep guessing the others.
+        let known = if right { counter.take_back(attempt) } else { counter.fail_at(attempt, self.at) };
+        if known {
+            if right && counter.failures == 0 {
+                self.state.counters.remove(&target);
+            }
+            self.touch(CellKey::Counter(target));
+        }
+        known
+    }
+
+    pub(super) fn audit_decision(&mut self, right: bool, subject: Option<KeyedHash>) {
+        self.audit(if right { AuditEvent::AttemptSucceeded } else { AuditEvent::AttemptFailed }, subject);
+    }
+
+    pub(super) fn take_back_attempts(&mut self, source: KeyedHash, attempts: &[AttemptId]) -> Outcome {
+        for attempt in attempts {
+            self.decide_on(AttemptTarget::Source(source), *attempt, true);
+        }
+        let right = self.state.right_attempts.entry(source).or_default();
+        *right = right.with_one_more(self.at);
+        self.touch(CellKey::RightAttempts(source));
+        Ok(Effect::Done)
+    }
+
+    pub(super) fn forget_right_attempts(&mut self) {
+        let past = self.state.right_attempts.iter().filter(|(_, right)| right.recent(self.at) == 0);
+        for source in past.map(|(source, _)| *source).collect::<Vec<_>>() {
+            self.state.right_attempts.remove(&source);
+            self.touch(CellKey::RightAttempts(source));
+        }
+    }
+
     pub(super) fn lift_lock(&mut self, subject: KeyedHash) -> Outcome {
-        let target = AttemptTarget::User(subject);
-        self.state.counters.remove(&target).ok_or(Rejection::NotFound)?;
-        self.touch(CellKey::Counter(target));
+        let counted =
+            self.state.targets_of(subject).filter(|target| self.state.counters.contains_key(target));
+        let targets: Vec<_> = counted.collect();
+        if targets.is_empty() {
+            return Err(Rejection::NotFound);
+        }
+        for target in targets {
+            self.state.counters.remove(&target);
+            self.touch(CellKey::Counter(target));
+        }
         self.audit(AuditEvent::LockLifted, Some(subject));
         Ok(Effect::Done)
     }

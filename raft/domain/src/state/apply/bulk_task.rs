@@ -102,9 +102,7 @@ impl Change<'_> {
     fn take_user(&mut self, subject: KeyedHash, measures: Measures) {
         match measures.lock {
             Some(LockChange::Lock(span)) => self.lock_user(subject, span.min(BulkTask::LONGEST_LOCK)),
-            Some(LockChange::Unlock)
-                if self.state.locked_until(AttemptTarget::User(subject), self.at).is_some() =>
-            {
+            Some(LockChange::Unlock) if self.state.any_lock(subject, self.at).is_some() => {
                 // Cannot fail: a locked user has a counter.
                 let _ = self.lift_lock(subject);
             }

@@ -5,7 +5,9 @@ use crate::authentication::credential::{
     Credential, CredentialChange, CredentialKind, CredentialUse, ResealedCredential,
 };
 use crate::authentication::lockout::AttemptTarget;
+use crate::authentication::mail_code::SealedMail;
 use crate::authentication::session::SessionId;
+use crate::mail::QueuedMail;
 use crate::planted::{self, Plant};
 use crate::state::audit::AuditEvent;
 use crate::state::outcome::{Effect, Outcome, Rejection};
@@ -30,16 +32,30 @@ impl Change<'_> {
     pub(super) fn change_credential(
         &mut self,
         subject: KeyedHash,
-        by: SessionId,
+        by: Option<SessionId>,
         change: CredentialChange,
+        mails: Vec<SealedMail>,
     ) -> Outcome {
+        mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
         match change {
-            CredentialChange::Add(credential) => self.add_credential(subject, credential, Some(by)),
+            CredentialChange::Add(new) if self.state.credentials.contains_key(&(subject, new.id)) => {
+                return Ok(Effect::Done);
+            }
+            CredentialChange::Add(new) => self.add_credential(subject, new, by)?,
             CredentialChange::Remove(id) => {
-                self.refuse_imposed_lock(subject)?;
-                self.remove_credential(subject, id, Some(by))
+                by.map_or(Ok(()), |_| self.refuse_imposed_lock(subject))?;
+                self.remove_credential(subject, id, by)?
+            }
+        };
+        for SealedMail { id, content } in mails {
+            // A full outbox must not keep a stolen credential valid.
+            if let Err(refusal) =
+                self.queue_mail(id, Some(subject), content, self.at.plus(QueuedMail::NOTICE_LIFE))
+            {
+                self.audit(AuditEvent::Refused(refusal), Some(subject));
             }
         }
+        Ok(Effect::Done)
     }
 
     /// A run may have passed its proofs before an administrator locked the user.

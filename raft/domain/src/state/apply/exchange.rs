@@ -35,8 +35,8 @@ impl Change<'_> {
             return Err(Rejection::TicketUsed);
         }
         let mut life = life.min(Exchange::LONGEST);
-        if kind == ExchangeKind::Message {
-            if let Some(until) = Exchange::next_message(self.state.exchanges_of(subject), self.at) {
+        if matches!(kind, ExchangeKind::Message | ExchangeKind::MessageAfterProof) {
+            if let Some(until) = Exchange::next_message(self.state.exchanges_of(subject), kind, self.at) {
                 return Err(Rejection::Locked { until });
             }
             life = life.max(Exchange::WINDOW);

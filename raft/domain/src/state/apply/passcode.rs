@@ -44,6 +44,7 @@ impl Change<'_> {
             self.state.passcodes.remove(&subject);
         }
         self.touch(CellKey::Passcode(subject));
+        self.end_streaks(subject);
         self.audit(AuditEvent::PasscodeSpent, Some(subject));
         Ok(Effect::Done)
     }

@@ -2,7 +2,7 @@
 //! that they turned off.
 
 use super::Change;
-use crate::authentication::mail_code::{CodeMail, MailCode, NewMailCode};
+use crate::authentication::mail_code::{MailCode, NewMailCode, SealedMail};
 use crate::planted::{self, Plant};
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditEvent;
@@ -28,37 +28,42 @@ impl State {
 
 impl Change<'_> {
     /// Replaces the user's code and queues its mail. The outbox must have room even if there is no mail, so the outcome
-    /// does not reveal who has an address.
-    pub(super) fn send_mail_code(&mut self, new: NewMailCode) -> Outcome {
+    /// does not reveal who has an address. The code is stored under `key`.
+    pub(super) fn send_mail_code(&mut self, key: KeyedHash, new: NewMailCode) -> Outcome {
         let NewMailCode { subject, secret, life, mail } = new;
-        let before = self.state.mail_codes.get(&subject).filter(|_| !planted::on(Plant::EndlessCodes));
+        let before = self.state.mail_codes.get(&key).filter(|_| !planted::on(Plant::EndlessCodes));
         let code =
             MailCode::after(before, secret, life, self.at).map_err(|until| Rejection::Locked { until })?;
         if !self.has_room_for_any_mail() {
             return Err(Rejection::OutboxFull);
         }
         let until = self.at.plus(life.min(MailCode::MOST_LIFE));
-        if let Some(CodeMail { id, content }) = mail {
+        if let Some(SealedMail { id, content }) = mail {
             self.queue_mail(id, Some(subject), content, until)?;
         }
-        self.state.mail_codes.insert(subject, code);
-        self.touch(CellKey::MailCode(subject));
+        self.state.mail_codes.insert(key, code);
+        self.touch(CellKey::MailCode(key));
         self.audit(AuditEvent::MailCodeSent { until }, Some(subject));
         Ok(Effect::Done)
     }
 
     /// Spends the code if `secret` matches. A wrong guess counts against the code, in addition to the attempt already
     /// counted.
-    pub(super) fn spend_mail_code(&mut self, subject: KeyedHash, secret: KeyedHash) -> Outcome {
-        let kept = self.state.mail_codes.get(&subject).cloned().ok_or(Rejection::TokenInvalid)?;
+    pub(super) fn spend_mail_code(
+        &mut self,
+        key: KeyedHash,
+        subject: KeyedHash,
+        secret: KeyedHash,
+    ) -> Outcome {
+        let kept = self.state.mail_codes.get(&key).cloned().ok_or(Rejection::TokenInvalid)?;
         let is_right = kept.is(&secret, self.at);
         let after = match is_right {
             true if planted::on(Plant::ReuseCode) => kept,
             true => kept.used(),
             false => kept.missed(),
         };
-        self.state.mail_codes.insert(subject, after);
-        self.touch(CellKey::MailCode(subject));
+        self.state.mail_codes.insert(key, after);
+        self.touch(CellKey::MailCode(key));
         if !is_right {
             return Err(Rejection::TokenInvalid);
         }

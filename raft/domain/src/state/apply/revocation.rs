@@ -26,6 +26,9 @@ impl Change<'_> {
         self.state.revocations.insert(subject, next);
         self.touch(CellKey::Revocation(subject));
         self.withdraw_passcode(subject);
+        if by.is_none() {
+            self.forget_browsers(subject);
+        }
     }
 
     pub(super) fn forget_revocations(&mut self) {

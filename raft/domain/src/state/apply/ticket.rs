@@ -25,6 +25,7 @@ impl State {
     pub fn sweep_is_due(&self, at: Timestamp) -> bool {
         self.tickets.values().any(|ticket| is_overdue(ticket, at) || is_past(ticket, at))
             || self.counters.values().any(|counter| at >= counter.forget_at)
+            || self.right_attempts.values().any(|right| right.recent(at) == 0)
             || self.keys.as_ref().is_some_and(|keys| keys.is_overdue(at))
             || self.passcodes.values().any(|passcode| at >= passcode.until)
             || self.mail_codes.values().any(|code| code.is_past(at))
@@ -136,6 +137,7 @@ impl Change<'_> {
             self.use_next_key();
         }
         self.sweep_requests();
+        self.forget_right_attempts();
         self.forget_passcodes();
         self.forget_mail_codes();
         self.forget_sessions();

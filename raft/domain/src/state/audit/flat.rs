@@ -102,7 +102,7 @@ impl AuditEvent {
             Self::TicketOpened(_, kind) => kind.flat_name(),
             Self::TicketClosed(..) => "account.change",
             Self::AttemptCounted { .. } | Self::AttemptSucceeded | Self::AttemptFailed => "attempt.check",
-            Self::Refused(Rejection::Locked { .. }) => "attempt.locked",
+            Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => "attempt.locked",
             Self::LockLifted => "attempt.unlock",
             Self::SelfServiceLocked { .. } => "attempt.lock",
             Self::PasswordChangeForced(_) => TicketKind::MustChange.flat_name(),
@@ -134,7 +134,7 @@ impl AuditEvent {
             Self::CredentialUsed(_) => "method.use",
             Self::ExchangeBegun(kind) | Self::ExchangeFailed(kind) => match kind {
                 ExchangeKind::Radius => "service.radius",
-                ExchangeKind::Message => "service.message",
+                ExchangeKind::Message | ExchangeKind::MessageAfterProof => "service.message",
                 ExchangeKind::CodeCheck => "service.code",
                 ExchangeKind::Identity => "service.identity",
                 ExchangeKind::SignIn => "service.sign-in",

@@ -51,7 +51,7 @@ impl AuditEvent {
             | Self::AttemptFailed
             | Self::LockLifted
             | Self::SelfServiceLocked { .. }
-            | Self::Refused(Rejection::Locked { .. }) => EventGroup::Lockouts,
+            | Self::Refused(Rejection::Locked { .. } | Rejection::MethodOff) => EventGroup::Lockouts,
             Self::ConfigChanged(_)
             | Self::ConfigRefused(..)
             | Self::ConfigExported

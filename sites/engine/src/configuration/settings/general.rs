@@ -54,6 +54,33 @@ pub const LOCKOUT: &[Setting] = &[
     setting("reset_after", "Reset the counter after", "", Entry::Seconds),
 ];
 
+pub const ATTEMPTS: &[Setting] = &[
+    setting(
+        "source_counts_only_failures",
+        "Right attempts do not count against an address",
+        "An office that shares one address is then limited only by its wrong attempts.",
+        Entry::Check,
+    ),
+    setting(
+        "one_password_counter",
+        "Wrong passwords never lock an account in the domain",
+        "All sites share one counter for each user, which stops one short of the strictest threshold of the domains.",
+        Entry::Check,
+    ),
+    setting(
+        "staff_separate_counters",
+        "Strangers cannot lock staff out",
+        "Their guesses stop neither passkeys and recovery codes, nor a browser that has signed in before.",
+        Entry::Check,
+    ),
+    setting(
+        "staff_max_failures",
+        "Turn a method of staff off after this many failures in a row",
+        "10 to 1000. It stays off until they have used an administrator's passcode, except in their known browsers.",
+        Entry::NumberOrNone,
+    ),
+];
+
 /// Where the leader shows the realm to legacy clients.
 pub const MIRROR_CONTAINER: Setting = setting(
     "container",

@@ -33,6 +33,21 @@ pub const SAFEGUARDS: &[Setting] = &[
     ),
 ];
 
+pub const GUESSES: &[Setting] = &[
+    setting(
+        "separate_counters",
+        "Strangers cannot lock users out",
+        "Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.",
+        Entry::Check,
+    ),
+    setting(
+        "max_failures",
+        "Turn a method off after this many failures in a row",
+        "10 to 1000. It stays off until the user has used a passcode, except in their known browsers.",
+        Entry::NumberOrNone,
+    ),
+];
+
 pub const PROTECTED_GROUPS: Setting = setting(
     "protected_groups",
     "Exceptions",

@@ -62,10 +62,10 @@ pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<Sign
     let refusal = |failure: Failure| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now());
     let form = Form::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
     let mut problems = Problems::default();
-    let Some((name, password)) = sign_in::credentials(&form, &mut problems) else {
+    let Some(typed) = sign_in::credentials(&form, &mut problems) else {
         return Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, &texts));
     };
-    let attempt = sign_in::sign_in_from(ports, Site::Helpdesk, &name, &password, visitor.origin());
+    let attempt = sign_in::sign_in(app, visitor, Site::Helpdesk, &typed);
     let admission = app.with_fixed_timing(attempt).await.map_err(|failure| match failure.code {
         ErrorCode::WrongCredentials if failure.message.is_none() => failure.saying(text::WRONG_PASSWORD),
         _ => failure,

@@ -11,6 +11,7 @@ use crate::methods::{Claim, MethodOutcome};
 use crate::visitor::Form;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::mail_code::MailCodeText;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 use std::time::Duration;
@@ -39,7 +40,8 @@ impl Messages<'_> {
         let Some(typed) = MailCodeText::parse(typed, self.0.digits) else {
             return Ok(Answered::Not(MethodOutcome::wrong(CODE, text::not_a_code(self.0.digits))));
         };
-        let counted = claim.count(&[&id.to_string(), typed.expose()]).await?;
+        let counted =
+            claim.count(Some(GuessableMethod::Provider), &[&id.to_string(), typed.expose()]).await?;
         let is_right = typed.expose().as_bytes().ct_eq(self.code(claim, id)?.expose().as_bytes());
         // A code that was never sent can still be guessed.
         if bool::from(is_right)
@@ -62,7 +64,7 @@ impl Messages<'_> {
         };
         let about = message.map(|id| id.to_string()).unwrap_or_default();
         let id = claim.exchange("code check", &[self.0.name.as_str(), &about, typed.expose()])?;
-        let counted = claim.count(&[&id.to_string()]).await?;
+        let counted = claim.count(Some(GuessableMethod::Provider), &[&id.to_string()]).await?;
         let checked = self.check(claim, (id, message), typed);
         let Some(recipient) = self.discreetly(claim, checked).await? else {
             return claim.failed(&counted, CODE, text::WRONG_CODE).await.map(Answered::Not);

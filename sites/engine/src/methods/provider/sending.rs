@@ -7,11 +7,10 @@ use crate::failure::Failure;
 use crate::locale::Key;
 use crate::methods::{Claim, MethodOutcome};
 use passquorum_domain::authentication::exchange::ExchangeKind;
-use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::mail_code::MailCodeText;
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::config::factors::{Channel, Parameter};
 use passquorum_domain::policy::workflow::Identifier;
-use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 use passquorum_domain::types::sealed::Purpose;
@@ -63,20 +62,20 @@ impl Messages<'_> {
             }
             Ok(Sent { provider: client.provider.name, recipient, attempt })
         };
-        claim.exchanges().start(id, ExchangeKind::Message, work).await
+        let kind =
+            if claim.has_own_messages() { ExchangeKind::MessageAfterProof } else { ExchangeKind::Message };
+        claim.exchanges().start(id, kind, work).await
     }
 
     /// A request for approval is an attempt: a tired user may approve it. A code is counted when it is typed.
     async fn admit(self, claim: &Claim<'_>, id: ExchangeId) -> Result<Option<Counted>, Failure> {
         if self.0.poll.is_some() {
-            return claim.count(&[&id.to_string()]).await.map(Some);
+            return claim.count(Some(GuessableMethod::Provider), &[&id.to_string()]).await.map(Some);
         }
-        let ports = &claim.app.ports;
         if claim.operator.is_none() {
-            limits::count_source(ports, claim.origin).await?;
+            limits::count_step(&claim.app.ports, claim.origin, claim.claimant.dialogue).await?;
         }
-        let lock = ports.locked_until(AttemptTarget::User(claim.counter.0)).await?;
-        lock.map_or(Ok(None), |until| Err(Rejection::Locked { until }.into()))
+        claim.attempt(Some(GuessableMethod::Provider)).check_locks().await.map(|()| None)
     }
 
     /// What became of a message. It waits for the provider's answer.

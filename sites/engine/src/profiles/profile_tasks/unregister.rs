@@ -172,7 +172,8 @@ async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &s
         context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
     if !context.dry_run {
         for id in &ids {
-            credential_changes::remove(&context.ports, &context.permit()?, (subject, *id), name).await?;
+            credential_changes::remove(&context.ports, &context.permit()?, (subject, *id), Vec::new(), name)
+                .await?;
         }
     }
     Ok(!ids.is_empty())

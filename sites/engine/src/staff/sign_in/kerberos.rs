@@ -32,10 +32,11 @@ const REMEMBERED: Span = Span(4 * TOLERANCE.0);
 /// Checks the token of an `Authorization: Negotiate` header. Fails with [`ErrorCode::WrongCredentials`] if it identifies no user; the audit
 /// has the cause.
 pub async fn sign_in(ports: &Ports, site: Site, token: &str, origin: Origin) -> Result<Admission, Failure> {
-    limits::count_source(ports, origin).await?;
+    let source = limits::count_source(ports, origin).await?;
     let config = ports.current_config().await?;
     match identify(ports, &config, token, origin).await? {
         Ok((name, matches)) => {
+            source.take_back(ports).await;
             admit(
                 ports,
                 &config,

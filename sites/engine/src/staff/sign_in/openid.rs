@@ -102,7 +102,7 @@ impl AuthorizationRequest {
         let config = ports.current_config().await?;
         let at = self.at(&config)?;
         let grant = at.grant(&self.flow(ports, browser)?, form).map_err(failure)?;
-        limits::count_source(ports, origin).await?;
+        let source = limits::count_source(ports, origin).await?;
         let note = format!("{} at the issuer {}", origin, self.issuer.as_str());
         let (exchanges, id) = self.exchange(ports, browser, note.clone())?;
         let keep = {
@@ -124,6 +124,7 @@ impl AuthorizationRequest {
             let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
             return Err(refused(ports, self.site, &note, failure).await);
         };
+        source.take_back(ports).await;
         let is_claimed =
             |scope: &RoleScope| GroupMark::of(ports, scope).is_ok_and(|mark| answer.groups.contains(&mark));
         let claimed = at

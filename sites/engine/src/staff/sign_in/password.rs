@@ -3,55 +3,56 @@
 //! A wrong password, an unknown name, a missing role and a user who has to use single sign-on get the same answer; only the audit tells
 //! them apart. The one exception: a visitor with a role on the other site learns that their password is right.
 
-use super::{Admission, Identified, Refusal, admit, counter, is_usable, lockout_policy, refused};
-use crate::attempt::limits;
-use crate::attempt::limits::Origin;
+use super::{Admission, Identified, Refusal, admit, claimant, is_usable, lockout_policy, refused};
+use crate::app::App;
+use crate::attempt::{Attempt, AttemptNames, Claimant, limits};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::{Key, text};
+use crate::locale::{Key, Texts, text};
+use crate::methods::staff_passcode::{self, StaffPasscode};
+use crate::methods::{Claim, Dialogue, MethodOutcome, Position};
 use crate::ports::Ports;
+use crate::users;
 use crate::users::roles::Member;
 use crate::users::{DirectoryMatch, UserMatch};
-use crate::visitor::Form;
 use crate::visitor::session::SignInMethod;
-use crate::{attempt, users};
+use crate::visitor::{Form, Visitor};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::directory::LoginName;
-use passquorum_domain::ports::PasswordCheck;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{LoginName, UserRef};
+use passquorum_domain::ports::{PasswordCheck, fresh_uuid};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
-use std::net::IpAddr;
 
-/// Reads name and password from the form.
-pub fn credentials(form: &Form, problems: &mut Problems) -> Option<(LoginName, Password)> {
+/// What the form of the sign-in holds.
+pub struct TypedCredentials {
+    name: LoginName,
+    password: Password,
+    /// The part of the form with an administrator's passcode, which turns the user's methods on again.
+    passcode: Option<Form>,
+}
+
+pub fn credentials(form: &Form, problems: &mut Problems) -> Option<TypedCredentials> {
     let typed = form.text("name").unwrap_or("").trim();
     let name = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID));
     let password = problems.take("password", form.password("password"));
-    name.zip(password)
+    let passcode = form.text(staff_passcode::FIELD).filter(|typed| !typed.trim().is_empty());
+    let passcode = passcode.map(|typed| Form::default().with(staff_passcode::FIELD, Some(typed.to_owned())));
+    Some(TypedCredentials { name: name?, password: password?, passcode })
 }
 
 /// Checks name, password and role. The attempt is committed as counted before the password is checked. Fails with
 /// [`ErrorCode::WrongCredentials`], [`ErrorCode::Locked`] or [`ErrorCode::TooManyRequests`] (with the time in
 /// [`Failure::until`]), or with the error that prevented the check.
 pub async fn sign_in(
-    ports: &Ports,
+    app: &App,
+    visitor: &Visitor,
     site: Site,
-    name: &LoginName,
-    password: &Password,
-    source: IpAddr,
+    TypedCredentials { name, password, passcode }: &TypedCredentials,
 ) -> Result<Admission, Failure> {
-    sign_in_from(ports, site, name, password, source.into()).await
-}
-
-/// The same for an operator whose address a program may have reported.
-pub async fn sign_in_from(
-    ports: &Ports,
-    site: Site,
-    name: &LoginName,
-    password: &Password,
-    source: Origin,
-) -> Result<Admission, Failure> {
-    limits::count_source(ports, source).await?;
+    let (ports, source) = (&app.ports, visitor.origin());
+    let from_source = limits::count_source(ports, source).await?;
     let config = ports.current_config().await?;
     let note = format!("{name} from {source}");
     let person = users::find(ports, &config, name).await?;
@@ -61,18 +62,26 @@ pub async fn sign_in_from(
         UserMatch::One(matches) => Ok(matches),
         UserMatch::Nobody | UserMatch::Several => Err(Refusal::NoSuchUser),
     };
+    let (subject, user) = match &matches {
+        Ok(matches) => (users::subject(ports, matches.guid())?, Some(&matches.first.record.user)),
+        Err(_) => (users::nobody(ports, &config, name)?, None),
+    };
+    let policy = lockout_policy(&config, matches.as_ref().ok()).await?;
+    let claimant = claimant(ports, (visitor, site, fresh_uuid(&*ports.entropy)), subject, policy)?;
+    if let Some(form) = passcode {
+        spend_passcode((app, &config), visitor, (claimant, user), form, &note).await?;
+    }
+    let method = Some(GuessableMethod::Password);
+    let attempt = Attempt { app, config: &config, claimant, method, operator: None, note: &note };
+    let count = attempt.count(AttemptNames::fresh(ports), Some(from_source));
     let member = match matches {
         Ok(matches) => Member { matches, claimed: None },
         Err(why) => {
-            let counter = counter(ports, site, users::nobody(ports, &config, name)?)?;
-            let counted = attempt::count(ports, counter, lockout_policy(&config, None).await?, &note).await?;
-            counted.decide(ports, false).await?;
+            count.await?.decide(ports, false).await?;
             return Err(refuse(ports, site, &note, why).await);
         }
     };
     let (matches, settings) = (&member.matches, &config.general.factors.staff);
-    let subject = users::subject(ports, matches.guid())?;
-    let policy = lockout_policy(&config, Some(matches)).await?;
     let with_role = member.with_role(&config, site).await?;
     let elsewhere = match with_role {
         Some(_) => None,
@@ -80,7 +89,7 @@ pub async fn sign_in_from(
     };
     let is_barred = settings.single_sign_on_only && !member.is_in(&settings.emergency).await?;
     let DirectoryMatch { record, directory } = with_role.or(elsewhere).unwrap_or(&matches.first);
-    let counted = attempt::count(ports, counter(ports, site, subject)?, policy, &note).await?;
+    let counted = count.await?;
     let refusal = if is_barred {
         Some(Refusal::SingleSignOnOnly)
     } else {
@@ -101,6 +110,37 @@ pub async fn sign_in_from(
     let way = if settings.single_sign_on_only { SignInMethod::Emergency } else { SignInMethod::Password };
     let identified = Identified { name: name.to_string(), matches: member.matches, way, claimed: None };
     admit(ports, &config, site, identified, source).await
+}
+
+async fn spend_passcode(
+    (app, config): (&App, &RealmConfig),
+    visitor: &Visitor,
+    (claimant, user): (Claimant, Option<&UserRef>),
+    form: &Form,
+    note: &str,
+) -> Result<(), Failure> {
+    let claim = Claim {
+        app,
+        config,
+        user,
+        subject: claimant.subject,
+        is_stranger: true,
+        session: format!("sign-in {} with a passcode", claimant.dialogue),
+        expires: app.ports.now(),
+        position: Position::default(),
+        claimant,
+        operator: None,
+        origin: visitor.origin(),
+        request: visitor.request(),
+        note: format!("{note}: passcode"),
+        texts: Texts::english(),
+    };
+    match StaffPasscode.take(&claim, form).await? {
+        MethodOutcome::Done => Ok(()),
+        MethodOutcome::Wrong(_) | MethodOutcome::Next(_) => {
+            Err(Failure::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE))
+        }
+    }
 }
 
 async fn refuse(ports: &Ports, site: Site, note: &str, why: Refusal) -> Failure {

@@ -7,7 +7,7 @@ mod enrolment;
 
 pub use enrolment::first_administrator;
 
-use super::{Admission, Refusal, counter, lockout_policy, record_sign_in, refused, running, session_of};
+use super::{Admission, Refusal, claimant, lockout_policy, record_sign_in, refused, running, session_of};
 use crate::app::App;
 use crate::attempt::limits;
 use crate::failure::Failure;
@@ -181,7 +181,8 @@ impl SigningIn<'_> {
     /// Begins a sign-in with a passkey alone, for any name.
     pub async fn by_passkey(&self, site: Site, name: &LoginName) -> Result<Admission, Failure> {
         let ports = &self.app.ports;
-        limits::count_source(ports, self.visitor.origin()).await?;
+        let id = fresh_uuid(&*ports.entropy);
+        limits::count_step(ports, self.visitor.origin(), id).await?;
         let config = ports.current_config().await?;
         if !config.general.factors.staff.passkeys {
             return Err(expired());
@@ -197,7 +198,7 @@ impl SigningIn<'_> {
         let policy = lockout_policy(&config, matches.as_ref()).await?;
         let user = matches.map(|matches| matches.first.record.user.clone());
         let pending =
-            PendingSignIn { user, ..PendingSignIn::new(ports, site, &name.to_string(), subject, policy) };
+            PendingSignIn { id, user, ..PendingSignIn::new(ports, site, &name.to_string(), subject, policy) };
         Ok(Admission::Pending(Box::new(pending)))
     }
 
@@ -342,7 +343,12 @@ impl SigningIn<'_> {
             session: format!("sign-in {} with {factor}", pending.id),
             expires: pending.expires,
             position: pending.position,
-            counter: (counter(&self.app.ports, pending.site, pending.subject)?, pending.policy),
+            claimant: claimant(
+                &self.app.ports,
+                (&self.visitor, pending.site, pending.id),
+                pending.subject,
+                pending.policy,
+            )?,
             operator: None,
             origin,
             request: self.visitor.request(),

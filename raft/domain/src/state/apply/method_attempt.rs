@@ -1,0 +1,238 @@
+//! Attempts that name their method and browser: which counters they go to, streaks of failures, and known browsers.
+
+use super::Change;
+use crate::authentication::lockout::{AttemptTarget, AttemptVerdict, Counter, LockoutSettings};
+use crate::authentication::method_attempt::{
+    AttemptPlace, FailureStreak, GuessableMethod, KnownBrowser, MethodAttempt, StreakKey,
+};
+use crate::state::audit::AuditEvent;
+use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::{CellKey, State};
+use crate::types::ids::KeyedHash;
+use crate::types::time::Timestamp;
+use std::collections::BTreeSet;
+
+/// From this limit on, unknown browsers leave one password to the known ones.
+const RESERVE_FROM: u32 = 3;
+
+/// What counting an attempt changes.
+struct Tally {
+    counters: Vec<(AttemptTarget, Counter)>,
+    streak: Option<(StreakKey, FailureStreak)>,
+    known_browser: Option<KeyedHash>,
+    remaining: u32,
+}
+
+impl Tally {
+    fn count(
+        &mut self,
+        (target, mut counter): (AttemptTarget, Counter),
+        attempt: &MethodAttempt,
+        at: Timestamp,
+        settings: &LockoutSettings,
+    ) -> Result<(), Rejection> {
+        match counter.count_apart(attempt.id, at, settings) {
+            AttemptVerdict::Locked { until } => return Err(Rejection::Locked { until }),
+            AttemptVerdict::Counted { remaining } => self.remaining = self.remaining.min(remaining),
+        }
+        self.counters.push((target, counter));
+        Ok(())
+    }
+}
+
+fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
+    let method = attempt.method.filter(|method| GuessableMethod::ALL.contains(method))?;
+    (attempt.place != AttemptPlace::Call).then_some(StreakKey {
+        subject: attempt.subject,
+        place: attempt.place,
+        method,
+    })
+}
+
+impl State {
+    /// Why an attempt would not be counted at this time.
+    #[must_use]
+    pub fn refusal_of(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<Rejection> {
+        self.tally(attempt, at).err()
+    }
+
+    /// The methods of a user that have failed `max` times in a row at one place.
+    pub fn methods_off(
+        &self,
+        subject: KeyedHash,
+        place: AttemptPlace,
+        max: u32,
+    ) -> impl Iterator<Item = GuessableMethod> {
+        GuessableMethod::ALL.into_iter().filter(move |&method| {
+            self.streaks
+                .get(&StreakKey { subject, place, method })
+                .is_some_and(|streak| streak.failures >= max)
+        })
+    }
+
+    fn known_browser(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<KeyedHash> {
+        let (id, method) = attempt.browser.zip(attempt.method)?;
+        let browser = self.known_browsers.get(&attempt.subject)?.iter().find(|browser| browser.id == id)?;
+        (at < browser.until
+            && browser.failures < KnownBrowser::MAX_FAILURES
+            && browser.methods.contains(&method))
+        .then_some(id)
+    }
+
+    fn tally(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<Tally, Rejection> {
+        let config = self.config.as_ref().ok_or(Rejection::NoRealm)?;
+        let policy = attempt.policy.map(|id| config.policy(id).ok_or(Rejection::NotFound)).transpose()?;
+        let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
+        let rules = config.guess_rules(attempt.place, attempt.policy);
+        let known_browser = self.known_browser(attempt, at).filter(|_| rules.are_on());
+        let mut tally = Tally { counters: Vec::new(), streak: None, known_browser, remaining: u32::MAX };
+        let present = |target| (target, self.counters.get(&target).cloned().unwrap_or_default());
+
+        if let Some((key, max)) =
+            streak_key(attempt).zip(rules.max_failures).filter(|_| known_browser.is_none())
+        {
+            let failures = self.streaks.get(&key).map_or(0, |streak| streak.failures).saturating_add(1);
+            tally.remaining = max.checked_sub(failures).ok_or(Rejection::MethodOff)?;
+            tally.streak = Some((key, FailureStreak { failures, last: at }));
+        }
+        let user = AttemptTarget::User(attempt.counter);
+        if let Some(until) = self.locked_until(user, at) {
+            return Err(Rejection::Locked { until });
+        }
+        let target = match (rules.separate_counters, attempt.method, known_browser) {
+            (false, ..) => user,
+            (true, None, _) => AttemptTarget::Separate(attempt.dialogue),
+            (true, Some(_), Some(browser)) => AttemptTarget::Separate(browser),
+            (true, Some(_), None) => AttemptTarget::UnknownBrowsers(attempt.counter),
+        };
+        tally.count(present(target), attempt, at, &lockout)?;
+        if let Some(limit) = attempt.password_limit {
+            let (target, mut counter) = present(AttemptTarget::Password(attempt.subject));
+            let has_reserve =
+                limit.threshold >= RESERVE_FROM && rules.separate_counters && known_browser.is_none();
+            let limit =
+                LockoutSettings { threshold: limit.threshold.saturating_sub(has_reserve.into()), ..limit };
+            counter.judge_by(&limit);
+            tally.count((target, counter), attempt, at, &limit)?;
+        }
+        Ok(tally)
+    }
+
+    pub(crate) fn put_streak(&mut self, key: StreakKey, streak: Option<FailureStreak>) {
+        if let Some(former) = self.streaks.remove(&key) {
+            self.streaks_by_length.remove(&(former, key));
+        }
+        if let Some(streak) = streak {
+            self.streaks.insert(key, streak);
+            self.streaks_by_length.insert((streak, key));
+        }
+    }
+}
+
+impl Change<'_> {
+    pub(super) fn count_method_attempt(&mut self, attempt: &MethodAttempt) -> Outcome {
+        let Tally { counters, streak, known_browser, remaining } = self.state.tally(attempt, self.at)?;
+        for (target, counter) in counters {
+            self.state.counters.insert(target, counter);
+            self.touch(CellKey::Counter(target));
+        }
+        if let Some((key, streak)) = streak {
+            if self.state.streaks.len() >= FailureStreak::MAX_KEPT
+                && !self.state.streaks.contains_key(&key)
+                && let Some(&(_, shortest)) = self.state.streaks_by_length.get_min()
+            {
+                self.end_streak(shortest);
+            }
+            self.state.put_streak(key, Some(streak));
+            self.touch(CellKey::Streak(key));
+        }
+        if let Some(browser) = known_browser.and_then(|id| self.browser(attempt.subject, id)) {
+            browser.failures = browser.failures.saturating_add(1);
+        }
+        self.audit(AuditEvent::AttemptCounted { remaining }, Some(attempt.counter));
+        Ok(Effect::Attempt(AttemptVerdict::Counted { remaining }))
+    }
+
+    pub(super) fn decide_method_attempt(&mut self, attempt: &MethodAttempt, right: bool) -> Outcome {
+        let MethodAttempt { id, subject, counter, .. } = *attempt;
+        // The rules or the browser's state may have changed since the attempt was counted.
+        let in_browser = attempt
+            .browser
+            .is_some_and(|browser| self.decide_on(AttemptTarget::Separate(browser), id, right));
+        let others = [
+            AttemptTarget::User(counter),
+            AttemptTarget::UnknownBrowsers(counter),
+            AttemptTarget::Separate(attempt.dialogue),
+            AttemptTarget::Password(subject),
+        ];
+        if !others.map(|target| self.decide_on(target, id, right)).contains(&true) && !in_browser {
+            return Err(Rejection::NotFound);
+        }
+        if right {
+            self.note_success(attempt);
+        }
+        self.audit_decision(right, Some(counter));
+        Ok(Effect::Done)
+    }
+
+    fn note_success(&mut self, attempt: &MethodAttempt) {
+        let config = self.state.config.as_ref();
+        if !config.is_some_and(|config| config.guess_rules(attempt.place, attempt.policy).are_on()) {
+            return;
+        }
+        match self.state.known_browser(attempt, self.at).and_then(|id| self.browser(attempt.subject, id)) {
+            Some(browser) => browser.failures = browser.failures.saturating_sub(1),
+            // The user's daily success in their own browser must not give strangers new guesses.
+            None => streak_key(attempt).into_iter().for_each(|key| self.end_streak(key)),
+        }
+        if let Some((browser, method)) = attempt.browser.zip(attempt.method) {
+            self.remember_browser(attempt.subject, browser, [method].into());
+        }
+    }
+
+    fn browser(&mut self, subject: KeyedHash, id: KeyedHash) -> Option<&mut KnownBrowser> {
+        self.touch(CellKey::KnownBrowsers(subject));
+        self.state.known_browsers.get_mut(&subject)?.iter_mut().find(|browser| browser.id == id)
+    }
+
+    /// Makes it the user's latest browser. The one that was used longest ago gives way.
+    pub(super) fn remember_browser(
+        &mut self,
+        subject: KeyedHash,
+        id: KeyedHash,
+        mut methods: BTreeSet<GuessableMethod>,
+    ) {
+        let (at, mut failures) = (self.at, 0);
+        let browsers = self.state.known_browsers.entry(subject).or_default();
+        browsers.retain(|browser| at < browser.until && browser.failures < KnownBrowser::MAX_FAILURES);
+        for former in browsers.extract_if(.., |browser| browser.id == id) {
+            methods.extend(former.methods);
+            failures = former.failures;
+        }
+        browsers.insert(0, KnownBrowser { id, methods, failures, until: at.plus(KnownBrowser::LIFE) });
+        browsers.truncate(KnownBrowser::MAX_PER_USER);
+        self.touch(CellKey::KnownBrowsers(subject));
+    }
+
+    pub(super) fn forget_browsers(&mut self, subject: KeyedHash) {
+        if self.state.known_browsers.remove(&subject).is_some() {
+            self.touch(CellKey::KnownBrowsers(subject));
+        }
+    }
+
+    /// Turns all methods of a user on again.
+    pub(super) fn end_streaks(&mut self, subject: KeyedHash) {
+        for place in [AttemptPlace::SelfService, AttemptPlace::SignIn] {
+            for method in GuessableMethod::ALL {
+                self.end_streak(StreakKey { subject, place, method });
+            }
+        }
+    }
+
+    fn end_streak(&mut self, key: StreakKey) {
+        if self.state.streaks.contains_key(&key) {
+            self.state.put_streak(key, None);
+            self.touch(CellKey::Streak(key));
+        }
+    }
+}

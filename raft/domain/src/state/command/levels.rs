@@ -1,0 +1,55 @@
+//! The feature level from which each action may be proposed.
+
+use super::Action;
+use crate::authentication::exchange::ExchangeKind;
+use crate::state::daily_task::DailyTask;
+use crate::types::document::Document;
+use crate::types::feature_level::FeatureLevel;
+
+impl Action {
+    /// The lowest feature level that allows this action. Every action added after the first release must be listed
+    /// here.
+    #[must_use]
+    pub fn needs(&self) -> FeatureLevel {
+        match self {
+            Self::Record { event, .. } => event.needs(),
+            Self::ChangeConfig { change, .. } | Self::EditConfig { change: Document(change), .. } => {
+                change.needs()
+            }
+            // This cannot require the new level. Instead, the leader asks every node whether it supports it.
+            Self::RaiseLevel { from, .. } => *from,
+            Self::MoveWebhook { step, .. } => step.needs(),
+            Self::BeginExchange { kind: ExchangeKind::MessageAfterProof, .. } => FeatureLevel::EIGHTH,
+            Self::EndSession { .. }
+            | Self::RevokeJoinToken(_)
+            | Self::NoteTokenUse(_)
+            | Self::PutOffMail { .. }
+            | Self::ReleaseMail(_)
+            | Self::AddCredential { .. }
+            | Self::RemoveCredential { .. }
+            | Self::UseCredential { .. }
+            | Self::ResealCredentials(_)
+            | Self::BeginExchange { .. }
+            | Self::EndExchange { .. }
+            | Self::DailyTask { task: DailyTask::PasswordAge(_) | DailyTask::Reports, .. }
+            | Self::RememberPasswords { .. }
+            | Self::Offline(_)
+            | Self::BulkTask { .. }
+            | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
+            Self::RevokeProofs { .. }
+            | Self::ChangeCredential { .. }
+            | Self::IssuePasscode { .. }
+            | Self::WithdrawPasscode(_)
+            | Self::FinishRun { .. }
+            | Self::StoreCookie { .. }
+            | Self::CountMethodAttempt(_)
+            | Self::DecideMethodAttempt { .. }
+            | Self::RememberBrowser { .. }
+            | Self::TakeBackAttempts { .. }
+            | Self::SendMailCodeAfterProof(_)
+            | Self::SpendMailCodeAfterProof { .. }
+            | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
+            _ => FeatureLevel::START,
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! How many wrong passwords the domains tolerate.
+//!
+//! Invariant: the limit is the same for every name, since it shows in the number of attempts left. So it is that of the strictest domain
+//! or PSO.
+
+use crate::ports::Ports;
+use passquorum_domain::authentication::lockout::LockoutSettings;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::DomainLockout;
+use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::{Span, Timestamp};
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+/// How long a node keeps an answer, and how long it does not ask a domain again that gave none.
+const KEPT: Span = Span::minutes(5);
+const PAUSE: Span = Span::seconds(30);
+/// The domain gets a password a little later than the realm counts it, and has its own clock.
+const MARGIN: Span = Span::minutes(1);
+/// The longest lock, for a domain that never forgets wrong passwords.
+const LONGEST: Span = Span::days(30);
+
+/// Each lockout with the time until which it is kept.
+type Readings = BTreeMap<ConnectionId, (Option<DomainLockout>, Timestamp)>;
+
+#[derive(Clone, Default)]
+pub struct DomainLockouts(Arc<Mutex<Readings>>);
+
+impl DomainLockouts {
+    /// One less than the domains allow. None if no domain locks.
+    pub(crate) async fn password_limit(
+        &self,
+        ports: &Ports,
+        config: &RealmConfig,
+    ) -> Option<LockoutSettings> {
+        let mut lockouts = Vec::new();
+        for connection in &config.connections {
+            lockouts.extend(self.of(ports, connection.id).await);
+        }
+        let DomainLockout { threshold, window } = lockouts.into_iter().reduce(DomainLockout::stricter)?;
+        let span = Span(window.min(LONGEST).0 + MARGIN.0);
+        Some(LockoutSettings {
+            threshold: threshold.saturating_sub(1).max(1),
+            duration: span,
+            reset_after: span,
+        })
+    }
+
+    /// A domain that does not answer keeps its last lockout, so that it does not stop the users of other domains.
+    async fn of(&self, ports: &Ports, connection: ConnectionId) -> Option<DomainLockout> {
+        let (last, until) = self.readings().get(&connection).copied().unwrap_or_default();
+        if ports.now() < until {
+            return last;
+        }
+        let read = async { ports.directories.open(connection).await?.strictest_lockout().await };
+        let (lockout, kept) = read.await.map_or((last, PAUSE), |lockout| (lockout, KEPT));
+        self.readings().insert(connection, (lockout, ports.now().plus(kept)));
+        lockout
+    }
+
+    fn readings(&self) -> MutexGuard<'_, Readings> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,95 @@
+//! Who makes an attempt, where, and in which browser.
+
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::visitor::session::BrowserId;
+use passquorum_domain::authentication::method_attempt::{
+    AttemptPlace, GuessRules, GuessableMethod, MethodAttempt,
+};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::ports::{VaultError, fresh_uuid};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::ids::{AttemptId, KeyedHash, PolicyId};
+use passquorum_domain::types::sealed::Purpose;
+use uuid::Uuid;
+
+#[derive(Debug, Clone, Copy)]
+pub struct Claimant {
+    /// The user, or an unknown name.
+    pub subject: KeyedHash,
+    /// The key of their counter at this site.
+    pub counter: KeyedHash,
+    /// The policy whose lockout applies.
+    pub policy: Option<PolicyId>,
+    pub place: AttemptPlace,
+    /// The random id of the run or sign-in.
+    pub dialogue: Uuid,
+    /// None if the visitor talks to a program or an operator.
+    pub browser: Option<BrowserId>,
+}
+
+impl Claimant {
+    /// A user for whom staff make the attempts.
+    pub fn caller(ports: &Ports, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
+        let dialogue = fresh_uuid(&*ports.entropy);
+        Self { subject, counter: subject, policy, place: AttemptPlace::Call, dialogue, browser: None }
+    }
+
+    pub fn rules(&self, config: &RealmConfig) -> GuessRules {
+        config.guess_rules(self.place, self.policy)
+    }
+
+    pub(super) fn attempt(
+        &self,
+        ports: &Ports,
+        id: AttemptId,
+        method: Option<GuessableMethod>,
+    ) -> Result<MethodAttempt, VaultError> {
+        let Self { subject, counter, policy, place, .. } = *self;
+        let (dialogue, browser) =
+            (self.key(ports, "dialogue", self.dialogue.as_bytes())?, self.browser_key(ports)?);
+        Ok(MethodAttempt {
+            id,
+            subject,
+            counter,
+            policy,
+            place,
+            method,
+            dialogue,
+            browser,
+            password_limit: None,
+        })
+    }
+
+    /// Makes the browser known for methods that the user has just registered. A failure is only logged.
+    pub(crate) async fn remember_browser(
+        &self,
+        ports: &Ports,
+        config: &RealmConfig,
+        methods: &[GuessableMethod],
+    ) {
+        let (subject, methods) = (self.subject, methods.iter().copied().collect());
+        let remembered = async {
+            let Some(browser) = self.browser_key(ports)?.filter(|_| config.remembers_browsers()) else {
+                return Ok(());
+            };
+            ports
+                .commit(Actor::User(subject), Action::RememberBrowser { subject, browser, methods })
+                .await
+                .map(drop)
+        };
+        if let Err::<_, Failure>(failure) = remembered.await {
+            tracing::warn!(%failure, "could not remember a user's browser");
+        }
+    }
+
+    fn browser_key(&self, ports: &Ports) -> Result<Option<KeyedHash>, VaultError> {
+        self.browser.map(|browser| self.key(ports, "browser", browser.as_bytes())).transpose()
+    }
+
+    fn key(&self, ports: &Ports, of: &str, id: &[u8]) -> Result<KeyedHash, VaultError> {
+        let data = [b"passquorum attempts of a ", of.as_bytes(), &self.subject.0, id].concat();
+        ports.vault.keyed_hash(Purpose::Subject, &data)
+    }
+}
