@@ -844,6 +844,9 @@ class Recipes:
         self.get("assignPasscode", body={"name": "alice", "hours": 2})
         self.get("assignPasscode", [404], body={"name": "nobody-at-all"})
 
+    def sendFirstPasswordLink(self):
+        self.get("sendFirstPasswordLink", [403], body={"name": "alice", "to": "alice@home.example"})
+
     def withdrawPasscode(self): self.get("withdrawPasscode", body={"name": "alice"})
 
     def withdrawPasscodeAsOperator(self):

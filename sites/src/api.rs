@@ -17,6 +17,7 @@ mod drills;
 #[cfg(test)]
 mod examples;
 mod factors;
+mod first_password;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 mod helpdesk;
@@ -55,7 +56,7 @@ use axum::{Extension, Router};
 use http::Method;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::attempt::source_limits::SourceLimits;
+use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::ports::Ports;
 use std::sync::Arc;
 
@@ -95,6 +96,7 @@ const NODES: ApiAccess = ApiAccess::Scope(ApiScope::Nodes);
 const PROFILES: ApiAccess = ApiAccess::Scope(ApiScope::Profiles);
 const BACKUP: ApiAccess = ApiAccess::Scope(ApiScope::Backup);
 const WORKFLOWS: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
+const FIRST_PASSWORD: ApiAccess = ApiAccess::Scope(ApiScope::FirstPassword);
 const HELPDESK: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
 
 /// Every route, as `api/openapi.yaml` describes it.
@@ -183,6 +185,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/methods/passcode", CONFIGURE, SMALL, || routing::post(methods::passcode)),
     route(Method::POST, "/api/v1/methods/withdraw-passcode", PROFILES, SMALL, || {
         routing::post(methods::withdraw_passcode)
+    }),
+    route(Method::POST, "/api/v1/first-password", FIRST_PASSWORD, SMALL, || {
+        routing::post(first_password::send)
     }),
     route(Method::GET, "/api/v1/methods/report", PROFILES, SMALL, || routing::get(methods::report)),
     route(Method::POST, "/api/v1/profiles/migrate", PROFILES, SMALL, || routing::post(profiles::migrate)),

@@ -147,6 +147,7 @@ mod tests {
             left_out: Vec::new(),
             values: Values::default(),
             offline: None,
+            link: None,
         };
         let seeds = vec![
             ("staff", serde_json::to_vec(&(expires, staff)).unwrap()),

@@ -18,7 +18,7 @@ use passquorum_domain::rate_limit::Limit;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::attempt::source_limits::Full;
+use passquorum_sites_engine::app::source_limits::Full;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::locale::{Key, LanguagePreferences, Spoken, text};
 use passquorum_sites_engine::visitor::session::BrowserId;

@@ -49,6 +49,7 @@ pub const ROUTES: &[Route] = &[
     Route::post("/helpdesk/force-change", || task(HelpdeskTask::ForceChange)),
     Route::post("/helpdesk/unlock-account", || task(HelpdeskTask::UnlockAccount)),
     Route::post("/helpdesk/enable", || task(HelpdeskTask::EnableAccount)),
+    Route::post("/helpdesk/first-password", || task(HelpdeskTask::SendFirstPasswordLink)),
     Route::post("/helpdesk/remove-method", || task(HelpdeskTask::RemoveMethod)),
 ];
 

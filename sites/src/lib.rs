@@ -28,7 +28,7 @@ mod view;
 pub use crate::extract::source::{LocalOperator, PeerAddress};
 pub use crate::headers::guard as guard_headers;
 pub use crate::staff::{Access, Route};
-pub use passquorum_sites_engine::attempt::source_limits::SourceLimits;
+pub use passquorum_sites_engine::app::source_limits::SourceLimits;
 pub use passquorum_sites_engine::daily_tasks::DailyTasks;
 pub use passquorum_sites_engine::failure::Failure;
 pub use passquorum_sites_engine::hashing::Hashing;

@@ -7,6 +7,7 @@
 //! The pages are the same on every node. The port [`SelfService`] carries out their requests: by the engine on a node with the realm
 //! key, or else by a voter.
 
+mod first_password;
 mod home;
 mod identify;
 mod leave;
@@ -16,16 +17,23 @@ mod search_page;
 mod step;
 
 use crate::extract::Visit;
+use crate::extract::cookies;
 use crate::extract::entry_point::EntryPoint;
+use crate::extract::tab::Tab;
+use crate::page_error::PageError;
+use crate::view;
 use axum::Router;
 use axum::extract::State;
 use axum::middleware::from_fn_with_state;
 use axum::response::Redirect;
+use axum::response::Response;
 use axum::routing::get;
+use http::header;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_offline::record;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::first_password::PATH as LINK_PATH;
 use passquorum_sites_engine::locale::Spoken;
 use passquorum_sites_engine::methods::openid::RETURN_PATH;
 use passquorum_sites_engine::self_service::tasks::{LANGUAGE, PAGE_LANGUAGE, RequestedTask, TASKS};
@@ -54,6 +62,7 @@ pub(crate) fn routes(app: &App, port: Arc<dyn SelfService>) -> Router<App> {
     let front_of = |door| Front { app: app.clone(), port: Arc::clone(&port), door };
     let returned = Router::new()
         .route(RETURN_PATH, get(returned::show))
+        .route(LINK_PATH, get(first_password::show).post(first_password::submit))
         .route(record::PATH, get(identify::offline))
         .with_state(front_of(EntryPoint::Browser));
     EntryPoint::ALL.into_iter().fold(returned, |doors, door| {
@@ -98,6 +107,13 @@ impl Front {
             SelfServiceAnswer::Begun(run) => Ok(run),
             _ => Err(Self::other_answer()),
         }
+    }
+
+    fn to_first_step(&self, visit: &Visit, run: KeptRun) -> Result<Response, PageError> {
+        let tab = Tab::new(visit.request);
+        let mut response = view::go_to(&tab.onto(self.door.step().to_owned()), Some(cookies::set_run(run)?));
+        response.headers_mut().append(header::SET_COOKIE, tab.cookie());
+        Ok(response)
     }
 
     async fn search(&self, visit: &Visit, form: Form) -> Result<SearchOutcome, Failure> {

@@ -2,6 +2,7 @@
 
 use crate::connection::{Connection, Entry, dn_of, filter};
 use crate::error::Fault;
+use crate::users::versions;
 use ldap3::Scope;
 use passquorum_domain::directory::AccountUse;
 use passquorum_domain::directory::{
@@ -135,15 +136,16 @@ pub(crate) async fn values(
     Ok(all.filter(|(_, values)| !values.is_empty()).collect())
 }
 
-/// `lastLogonTimestamp` is set at the first logon and replicated. The other two count only at the controller that answers.
+/// `lastLogonTimestamp` is written at the first logon, and replicated. Its version is asked for, since a hidden attribute looks like one
+/// that is not set. `logonCount` counts only at the controller that answers, but at once.
 pub(crate) async fn account_use(connection: &Connection, guid: ObjectGuid) -> Result<AccountUse, Fault> {
-    const ATTRIBUTES: [&str; 4] = ["whenCreated", "lastLogonTimestamp", "lastLogon", "logonCount"];
-    let entry = connection.read(&dn_of(guid), filter::USER, &ATTRIBUTES).await?;
+    let wanted = ["whenCreated", "logonCount", versions::ATTRIBUTE];
+    let entry = connection.read(&dn_of(guid), filter::USER, &wanted).await?;
     let entry = entry.ok_or(Fault::Because(DirectoryReason::NotFound))?;
-    let [created, logons @ ..] = ATTRIBUTES;
+    let is_unwritten = versions::of(&entry, Some(versions::LAST_LOGON_TIMESTAMP)) == Some(0);
     Ok(AccountUse {
-        created: entry.text(created).and_then(instant),
-        has_logged_on: logons.iter().any(|name| entry.number(name).is_some_and(|number| number != 0)),
+        created: entry.text("whenCreated").and_then(instant),
+        has_logged_on: !is_unwritten || entry.number("logonCount").is_some_and(|count| count != 0),
     })
 }
 

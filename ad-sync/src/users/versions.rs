@@ -32,6 +32,9 @@ const MAX_LAST: u32 = 0x3FFF;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct AttributeNumber(u32);
 
+/// 1.2.840.113556.1.4.1696, of the base schema.
+pub(crate) const LAST_LOGON_TIMESTAMP: AttributeNumber = AttributeNumber(9 << 16 | 1696);
+
 /// The numbers of some attributes, read from the schema once.
 #[derive(Debug, Default)]
 pub(crate) struct Numbers(OnceCell<Vec<Option<AttributeNumber>>>);

@@ -41,7 +41,7 @@ pub use keys::{KeysCommand, RetireArgs};
 pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
 pub use manual::{CompletionArgs, ManualArgs, Shell};
-pub use methods::{ListMethodsArgs, MethodsCommand, PasscodeArgs, RemoveMethodsArgs};
+pub use methods::{FirstPasswordArgs, ListMethodsArgs, MethodsCommand, PasscodeArgs, RemoveMethodsArgs};
 pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
 pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};

@@ -359,6 +359,7 @@ fn policy() -> impl Strategy<Value = Placed> {
                 enforcement,
                 methods: None,
                 safeguards: Default::default(),
+                first_password: Default::default(),
             });
             (policy, scopes, groups)
         },
@@ -426,6 +427,8 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                     rule.except.clone_from(&policy.helpdesk.groups);
                 } else if policy.notices.user {
                     Preset::Strict.apply(&mut policy, false);
+                    policy.first_password.enabled = true;
+                    policy.first_password.address = "https://pw.example.com".parse().ok();
                     policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);
                     if let Some(MethodList { privileged: Some(privileged), questions_until, .. }) =
                         &mut policy.methods

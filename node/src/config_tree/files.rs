@@ -5,6 +5,7 @@ use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::enforcement::EnforcementRules;
+use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::policy::methods::MethodList;
 use passquorum_domain::policy::password_rules::PasswordRule;
@@ -115,6 +116,8 @@ pub(super) struct PolicyFile {
     pub(super) methods: Option<MethodList>,
     #[serde(default, skip_serializing_if = "Safeguards::is_usual")]
     pub(super) safeguards: Safeguards,
+    #[serde(default, skip_serializing_if = "FirstPasswordSettings::is_usual")]
+    pub(super) first_password: FirstPasswordSettings,
 }
 
 /// `policies/NAME/password.toml`.

@@ -457,6 +457,7 @@ impl<'a> Reader<'a> {
             enforcement: file.enforcement,
             methods: file.methods,
             safeguards: file.safeguards,
+            first_password: file.first_password,
         })
     }
 

@@ -157,6 +157,7 @@ impl Writer<'_> {
             enforcement: policy.enforcement.clone(),
             methods: policy.methods.clone(),
             safeguards: policy.safeguards.clone(),
+            first_password: policy.first_password.clone(),
         };
         self.put(format!("{folder}/policy.toml"), POLICY, &notation::POLICY, &file)
     }

@@ -16,6 +16,7 @@ mod enforcement;
 mod entered;
 pub mod factors;
 mod fault;
+mod first_password;
 mod general;
 mod history;
 mod known_as;
@@ -310,6 +311,10 @@ impl RealmConfig {
         let mut check = Checker { known, sends_mail, factors, problems: Vec::new() };
         check.text("general.organisation", &self.general.organisation, 1..=100);
         check.lockout("general.source_limit", &self.general.source_limit);
+        for (index, policy) in self.policies.iter().enumerate() {
+            let at = format!("policies[{index}].first_password");
+            check.first_password(&at, &policy.first_password, &self.general.factors);
+        }
         check.max_failures("general.attempts.staff_max_failures", self.general.attempts.staff_max_failures);
         check.span("general.session", self.general.session, Span::minutes(1), Span::hours(8));
         check.span(

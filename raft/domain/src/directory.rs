@@ -370,6 +370,7 @@ impl DomainLockout {
 pub struct AccountUse {
     /// `None` if the directory does not say.
     pub created: Option<Timestamp>,
+    /// Also true if the directory hides it.
     pub has_logged_on: bool,
 }
 

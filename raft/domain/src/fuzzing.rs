@@ -191,6 +191,7 @@ pub(crate) mod tests {
             enforcement: crate::policy::enforcement::EnforcementRules::default(),
             methods: None,
             safeguards: Default::default(),
+            first_password: Default::default(),
             workflows: Workflow::defaults(|| {
                 number += 1;
                 WorkflowId(Uuid::from_u128(number))

@@ -3,9 +3,11 @@
 //! [`workflow`] is what they can do, step by step. [`qa`] has the security questions, whose answers are kept in a
 //! [`profile`]. [`password_policy`], [`password_rules`] and [`generated_password`] are about new passwords.
 //! [`methods`] is the list by which they prove who they are. A new policy can begin with a [`preset`]. [`safeguards`] hold
-//! whatever they prove. [`helpdesk`] is what operators may do for the users.
+//! whatever they prove. [`helpdesk`] is what operators may do for the users. New employees can get a link for their
+//! [`first_password`].
 
 pub mod enforcement;
+pub mod first_password;
 pub mod generated_password;
 pub mod helpdesk;
 pub mod methods;
@@ -19,7 +21,9 @@ pub mod scope;
 pub mod workflow;
 
 use self::enforcement::EnforcementRules;
+use self::first_password::FirstPasswordSettings;
 use self::helpdesk::HelpdeskPolicy;
+use self::helpdesk::HelpdeskTask;
 use self::methods::MethodList;
 use self::password_rules::PasswordRule;
 use self::qa::QaPolicy;
@@ -65,6 +69,8 @@ pub struct ManagementPolicy {
     pub methods: Option<MethodList>,
     #[serde(default, with = "document::only", skip_serializing_if = "Safeguards::is_usual")]
     pub safeguards: Safeguards,
+    #[serde(default, with = "document::only", skip_serializing_if = "FirstPasswordSettings::is_usual")]
+    pub first_password: FirstPasswordSettings,
 }
 
 impl ManagementPolicy {
@@ -85,6 +91,8 @@ impl ManagementPolicy {
         let mut activities = self.workflows.iter().flat_map(|workflow| &workflow.activities);
         if self.methods.is_some()
             || !self.safeguards.is_usual()
+            || !self.first_password.is_usual()
+            || self.helpdesk.tasks.contains(&HelpdeskTask::SendFirstPasswordLink)
             || self.helpdesk.passcode_hours.is_some()
             || self.password_policy().refuses_common()
             || activities.clone().any(Activity::is_of_eighth_level)

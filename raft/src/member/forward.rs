@@ -61,6 +61,7 @@ fn may_propose(role: Role, action: &Action) -> bool {
                 | Action::WithdrawPasscode(_)
                 | Action::FinishRun { .. }
                 | Action::StoreCookie { .. }
+                | Action::IssueFirstPasswordLink(_)
                 | Action::CountMethodAttempt(_)
                 | Action::DecideMethodAttempt { .. }
                 | Action::RememberBrowser { .. }

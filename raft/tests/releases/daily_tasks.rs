@@ -123,7 +123,14 @@ fn tasks() -> Vec<Action> {
     };
     let to = KeyedHash([21; 32]);
     let advance = TaskAdvance { run: 1, from: None, to, counted, mails: vec![mail(20), mail(21)] };
-    let policy = PolicyStatistics { policy: POLICY, users: 9, registered: 4, must_update: 1, locked: 2 };
+    let policy = PolicyStatistics {
+        policy: POLICY,
+        users: 9,
+        registered: 4,
+        can_reset: None,
+        must_update: 1,
+        locked: 2,
+    };
     let statistics = UserStatistics {
         counted_at: Timestamp(START),
         users: 10,

@@ -58,6 +58,7 @@ fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
         safeguards: Default::default(),
+        first_password: Default::default(),
         workflows: Workflow::defaults(|| WorkflowId(uuid(rng))),
     };
     RealmConfig { policies: vec![everyone], ..RealmConfig::empty() }

@@ -79,6 +79,7 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
         safeguards: Default::default(),
+        first_password: Default::default(),
         workflows: Workflow::defaults(|| {
             number += 1;
             WorkflowId(Uuid::from_u128(number))

@@ -5,8 +5,8 @@ mod domain_lockouts;
 pub mod issuers;
 pub mod script_runs;
 pub mod server_health;
+pub mod source_limits;
 
-use crate::attempt::source_limits::SourceLimits;
 use crate::hashing::Hasher;
 use crate::locale::Texts;
 use crate::ports::{Ports, SiteSettings};
@@ -16,6 +16,7 @@ use issuers::Discoveries;
 use passquorum_domain::types::language::Language;
 use script_runs::ScriptRuns;
 use server_health::ServerHealth;
+use source_limits::SourceLimits;
 use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;

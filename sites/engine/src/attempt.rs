@@ -2,7 +2,6 @@
 
 mod claimant;
 pub mod limits;
-pub mod source_limits;
 
 pub use claimant::Claimant;
 

@@ -17,6 +17,7 @@ pub mod caller;
 pub mod caller_dialogue;
 pub mod history;
 pub mod intake_form;
+mod link;
 pub mod lookup;
 mod lost_method;
 pub mod operator;

@@ -15,6 +15,7 @@ pub mod audit;
 pub mod configuration;
 pub mod daily_tasks;
 pub mod failure;
+pub mod first_password;
 pub mod hashing;
 pub mod helpdesk;
 pub mod locale;

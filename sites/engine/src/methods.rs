@@ -28,6 +28,7 @@ pub(crate) mod staff_passcode;
 pub mod trial;
 
 pub use claim::{Claim, Position};
+pub(crate) use provider::send_text;
 
 use crate::failure::Failure;
 use crate::failure::problems::Problems;

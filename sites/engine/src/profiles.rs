@@ -7,5 +7,6 @@ pub mod kept_answers;
 pub mod logon_names;
 pub mod profile_store;
 pub mod profile_tasks;
+pub mod reset_ability;
 pub mod user_count;
 pub mod user_methods;

@@ -8,6 +8,7 @@
 //! Invariants: the position advances only when an activity is passed; only a known user who passed all earlier activities reaches an
 //! action; each state of the cookie has one ticket, so replaying it acts at most once; no step of an ended run is shown or taken.
 
+pub(crate) mod after_link;
 pub(crate) mod after_passcode;
 mod attempt;
 pub(crate) mod basis;
@@ -32,13 +33,13 @@ pub use values::Values;
 
 use self::progress::Use;
 use crate::app::App;
-use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::locale::{Texts, text};
 use crate::methods::guard::{Clearance, RunProofs};
 use crate::methods::{Claim, Position, guard};
 use crate::notify::{self, Notice, NotifiedTask};
 use crate::visitor::Visitor;
+use crate::visitor::origin::Origin;
 use crate::visitor::session::BrowserId;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::revocation::Revocation;
@@ -271,6 +272,9 @@ fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
     let present = state.config().filter(|config| config.revision == revision);
     let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
     let policy = config.policy(progress.policy)?;
+    if progress.link.is_some() {
+        return Some((after_link::steps(config, policy, app.ports.now()), Translations::default(), None));
+    }
     let workflow = policy.workflows.iter().find(|kept| kept.id == workflow)?;
     let activities = after_passcode::steps(config, policy, workflow, state.level(), app.ports.now());
     Some((activities, workflow.names.clone(), workflow.notices))

@@ -2,14 +2,15 @@
 
 pub mod csrf;
 mod form;
+pub mod origin;
 pub mod session;
 pub mod step_form;
 
 pub use form::Form;
 
-use crate::attempt::limits::{Intermediary, Origin};
 use crate::failure::Failure;
 use crate::ports::Ports;
+use origin::{Intermediary, Origin};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;

@@ -136,7 +136,7 @@ fn users(state: &State, config: &RealmConfig, counted: &UserStatistics) -> Users
         served,
         registered: Share::new(
             "Registered",
-            counted.policies.iter().map(|policy| policy.registered).sum(),
+            counted.policies.iter().map(|policy| policy.ready()).sum(),
             served,
         ),
         methods: questions.into_iter().chain(credentials).collect(),

@@ -38,7 +38,7 @@ const PROPOSED: u64 = 90;
 const LONGEST: u64 = 3650;
 
 /// The scopes that this page offers, with their descriptions.
-const SCOPES: [(ApiScope, &str); 6] = [
+const SCOPES: [(ApiScope, &str); 7] = [
     (ApiScope::Read, "See the status, the configuration and the audit."),
     (ApiScope::Labels, "Read and write labels."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
@@ -48,6 +48,7 @@ const SCOPES: [(ApiScope, &str); 6] = [
     ),
     (ApiScope::Workflows, "Run self-service tasks for users."),
     (ApiScope::Helpdesk, "Run helpdesk tasks for operators who sign in through the program."),
+    (ApiScope::FirstPassword, "Send new employees a link for their first password, to any address."),
 ];
 
 #[derive(Template)]
@@ -74,7 +75,7 @@ impl TokensPage {
         *end <= self.now
     }
 
-    fn scopes(&self) -> [(ApiScope, &'static str); 6] {
+    fn scopes(&self) -> [(ApiScope, &'static str); SCOPES.len()] {
         SCOPES
     }
 

@@ -26,7 +26,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ApiTokenId;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::attempt::source_limits::SourceLimits;
+use passquorum_sites_engine::app::source_limits::SourceLimits;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 

@@ -18,7 +18,7 @@ info:
     is given the realm's keys, and makes tokens of the scopes that its own has; `backup` takes a copy of everything, those keys too;
     `profiles` brings in the answers with which a password is reset. Keep such tokens as the realm itself, and give programs that
     only watch `read` alone. `workflows` leads to no more than a stranger with a browser can do, and `helpdesk` to nothing without an
-    operator who signs in.
+    operator who signs in. `first-password` can take over accounts that are new and have never logged on.
 
     **Refusals** are `application/problem+json` (RFC 9457) with a stable `code`; `passquorum doctor --explain CODE` tells of
     each. A path that is none of these is answered with 404 `PQ-NOT-FOUND`, a method that a path does not take with 405
@@ -1774,6 +1774,27 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/first-password:
+    post:
+      operationId: sendFirstPasswordLink
+      tags: [profiles]
+      summary: Sends a new employee a link with which they choose their first password. It replaces an earlier link or passcode.
+      security: [{token: [first-password]}]
+      x-body-limit: 65536
+      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/LinkRequest'}}}}
+      responses:
+        '200': {description: The link is on its way. No answer has it., content: {application/json: {schema: {$ref: '#/components/schemas/SentLink'}}}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/methods/passcode:
     post:
       operationId: assignPasscode
@@ -1918,7 +1939,7 @@ components:
     Unauthenticated: {description: No token that is valid., headers: {WWW-Authenticate: {required: true, schema: {type: string, pattern: '^Bearer '}}}, content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 401}, code: {const: PQ-UNAUTHENTICATED}}}]}}}}
     Forbidden: {description: 'The token lacks the scope (for a join: it is unknown, expired or used), or a node of this role may not do that.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 403}, code: {enum: [PQ-FORBIDDEN, PQ-NOT-THIS-NODE, PQ-TOKEN-INVALID]}}}]}}}}
     NotFound: {description: There is nothing with this name., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 404}, code: {const: PQ-NOT-FOUND}}}]}}}}
-    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 409}, code: {enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD]}}}]}}}}
+    Conflict: {description: 'The current state of the realm does not allow this.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 409}, code: {enum: [PQ-QUORUM-AT-RISK, PQ-MEMBERSHIP, PQ-KEYS-CHANGED, PQ-KEY-IN-USE, PQ-TOO-MANY-KEYS, PQ-OFFLINE-KEYS, PQ-UPGRADE-NOT-READY, PQ-UPGRADE-UNFINISHED, PQ-PROGRAM-TOO-OLD, PQ-TICKET-USED]}}}]}}}}
     PreconditionFailed: {description: 'Another revision is in force, `current`; or what is named is not in the state that the request asks for.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 412}, code: {enum: [PQ-STALE-REVISION, PQ-CONDITION-FAILED]}}}]}}}}
     TooLarge: {description: 'The request is larger than the route accepts, or than the realm can store.', content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 413}, code: {const: PQ-TOO-LARGE}}}]}}}}
     InvalidConfig: {description: The configuration would not be valid; `problems` names each field., content: {application/problem+json: {schema: {allOf: [{$ref: '#/components/schemas/Problem'}, {properties: {status: {const: 422}, code: {const: PQ-INVALID-CONFIG}}}]}}}}
@@ -1954,7 +1975,7 @@ components:
     Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
     Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
     Role: {enum: [voter, site-learner, dmz-learner]}
-    Scope: {enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk], description: What a token may be used for.}
+    Scope: {enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password], description: What a token may be used for.}
     Fence:
       type: object
       additionalProperties: false
@@ -2109,11 +2130,11 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed]
         - type: object
           minProperties: 1
           maxProperties: 1
-          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged]}
+          propertyNames: {enum: [JoinTokenCreated, NodeAdmitted, NodeRoleChanged, NodeRemoved, ApiTokenCreated, ApiTokenRevoked, ConfigChanged, LabelWritten, LabelRemoved, AttemptCounted, TicketOpened, TicketClosed, SignedIn, SignInRefused, NotServed, ConfigRefused, Refused, LeadershipTransferred, NodeLeaving, ReplacementTokenCreated, NodeMoved, SiteUrlChanged, RealmRestored, RealmRecovered, NodeCertified, KeyRotationBegun, KeyInUse, KeyRetired, LevelRaised, DrillBegun, DrillEnded, ProfilesBegun, ProfilesEnded, ProfileTaken, PasscodeAssigned, ProfilesTaken, MailQueued, MailClosed, CallerVerified, AnswersShown, MailCodeSent, WorkflowRehearsed, WorkflowsExported, AccessRefused, DailyTaskAsked, PeopleReminded, DailyTaskEnded, SessionEnded, JoinTokenRevoked, MailReleased, CredentialAdded, CredentialRemoved, CredentialUsed, ExchangeBegun, ExchangeFailed, CallerVerifiedAnotherWay, PasswordWouldBeRefused, ControllerChanged, OfflineKeyMade, OfflineKeyRetired, WebhookTested, BulkTaskRequested, BulkTaskApproved, BulkTaskStopped, BulkTaskEnded, SelfServiceLocked, PasswordChangeForced, Unregistered, RadiusServerChanged, FirstPasswordLinkSent]}
     DrillName: {type: string, pattern: '^[a-z0-9-]{1,40}$'}
     Drill:
       oneOf:
@@ -2310,6 +2331,7 @@ components:
         enforcement: {$ref: '#/components/schemas/EnforcementRules'}
         methods: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MethodList'}]}
         safeguards: {$ref: '#/components/schemas/Safeguards'}
+        first_password: {$ref: '#/components/schemas/FirstPasswordSettings'}
     MethodList:
       description: What the activities AuthenticateWithPolicyMethods and RegisterPolicyMethods stand for. It needs feature level 8.
       type: object
@@ -2320,14 +2342,43 @@ components:
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Demand more of privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
         questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
+    FirstPasswordSettings:
+      type: object
+      additionalProperties: false
+      properties:
+        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'A token with the scope first-password sends it, or an operator if the tab Helpdesk allows that task.'}
+        max_account_days: {type: integer, title: 'Maximum age of the account, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
+        valid_days: {type: integer, title: 'Days for which a link is valid', description: '1 to 14.'}
+        provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the page Factors. Without it links go by email only.'}
+        address: {type: [string, 'null'], title: 'Address in the link', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.'}
+    LinkRequest:
+      type: object
+      additionalProperties: false
+      required: [name, to]
+      properties:
+        name: {type: string, description: 'Logon name, user principal name or email address.'}
+        to: {type: string, description: 'A private email address or phone number.'}
+        valid_from: {type: [string, 'null'], description: 'The first day on the clock of the daily tasks, such as 2027-03-01. Without it the link works at once.'}
+        language: {type: [string, 'null'], description: 'The language of the message, such as de.'}
+      examples: [{name: alice, to: alice@home.example, valid_from: '2027-03-01'}]
+    SentLink:
+      type: object
+      additionalProperties: false
+      required: [account, to, valid_from, valid_until]
+      properties:
+        account: {type: string}
+        to: {type: string}
+        valid_from: {$ref: '#/components/schemas/Time'}
+        valid_until: {$ref: '#/components/schemas/Time'}
+      examples: [{account: alice, to: alice@home.example, valid_from: 1803859200000, valid_until: 1804118400000}]
     Safeguards:
       type: object
       additionalProperties: false
       properties:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are served if they are in the policy''s scope. All members count as privileged.'}
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'It takes a mail server, Notify the user, and an email address in the directory.'}
-        separate_counters: {type: boolean}
-        max_failures: {type: [integer, 'null']}
+        separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
+        max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
@@ -2375,7 +2426,7 @@ components:
         valid_for: {$ref: '#/components/schemas/Span', title: 'A verification is valid for', description: 'At most an hour.'}
         from: {enum: [mandatory, helpdesk, both], default: mandatory, title: 'Questions for the caller'}
         how: {oneOf: [{enum: [operator-types, operator-sees]}, {type: object, additionalProperties: false, required: [characters], properties: {characters: {type: integer, minimum: 1, maximum: 8}}}], default: operator-types, title: 'How the answers are compared', description: 'The last two need stored answers. Answers to helpdesk questions are always stored. Answers to mandatory questions are stored only if you choose so under Security questions. An operator who sees an answer could misuse it.'}
-    HelpdeskTask: {enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method]}
+    HelpdeskTask: {enum: [unlock-profile, assign-passcode, enforce-update, reset-password, force-change, unlock-account, enable-account, remove-method, send-first-password-link]}
     HelpdeskWorkflow:
       description: Tasks that an operator does in one go, whether or not they may be done one by one. It ends with the first that fails. `first` is what the operator is asked before; its script and command are told their logon name as `values.operator`, and what is entered in a field `note`, or set as `note` by the script, goes into the audit.
       type: object
@@ -2898,10 +2949,10 @@ components:
       type: object
       additionalProperties: false
       properties:
-        source_counts_only_failures: {type: boolean}
-        one_password_counter: {type: boolean}
-        staff_separate_counters: {type: boolean}
-        staff_max_failures: {type: [integer, 'null']}
+        source_counts_only_failures: {type: boolean, title: 'Right attempts do not count against an address', description: 'An office that shares one address is then limited only by its wrong attempts.'}
+        one_password_counter: {type: boolean, title: 'Wrong passwords never lock an account in the domain', description: 'All sites share one counter for each user, which stops one short of the strictest threshold of the domains.'}
+        staff_separate_counters: {type: boolean, title: 'Strangers cannot lock staff out', description: 'Their guesses stop neither passkeys and recovery codes, nor a browser that has signed in before.'}
+        staff_max_failures: {type: [integer, 'null'], title: 'Turn a method of staff off after this many failures in a row', description: '10 to 1000. It stays off until they have used an administrator''s passcode, except in their known browsers.'}
     ReportSettings:
       type: object
       additionalProperties: false
@@ -3584,6 +3635,7 @@ components:
         name: {type: string}
         users: {type: integer}
         registered: {type: integer}
+        can_reset: {type: integer, description: Able to pass the policy's Forgot My Password.}
         must_update: {type: integer, description: Registered by what the policy asked before.}
         locked: {type: integer, description: Locked out by wrong answers.}
         gone: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Name'}, description: Groups and OUs that the policy names and its domains do not have.}
@@ -4002,6 +4054,8 @@ components:
         length: {type: [integer, 'null'], minimum: 8, maximum: 32, description: 'assign-passcode: its characters; left out, 10.'}
         hours: {type: [integer, 'null'], minimum: 1, maximum: 168, description: 'assign-passcode: how long it is good for; left out, 24.'}
         credential: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Id'}], description: 'remove-method: the id of one of `credentials`.'}
+        to: {type: [string, 'null'], description: 'send-first-password-link: a private email address or phone number.'}
+        valid_from: {type: [string, 'null'], description: 'send-first-password-link: the first day, such as 2027-03-01.'}
     HelpedPerson:
       type: object
       additionalProperties: false
@@ -4014,6 +4068,8 @@ components:
         policy: {type: object, additionalProperties: false, required: [id, name], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}}}
         registration: {enum: [not-registered, foreign, rewritten, registered, outdated, not-enough, other-methods], description: 'State of the security questions. `other-methods`: the user has credentials instead. `foreign`: another program uses the attribute. `rewritten`: they were replaced outside this service. `outdated`: the user must choose new ones at the next password reset. `not-enough`: fewer than the policy asks for.'}
         locked_until: {$ref: '#/components/schemas/TimeOrNone'}
+        first_password_link_until: {$ref: '#/components/schemas/Time'}
+        can_reset: {type: boolean, description: Whether the user can pass the policy's Forgot My Password.}
         methods_off: {type: array, items: {enum: [password, questions, email-code, app, radius, provider]}, description: 'The methods that only a passcode turns on again.'}
         attempts: {type: integer, minimum: 0, description: Wrong ones that count.}
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}

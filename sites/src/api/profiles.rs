@@ -12,7 +12,7 @@ use axum::extract::{Query, State};
 use axum::response::Response;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::attempt::source_limits::SourceLimits;
+use passquorum_sites_engine::app::source_limits::SourceLimits;
 use passquorum_sites_engine::hashing::Hasher;
 use passquorum_sites_engine::profiles::profile_tasks::{
     self, AnswerHashing, Brought, Listener, RemovalSelection, Rewritten, TaskContext,

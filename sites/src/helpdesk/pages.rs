@@ -15,6 +15,7 @@ use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustCh
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::helpdesk::caller::Caller;
 use passquorum_sites_engine::helpdesk::caller_dialogue::Asking;
@@ -51,6 +52,15 @@ struct UserPage {
 }
 
 impl UserPage {
+    fn entered(&self, field: &str) -> &str {
+        self.said.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
+    }
+
+    fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {
+        self.page
+            .say(&Key("link-valid").with("from", self.page.utc(from)).with("until", self.page.utc(until)))
+    }
+
     /// The initial values of the form for a passcode.
     const LENGTH: usize = PasscodeText::USUAL;
     /// The bounds of the reason for a verification in another way.

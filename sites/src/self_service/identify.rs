@@ -2,15 +2,14 @@
 
 use super::Front;
 use crate::extract::computer::Computer;
-use crate::extract::tab::Tab;
-use crate::extract::{Unchecked, Visit, cookies};
+use crate::extract::{Unchecked, Visit};
 use crate::page_error::PageError;
 use crate::view::flash;
 use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::{Path, State};
 use axum::response::Response;
-use http::{StatusCode, header};
+use http::StatusCode;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::Site;
@@ -151,8 +150,5 @@ pub(super) async fn submit(
         return view::render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
     }
     let run = front.begin(&visit, task, form).await.map_err(|failure| failure.again(front.door.home()))?;
-    let tab = Tab::new(visit.request);
-    let mut response = view::go_to(&tab.onto(front.door.step().to_owned()), Some(cookies::set_run(run)?));
-    response.headers_mut().append(header::SET_COOKIE, tab.cookie());
-    Ok(response)
+    front.to_first_step(&visit, run)
 }

@@ -7,6 +7,7 @@ mod bundles;
 mod directory;
 mod document;
 mod factors;
+mod first_password;
 mod helpdesk;
 mod labels;
 mod limits;

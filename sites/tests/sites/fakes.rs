@@ -8,6 +8,8 @@
 mod bundles;
 #[path = "fakes/consensus.rs"]
 mod consensus;
+#[path = "fakes/directories.rs"]
+mod directories;
 #[path = "fakes/directory.rs"]
 mod directory;
 #[path = "fakes/extensions.rs"]
@@ -35,7 +37,7 @@ pub(crate) use realm::{config, policy};
 pub(crate) use services::FakeServices;
 
 use bundles::FakeBundles;
-use directory::OneDomain;
+use directories::OneDomain;
 use host::{NoVault, RealEntropy};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};

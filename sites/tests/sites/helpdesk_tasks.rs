@@ -50,7 +50,7 @@ pub(crate) fn configure(world: &World, helpdesk: HelpdeskPolicy) {
 
 /// A policy that allows the realm's operators every task.
 pub(crate) fn all() -> HelpdeskPolicy {
-    HelpdeskPolicy { tasks: HelpdeskTask::ALL.into(), ..HelpdeskPolicy::default() }
+    HelpdeskPolicy { tasks: HelpdeskTask::in_workflows().collect(), ..HelpdeskPolicy::default() }
 }
 
 async fn signed_in(world: &World, node: &str, account: &str, password: &str) -> Browser {
@@ -115,7 +115,7 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
     rest.scope[0].allowed_groups.clear();
     rest.scope[0].allowed_ous = vec![dn("OU=Users,DC=example,DC=com")];
     rest.helpdesk.groups = vec![RoleScope { connection: CONNECTION, group: group.clone() }];
-    rest.helpdesk.tasks = HelpdeskTask::ALL.into();
+    rest.helpdesk.tasks = HelpdeskTask::in_workflows().collect();
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(rest)));
     world.directory.edit("bob", |user| user.groups.push(group.clone()));
 
@@ -278,6 +278,7 @@ async fn each_form_is_carried_out_once_on_whatever_node_and_the_audit_names_oper
         "workflow/run",
         "remove-method",
         "withdraw-passcode",
+        "first-password",
     ]
     .map(|path| format!("/helpdesk/{path}"));
     let forms: Vec<_> = posts.filter(|path| !others.iter().any(|other| other == path)).collect();

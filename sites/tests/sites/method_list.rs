@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
+pub(crate) mod first_password;
+mod guesses;
 mod migration;
 
 use crate::browser::{Browser, Page, STEP, start};
@@ -274,4 +276,38 @@ fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
     );
     let by_email = problem(|policy| policy.methods.as_mut().unwrap().offered.push(ListedMethod::EmailCode));
     assert!(by_email.starts_with("policies[0].methods.offered") && by_email.contains("mail"), "{by_email}");
+}
+
+#[tokio::test]
+async fn a_user_whose_answers_no_longer_pass_a_designed_reset_is_registered_only_for_old_programs() {
+    use passquorum_sites_engine::profiles::user_count;
+    let world = with_defaults();
+    crate::browser::register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let counts = async || {
+        let (counted, _) = user_count::with_users(&world.ports(), &config(&world)).await.unwrap();
+        counted.policies.first().map(|policy| (policy.registered, policy.can_reset)).unwrap()
+    };
+    assert_eq!(counts().await, (1, 1));
+    world.set_steps(vec![crate::services::proof("app"), crate::factors::reset()]);
+    assert_eq!(counts().await, (1, 0));
+    assert!(
+        find(&mut hilda(&world).await, "alice")
+            .await
+            .html
+            .contains("Cannot reset: the user has not registered")
+    );
+    let report = administrator(&world).await.get("/admin/reports/show?report=must-register").await;
+    assert!(report.html.contains("EXAMPLE\\alice"), "{}", report.html);
+    crate::helpdesk_tasks::by_method::take_methods(&world, 1);
+    crate::helpdesk_tasks::by_method::add_app(&world, "alice").await;
+    assert_eq!(counts().await, (1, 1));
+}
+
+#[tokio::test]
+async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
+    let world = world(Preset::Standard);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let (mut browser, overview) = overview(&world, "alice", "Alice-0ld-Secret").await;
+    let page = press(&mut browser, "confirm-app").await;
+    assert_eq!([overview, page].map(|page| page.html.contains("use these")), [false, true]);
 }

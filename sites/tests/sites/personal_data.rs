@@ -48,7 +48,9 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     let said =
         |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("no-words");
     let lines = pages.iter().flat_map(|page| page.html.lines().filter(said).map(str::trim));
-    lines.map(str::to_owned).collect()
+    let start_again = " <a href=\"/self-service/\">Not you?</a>";
+    assert_eq!(pages.iter().filter(|page| page.html.contains(start_again)).count(), 1, "only the proof page");
+    lines.map(|line| line.replace(start_again, "")).collect()
 }
 
 fn of(person: &str) -> String {

@@ -11,7 +11,7 @@ use crate::fakes::*;
 use crate::staff::{administrator, fields_of, location, look, send, set};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, LdapsSettings};
-use passquorum_domain::directory::{DistinguishedName, LoginName};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::blob::Blob;

@@ -33,7 +33,7 @@ pub const THRESHOLD: u32 = 5;
 pub struct Realm {
     /// Its node processes.
     pub cluster: Cluster,
-    /// A bearer token of the operators' API with every scope.
+    /// A bearer token of the operators' API with every scope but `first-password`.
     pub api_token: String,
     /// The link to the set-up that `init` printed.
     pub setup_link: String,

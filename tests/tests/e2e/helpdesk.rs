@@ -11,7 +11,7 @@ use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::seeded_password;
 use serde_json::{Value, json};
 
-const SEARCH: &str = "Name, mail, telephone or department";
+pub(crate) const SEARCH: &str = "Name, mail, telephone or department";
 const NO_TICKET: &str = "Every call has a ticket, such as INC-4711.";
 
 /// What an operator fills in before anything is done.

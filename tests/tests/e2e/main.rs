@@ -23,6 +23,7 @@ mod controllers;
 mod demo;
 mod designer;
 mod factors;
+mod first_password;
 mod helpdesk;
 mod helpdesk_methods;
 mod hostile;

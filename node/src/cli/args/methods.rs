@@ -13,7 +13,9 @@ pub enum MethodsCommand {
     Remove(RemoveMethodsArgs),
     /// Assign a passcode, with which a user registers their methods again. This works for staff too.
     Passcode(PasscodeArgs),
-    /// Withdraw the unused passcode of a user.
+    /// Send a new employee a link with which they choose their first password.
+    FirstPassword(FirstPasswordArgs),
+    /// Withdraw the unused passcode or link of a user.
     WithdrawPasscode(ListMethodsArgs),
     /// Name the users who have security questions and nothing else, as CSV.
     Report(Output),
@@ -56,4 +58,23 @@ pub struct PasscodeArgs {
     /// For how many hours it is valid.
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=168))]
     pub hours: u64,
+}
+
+/// `methods first-password`.
+#[derive(Debug, Clone, Args)]
+pub struct FirstPasswordArgs {
+    /// Which node does the work, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// The user: logon name, UPN or email address.
+    pub user: String,
+    /// Their private email address or phone number.
+    #[arg(long, value_name = "ADDRESS")]
+    pub to: String,
+    /// The first day on which the link works, such as 2027-03-01. Without it the link works at once.
+    #[arg(long, value_name = "DATE")]
+    pub valid_from: Option<String>,
+    /// The language of the message, such as de.
+    #[arg(long)]
+    pub language: Option<String>,
 }

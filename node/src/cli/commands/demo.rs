@@ -17,6 +17,7 @@ use crate::server::supervise;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, fresh_uuid};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::token::ApiScope;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use report::DemoReport;
 use serde_json::{Value, json};
 use std::fs::DirEntry;
@@ -116,7 +117,7 @@ async fn start(fleet: &mut Fleet) -> Result<DemoReport, Failure> {
     DemoReport::new(fleet, api_token)
 }
 
-/// Starts every node. New nodes create the realm and join it. Returns an API token with every scope.
+/// Starts every node. New nodes create the realm and join it. Returns an API token for all that the demo can do.
 pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
     let first = fleet.first().clone();
     if !first.exists() {
@@ -142,7 +143,11 @@ pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
     }
     let voters = fleet.nodes().into_iter().filter(|node| node.role == Role::Voter).count();
     wait_until_all_vote(&operator, voters).await?;
-    let scopes = json!({ "name": "demo", "scopes": ApiScope::ALL });
+    // The demo of an earlier release has not been upgraded.
+    let level = operator.get::<ClusterStatus>("/api/v1/status").await?.level;
+    let is_known = |scope: &ApiScope| *scope != ApiScope::FirstPassword || level >= FeatureLevel::EIGHTH;
+    let scopes: Vec<_> = ApiScope::ALL.into_iter().filter(is_known).collect();
+    let scopes = json!({ "name": "demo", "scopes": scopes });
     token(operator.post("/api/v1/api-tokens", &scopes).await?)
 }
 

@@ -135,6 +135,8 @@ struct CountedPolicy {
     name: String,
     users: u64,
     registered: u64,
+    /// A node of the release before does not say.
+    can_reset: Option<u64>,
     #[serde(default)]
     must_update: u64,
     #[serde(default)]
@@ -163,7 +165,7 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
             .iter()
             .map(|one| {
                 json!({ "id": one.id, "name": one.name, "users": one.users, "registered": one.registered,
-                    "must_update": one.must_update, "locked": one.locked, "gone": one.gone })
+                    "can_reset": one.can_reset, "must_update": one.must_update, "locked": one.locked, "gone": one.gone })
             })
             .collect();
         let line = json!({
@@ -177,7 +179,8 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
         }
         for policy in &counted.policies {
             let name = super::plain(&policy.name);
-            let CountedPolicy { users, registered, must_update, locked, .. } = policy;
+            let CountedPolicy { users, must_update, locked, .. } = policy;
+            let registered = policy.can_reset.unwrap_or(policy.registered);
             answer(&format!(
                 "{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
             ))?;

@@ -49,6 +49,8 @@ struct Policy {
     name: String,
     users: u64,
     registered: u64,
+    /// A node of the release before does not say.
+    can_reset: Option<u64>,
     must_update: u64,
     locked: u64,
 }
@@ -91,7 +93,8 @@ fn render(Overview { daily_at, tasks, statistics }: &Overview) -> String {
     let (users, unserved) = (counted.users, counted.unserved);
     let at = utc::format(counted.counted_at);
     let _ = write!(out, "\n{users} users on {at}, {unserved} of them served by no policy");
-    for Policy { name, users, registered, must_update, locked } in &counted.policies {
+    for Policy { name, users, registered, can_reset, must_update, locked } in &counted.policies {
+        let registered = can_reset.unwrap_or(*registered);
         let name = plain(name);
         let _ = write!(
             out,

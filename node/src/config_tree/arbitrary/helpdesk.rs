@@ -11,7 +11,7 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 
 fn workflow() -> impl Strategy<Value = HelpdeskWorkflow> {
-    let tasks = prop::sample::subsequence(HelpdeskTask::ALL.to_vec(), 1..=7).prop_shuffle();
+    let tasks = prop::sample::subsequence(Vec::from_iter(HelpdeskTask::in_workflows()), 1..=7).prop_shuffle();
     let tasks = tasks.prop_filter_map("in no order", |tasks| TaskOrder::try_from(tasks).ok());
     let first = proptest::option::of(custom());
     (uuid(), text(), texts(), "\\PC{0,30}", texts(), any::<bool>(), (tasks, first)).prop_map(

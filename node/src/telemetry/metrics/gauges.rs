@@ -17,7 +17,7 @@ use passquorum_domain::state::webhook::WebhookStanding;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 
-const HELP: [(&str, &str); 42] = [
+const HELP: [(&str, &str); 43] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
     ("pq_raft_term", "The Raft term."),
@@ -52,6 +52,7 @@ const HELP: [(&str, &str); 42] = [
     ),
     ("pq_mail_waiting", "Mails that wait to be sent."),
     ("pq_users", "Users whom policies served at the last count, by registration status."),
+    ("pq_users_can_reset", "Users who could pass the reset of their policy at the last count."),
     (
         "pq_users_counted_timestamp_seconds",
         "When the users were last counted, in seconds since the Unix epoch.",
@@ -221,6 +222,7 @@ fn users(state: &State) {
             ("must-update", of.must_update),
             ("locked", of.locked),
         ];
+        gauge!("pq_users_can_reset", "policy" => policy.name.clone()).set(as_gauge(of.ready()));
         for (standing, users) in standings {
             gauge!("pq_users", "policy" => policy.name.clone(), "standing" => standing).set(as_gauge(users));
         }

@@ -1,11 +1,13 @@
-//! Passcodes: the helpdesk gives one to a user who has no other way to prove their identity. Each is valid once.
+//! Passcodes: the helpdesk gives one to a user who has no other way to prove their identity. Each is valid once. A link for
+//! a first password is a long passcode, so whatever ends a passcode ends a link too.
 //!
 //! The text never enters the log: only its keyed hash does. Attempts are counted as for answers.
 
+use super::mail_code::SealedMail;
 use super::method_attempt::GuessableMethod;
 use super::revocation::PasswordDate;
 use crate::types::document;
-use crate::types::ids::KeyedHash;
+use crate::types::ids::{ConnectionId, KeyedHash};
 use crate::types::time::{Span, Timestamp};
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Serialize};
@@ -21,6 +23,29 @@ pub struct Passcode {
     /// The user's password when it was assigned. A new one ends it. Known from feature level 8 on.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
     pub password: Option<PasswordDate>,
+    /// Set if it is a link for a first password. Known from feature level 8 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
+    pub link: Option<LinkTerms>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LinkTerms {
+    /// Where the user is.
+    pub connection: ConnectionId,
+    /// When the link begins to work.
+    pub from: Timestamp,
+}
+
+/// A link for a first password that is to be stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewLink {
+    pub subject: KeyedHash,
+    pub secret: KeyedHash,
+    pub terms: LinkTerms,
+    pub until: Timestamp,
+    pub password: PasswordDate,
+    /// `None` if it goes to a phone.
+    pub mail: Option<SealedMail>,
 }
 
 impl Passcode {
@@ -37,7 +62,7 @@ impl Passcode {
     #[must_use]
     pub fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
         let same: bool = subtle::ConstantTimeEq::ct_eq(&self.secret.0[..], &secret.0[..]).into();
-        same && at < self.until
+        same && at < self.until && self.link.is_none_or(|link| link.from <= at)
     }
 }
 
@@ -151,7 +176,8 @@ mod tests {
 
     #[test]
     fn it_is_taken_until_its_end_and_no_other_is() {
-        let passcode = Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10), password: None };
+        let passcode =
+            Passcode { secret: KeyedHash([1; 32]), until: Timestamp(10), password: None, link: None };
         assert!(passcode.is(&KeyedHash([1; 32]), Timestamp(9)));
         assert!(!passcode.is(&KeyedHash([1; 32]), Timestamp(10)));
         assert!(!passcode.is(&KeyedHash([2; 32]), Timestamp(9)));

@@ -46,6 +46,13 @@ impl DailyTime {
         now.minus(Span(since))
     }
 
+    /// When a day begins at this offset.
+    #[must_use]
+    pub fn start_of(self, day: utc::Date) -> Timestamp {
+        let distance = Span::minutes(self.ahead.unsigned_abs());
+        if self.ahead < 0 { day.start().plus(distance) } else { day.start().minus(distance) }
+    }
+
     /// The day of the week at this offset, from 1 for Monday to 7 for Sunday.
     #[must_use]
     pub fn weekday(self, at: Timestamp) -> i64 {

@@ -335,4 +335,8 @@ pub enum Fault {
     QuestionsOffered,
     #[error("use 1 to 168 hours")]
     PasscodeHours,
+    #[error(
+        "name a provider of text messages whose request has %TO% and %MESSAGE%, and that checks no codes itself"
+    )]
+    NoTextProvider,
 }

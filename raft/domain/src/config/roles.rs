@@ -70,6 +70,7 @@ impl ManagementPolicy {
             enforcement: _,
             methods: _,
             safeguards,
+            first_password,
         } = self;
         let workflows = if self.has_commands_of(next) { &next.workflows } else { &self.workflows };
         let reserved = |workflow: &Workflow| {
@@ -94,6 +95,7 @@ impl ManagementPolicy {
             scope: scope.clone(),
             notices: *notices,
             safeguards: safeguards.clone(),
+            first_password: first_password.clone(),
             helpdesk: HelpdeskPolicy {
                 groups: groups.clone(),
                 denied: denied.clone(),
@@ -219,6 +221,7 @@ mod tests {
             enforcement: EnforcementRules::default(),
             methods: None,
             safeguards: Default::default(),
+            first_password: Default::default(),
         }
     }
 

@@ -35,8 +35,8 @@ impl MailSettings {
     pub(crate) fn needs(&self) -> FeatureLevel {
         let is_oauth = |login: &MailLogin| login.oauth.is_some();
         let mut logins = self.servers.iter().filter_map(|server| server.login.as_ref());
-        let has_new_text = self.texts.iter().any(|text| text.template.is_of_seventh_level());
-        if has_new_text || logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START }
+        let of_logins = if logins.any(is_oauth) { FeatureLevel::SEVENTH } else { FeatureLevel::START };
+        self.texts.iter().map(|text| text.template.needs()).fold(of_logins, Ord::max)
     }
 }
 

@@ -3,6 +3,7 @@
 //! Invariants: a value is inserted once and literally, so one that looks like a parameter is not expanded. No value
 //! has a line break. In HTML everything that is not our own markup is escaped.
 
+use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -85,6 +86,8 @@ named! {
         MethodAdded = "method-added",
         /// To a user one of whose credentials was removed.
         MethodRemoved = "method-removed",
+        /// To the private address of a new employee.
+        FirstPassword = "first-password",
     }
 }
 
@@ -107,10 +110,14 @@ named! {
         Reason = "reason",
         /// The code.
         Code = "code",
-        /// When the password expires, on the realm's clock.
+        /// When the password or the link expires, on the realm's clock.
         Expires = "expires",
         /// The kind of a credential.
         Method = "method",
+        /// The link for a first password.
+        Link = "link",
+        /// When the link begins to work, on the realm's clock.
+        ValidFrom = "valid_from",
     }
 }
 
@@ -148,12 +155,19 @@ impl MailTemplate {
             | Self::UpdateReminder => &[UserName, Account, Organisation, Site],
             Self::PasswordExpiry => &[UserName, Account, Organisation, Site, Expires],
             Self::MethodAdded | Self::MethodRemoved => &[UserName, Account, Time, Organisation, Site, Method],
+            Self::FirstPassword => {
+                &[UserName, Account, Organisation, Parameter::Link, Parameter::ValidFrom, Expires]
+            }
         }
     }
 
-    /// Whether nodes of the release before do not know it.
-    pub(super) fn is_of_seventh_level(self) -> bool {
-        matches!(self, Self::MethodAdded | Self::MethodRemoved)
+    /// The lowest feature level that knows it.
+    pub(super) fn needs(self) -> FeatureLevel {
+        match self {
+            Self::MethodAdded | Self::MethodRemoved => FeatureLevel::SEVENTH,
+            Self::FirstPassword => FeatureLevel::EIGHTH,
+            _ => FeatureLevel::START,
+        }
     }
 }
 
@@ -168,7 +182,8 @@ impl Parameters {
     /// Adds a value. It becomes one line without control characters, and is cut if it is very long.
     #[must_use]
     pub fn with(mut self, parameter: Parameter, value: &str) -> Self {
-        let plain = value.chars().take(LONGEST_VALUE).map(|c| if breaks_lines(c) { ' ' } else { c });
+        let max = if parameter == Parameter::Link { usize::MAX } else { LONGEST_VALUE };
+        let plain = value.chars().take(max).map(|c| if breaks_lines(c) { ' ' } else { c });
         self.0.insert(parameter, plain.collect());
         self
     }
@@ -187,6 +202,8 @@ impl Parameters {
             .with(Parameter::Code, "123456")
             .with(Parameter::Expires, "2026-12-02 09:00 UTC")
             .with(Parameter::Method, "Authenticator app")
+            .with(Parameter::Link, &format!("{site}/self-service/first-password?code=example"))
+            .with(Parameter::ValidFrom, "2026-11-30 00:00 UTC")
     }
 }
 

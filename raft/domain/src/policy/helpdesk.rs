@@ -66,11 +66,13 @@ pub enum HelpdeskTask {
     EnableAccount,
     /// Remove one of the user's credentials, such as the app on a lost phone.
     RemoveMethod,
+    /// Send a new employee the link for their first password.
+    SendFirstPasswordLink,
 }
 
 impl HelpdeskTask {
     /// All of them, in the order of the page.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::UnlockProfile,
         Self::AssignPasscode,
         Self::EnforceUpdate,
@@ -79,7 +81,13 @@ impl HelpdeskTask {
         Self::UnlockAccount,
         Self::EnableAccount,
         Self::RemoveMethod,
+        Self::SendFirstPasswordLink,
     ];
+
+    /// Those that can be part of a workflow. A link cannot: a password or passcode beside it would end it.
+    pub fn in_workflows() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(|task| *task != Self::SendFirstPasswordLink)
+    }
 
     /// The tasks that a policy allows by default: those that operators had before policies could choose. None
     /// of them gives access to an account or takes it away. The others need an administrator's decision.
@@ -98,6 +106,7 @@ impl fmt::Display for HelpdeskTask {
             Self::UnlockAccount => "Unlock account",
             Self::EnableAccount => "Enable account",
             Self::RemoveMethod => "Remove method",
+            Self::SendFirstPasswordLink => "Send first-password link",
         })
     }
 }

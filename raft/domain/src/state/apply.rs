@@ -139,6 +139,7 @@ impl Change<'_> {
             Action::IssuePasscode { subject, secret, life, password } => {
                 self.assign_passcode(subject, secret, life, Some(password))
             }
+            Action::IssueFirstPasswordLink(link) => self.issue_link(*link),
             Action::WithdrawPasscode(subject) => {
                 self.withdraw_passcode(subject);
                 Ok(Effect::Done)

@@ -296,6 +296,12 @@ pub enum AuditEvent {
         address: HostPort,
         fails_open: bool,
     },
+    /// A new employee got a link for their first password; the detail names the sender and the address.
+    FirstPasswordLinkSent {
+        from: Timestamp,
+        until: Timestamp,
+    },
+    FirstPasswordLinkUsed,
 }
 
 /// What is done to many profiles.
@@ -347,9 +353,11 @@ impl AuditEvent {
             | Self::PasswordChangeForced(_)
             | Self::Unregistered(_)
             | Self::CallerVerifiedAnotherWay { .. } => FeatureLevel::SEVENTH,
-            Self::PasscodeWithdrawn | Self::EarlierPasswordTyped | Self::RadiusServerChanged { .. } => {
-                FeatureLevel::EIGHTH
-            }
+            Self::FirstPasswordLinkSent { .. }
+            | Self::FirstPasswordLinkUsed
+            | Self::PasscodeWithdrawn
+            | Self::EarlierPasswordTyped
+            | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
             _ => FeatureLevel::START,
         }
     }

@@ -12,6 +12,7 @@ use crate::authentication::lockout::AttemptTarget;
 use crate::authentication::mail_code::NewMailCode;
 use crate::authentication::mail_code::SealedMail;
 use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt};
+use crate::authentication::passcode::NewLink;
 use crate::authentication::password_record::LongPassword;
 use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
@@ -398,6 +399,8 @@ pub enum Action {
         subject: KeyedHash,
         secret: KeyedHash,
     },
+    /// Stores a link for a first password, and queues its mail. [`Action::SpendPasscode`] uses it.
+    IssueFirstPasswordLink(Box<NewLink>),
 }
 
 impl Action {

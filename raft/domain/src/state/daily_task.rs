@@ -421,10 +421,21 @@ pub struct PolicyStatistics {
     pub users: u64,
     /// Of these, users with a profile.
     pub registered: u64,
+    /// Of all whom it serves, users who can pass its reset, from feature level 8 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub can_reset: Option<u64>,
     /// Of these, users whose profile no longer satisfies the policy.
     pub must_update: u64,
     /// Users who are locked out of self-service, of all whom it serves.
     pub locked: u64,
+}
+
+impl PolicyStatistics {
+    /// The users whom pages call registered.
+    #[must_use]
+    pub fn ready(&self) -> u64 {
+        self.can_reset.unwrap_or(self.registered)
+    }
 }
 
 impl RealmConfig {

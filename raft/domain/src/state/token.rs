@@ -69,10 +69,12 @@ pub enum ApiScope {
     Workflows,
     /// Do the work of the Helpdesk site for operators who sign in through the calling program.
     Helpdesk,
+    /// Send links for a first password. The caller chooses the address, and so can take over a new account.
+    FirstPassword,
 }
 
 impl ApiScope {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Read,
         Self::Labels,
         Self::Config,
@@ -81,6 +83,7 @@ impl ApiScope {
         Self::Profiles,
         Self::Workflows,
         Self::Helpdesk,
+        Self::FirstPassword,
     ];
 
     /// Its name in JSON and on the command line.
@@ -95,6 +98,7 @@ impl ApiScope {
             Self::Profiles => "profiles",
             Self::Workflows => "workflows",
             Self::Helpdesk => "helpdesk",
+            Self::FirstPassword => "first-password",
         }
     }
 }

@@ -47,6 +47,11 @@ impl Date {
         Self(Timestamp(at.0 - at.0 % Span::days(1).0))
     }
 
+    #[must_use]
+    pub fn start(self) -> Timestamp {
+        self.0
+    }
+
     /// Whether the day has ended.
     #[must_use]
     pub fn is_past(self, now: Timestamp) -> bool {

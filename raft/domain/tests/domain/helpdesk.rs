@@ -48,6 +48,7 @@ fn policy(helpdesk: HelpdeskPolicy) -> ManagementPolicy {
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
         safeguards: Default::default(),
+        first_password: Default::default(),
     }
 }
 

@@ -8,7 +8,6 @@
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::attempt::limits;
-use crate::attempt::limits::Origin;
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -16,6 +15,7 @@ use crate::locale::{Key, Texts, text};
 use crate::ports::Ports;
 use crate::run::{Context, StepView, Verdict};
 use crate::visitor::Form;
+use crate::visitor::origin::Origin;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::Captcha;

@@ -9,6 +9,7 @@ use super::{ActivityHandler, Sample, new_password};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
+use crate::first_password;
 use crate::locale::{Key, text};
 use crate::offline;
 use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, Prepared};
@@ -117,6 +118,9 @@ impl ActivityHandler for ResetPassword {
         else {
             return Ok(SubmitOutcome::Wrong(problems));
         };
+        if let Some(link) = context.progress.link_use(&ports)? {
+            first_password::spend(&ports, (&user, context.subject()), link, &context.note()).await?;
+        }
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let reuse = accepted.reuse();
         let work = async move {

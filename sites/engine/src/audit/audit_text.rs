@@ -117,6 +117,11 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::PasscodeAssigned { until } => {
             format!("Passcode assigned, valid until {}", crate::locale::text::utc(*until))
         }
+        AuditEvent::FirstPasswordLinkSent { from, until } => {
+            let [from, until] = [*from, *until].map(crate::locale::text::utc);
+            format!("Link for a first password sent, valid from {from} until {until}")
+        }
+        AuditEvent::FirstPasswordLinkUsed => "Link for a first password used".to_owned(),
         AuditEvent::PasscodeSpent => "Passcode used".to_owned(),
         AuditEvent::PasscodeWithdrawn => "Passcode withdrawn".to_owned(),
         AuditEvent::EarlierPasswordTyped => {

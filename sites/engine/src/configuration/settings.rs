@@ -124,6 +124,12 @@ pub const ALL: &[Described] = &[
         "policies/NAME/policy.toml, [safeguards]",
         &[policy::SAFEGUARDS, policy::GUESSES, &[policy::PROTECTED_GROUPS]],
     ),
+    described(
+        "FirstPasswordSettings",
+        "First password",
+        "policies/NAME/policy.toml, [first_password]",
+        &[policy::FIRST_PASSWORD],
+    ),
     described("Notices", "Mail about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
     described(
         "EnforcementRules",

@@ -27,6 +27,7 @@ pub fn policy(name: &str, scope: UserScope, entropy: &dyn Entropy) -> Management
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
         safeguards: passquorum_domain::policy::safeguards::Safeguards::default(),
+        first_password: Default::default(),
         password_rules: vec![
             PasswordRule::Length(LengthRule { min: 10, max: 128 }),
             PasswordRule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }),

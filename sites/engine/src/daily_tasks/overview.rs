@@ -70,6 +70,7 @@ pub struct PolicyView {
     pub name: String,
     pub users: u64,
     pub registered: u64,
+    pub can_reset: u64,
     pub must_update: u64,
     pub locked: u64,
 }
@@ -108,7 +109,15 @@ impl TaskOverview {
                     let name = config.policy(of.policy)?.name.clone();
                     let (users, registered) = (of.users, of.registered);
                     let (must_update, locked) = (of.must_update, of.locked);
-                    Some(PolicyView { id: of.policy, name, users, registered, must_update, locked })
+                    Some(PolicyView {
+                        id: of.policy,
+                        name,
+                        users,
+                        registered,
+                        can_reset: of.ready(),
+                        must_update,
+                        locked,
+                    })
                 })
                 .collect(),
         });

@@ -6,7 +6,8 @@
 use crate::failure::Failure;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::profiles::profile_store::{self, Stored};
+use crate::profiles::profile_store::{self, Registered, Stored};
+use crate::profiles::reset_ability::{Registrant, ResetProofs};
 use crate::profiles::user_methods;
 use crate::users::DirectoryMatch;
 use crate::{notify, users};
@@ -226,22 +227,23 @@ async fn called(
     let user = &matched.record.user;
     let held = matched.directory.read_profile(user).await?;
     let stored = profile_store::open(ports, user.guid, &held);
-    if user_methods::are_enough(
-        policy,
-        &ports.consensus.local(),
-        person.subject,
-        stored.has_private_address(),
-    ) {
-        return Ok(None);
-    }
+    let (state, subject) = (ports.consensus.local(), person.subject);
+    let has_enough = user_methods::are_enough(policy, &state, subject, stored.has_private_address());
+    let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
+    let user = Registrant { subject, is_registered: has_answers || has_enough, has_answers };
+    let can_reset =
+        state.config().is_none_or(|config| ResetProofs::of(config, policy).are_passed_by(&state, user));
     let lack = match stored {
-        _ if !user_methods::answers_count(policy, &ports.consensus.local(), person.subject) => Lack::Profile,
-        Stored::Profile(registered)
-            if policy.qa.is_satisfied_by(&registered.profile, registered.made_under) =>
+        _ if !can_reset => Lack::Profile,
+        _ if has_enough => return Ok(None),
+        Stored::Profile(Registered { profile, made_under })
+            if has_answers && user_methods::answers_count(policy, &state, subject) =>
         {
-            return Ok(None);
+            if policy.qa.is_satisfied_by(&profile, made_under) {
+                return Ok(None);
+            }
+            Lack::Update
         }
-        Stored::Profile(registered) if registered.has_questions() => Lack::Update,
         Stored::Profile(_) | Stored::Nothing | Stored::Rewritten(_) | Stored::Foreign => Lack::Profile,
     };
     // A change of the list of methods invites again.

@@ -15,13 +15,15 @@ pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
     let with_questions = policies.iter().map(|policy| policy.with_profile).sum();
-    let of_policy = |PolicyCount { id, users, registered, must_update, locked, .. }| PolicyStatistics {
-        policy: id,
-        users,
-        registered,
-        must_update,
-        locked,
-    };
+    let of_policy =
+        |PolicyCount { id, users, registered, can_reset, must_update, locked, .. }| PolicyStatistics {
+            policy: id,
+            users,
+            registered,
+            can_reset: ports.is_at(FeatureLevel::EIGHTH).then_some(can_reset),
+            must_update,
+            locked,
+        };
     let is_left_out =
         |connection: &&DomainConnection| left_out.iter().any(|out| out.domain == connection.alias);
     let counted = UserStatistics {

@@ -16,6 +16,7 @@ use super::{another_way, by_method, passcode, prepared_task, verify, workflow};
 use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
+use crate::first_password::sending::{TO, VALID_FROM};
 use crate::locale::Texts;
 use crate::offline::{CHALLENGE, COMPUTER};
 use crate::self_service::refusal::ApiRefusal;
@@ -126,12 +127,14 @@ struct Fields {
     length: Option<usize>,
     hours: Option<u64>,
     credential: Option<CredentialId>,
+    to: Option<String>,
+    valid_from: Option<String>,
 }
 
 impl Fields {
     /// Adds these values to the form.
     fn onto(self, form: Form) -> Form {
-        let Self { new, must_change, computer, challenge, length, hours, credential } = self;
+        let Self { new, must_change, computer, challenge, length, hours, credential, to, valid_from } = self;
         let how = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
         let length = length.unwrap_or(PasscodeText::USUAL);
@@ -144,6 +147,8 @@ impl Fields {
             .with(CHALLENGE, challenge)
             .with("length", Some(length.to_string()))
             .with("hours", hours.map(|hours| hours.to_string()))
+            .with(TO, to)
+            .with(VALID_FROM, valid_from)
             .with("credential", credential.map(|id| id.to_string()))
     }
 }

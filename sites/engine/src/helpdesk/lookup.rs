@@ -6,10 +6,12 @@ use super::person_status::{LATEST, PersonStatus, Registration, logon_name};
 use super::{caller, caller_dialogue};
 use crate::audit::audit_text;
 use crate::failure::Failure;
+use crate::first_password::NewAccount;
 use crate::locale::{Key, text};
 use crate::methods::{credentials, passcodes};
 use crate::passwords::UserRules;
 use crate::profiles::profile_store::Stored;
+use crate::profiles::reset_ability::{Registrant, ResetProofs};
 use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
@@ -114,17 +116,22 @@ async fn status_of(
         .collect();
     let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
     let asked = |stored: Stored| stored.profile().map(|profile| CallerProfile { subject, guid, profile });
+    let passcode = passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now);
+    let registration = match (user_methods::answers_count(policy, state, subject), has_other_methods) {
+        (true, _) => Registration::of(policy, &stored, has_other_methods),
+        (false, true) => Registration::OtherMethods,
+        (false, false) => Registration::NotRegistered,
+    };
+    let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
+    let registrant = Registrant { subject, is_registered: has_answers || has_other_methods, has_answers };
     let mut status = PersonStatus {
         config: Arc::clone(config),
         policy: policy.clone(),
         subject,
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),
-        registration: match (user_methods::answers_count(policy, state, subject), has_other_methods) {
-            (true, _) => Registration::of(policy, &stored, has_other_methods),
-            (false, true) => Registration::OtherMethods,
-            (false, false) => Registration::NotRegistered,
-        },
+        registration,
+        can_reset: ResetProofs::of(config, policy).are_passed_by(state, registrant),
         may_be_outdated: policy.registers_questions()
             && matches!(
                 &stored,
@@ -137,8 +144,9 @@ async fn status_of(
             .collect(),
         is_lock_imposed: counter.is_some_and(|counter| counter.imposed_lock(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
-        passcode: passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now)
-            .map(|passcode| passcode.until),
+        passcode: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
+        link: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
+        is_new: policy.first_password.enabled && NewAccount::of(ports, state, &record.user).await?.is_ok(),
         is_staff,
         is_own,
         operator: logon_name(config, &operator.first.record),

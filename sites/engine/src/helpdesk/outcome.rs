@@ -30,6 +30,8 @@ pub struct TaskReport {
     pub code: Option<ErrorCode>,
     /// The sealed proof that the operator's browser or program has to send from now on.
     pub proof: Option<(SealedCookie, String)>,
+    /// What the operator typed into a form with problems, apart from secrets.
+    pub entered: Vec<(&'static str, String)>,
 }
 
 /// Secrets that the operator sees once.
@@ -68,6 +70,7 @@ pub(super) fn label(task: HelpdeskTask) -> Key {
         HelpdeskTask::UnlockAccount => Key("unlock-account"),
         HelpdeskTask::EnableAccount => Key("enable-account"),
         HelpdeskTask::RemoveMethod => Key("lost-method"),
+        HelpdeskTask::SendFirstPasswordLink => Key("link-send"),
     }
 }
 

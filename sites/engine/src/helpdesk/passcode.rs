@@ -94,6 +94,10 @@ pub async fn withdraw(context: &OperatorContext, form: &Form) -> HelpdeskOutcome
     let had_one =
         passcodes::withdraw(&context.app.ports, &context.staff.actor(), user.subject, &context.note(&user))
             .await?;
-    let notice = if had_one { Key("passcode-withdrawn") } else { Key("passcode-none") };
+    let notice = match (had_one, user.link) {
+        (true, Some(_)) => Key("link-withdrawn"),
+        (true, None) => Key("passcode-withdrawn"),
+        (false, _) => Key("passcode-none"),
+    };
     Ok((context.seen_again(form, user).await, TaskReport::good(notice)))
 }

@@ -28,6 +28,7 @@ pub struct PersonJson {
     dn: String,
     policy: Policy,
     registration: Registration,
+    can_reset: bool,
     credentials: Vec<CredentialJson>,
     /// When the lock after wrong answers ends.
     locked_until: Option<Timestamp>,
@@ -37,6 +38,8 @@ pub struct PersonJson {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     methods_off: Vec<GuessableMethod>,
     passcode_until: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    first_password_link_until: Option<Timestamp>,
     account: AccountStatus,
     is_staff: bool,
     caller: CallerJson,
@@ -219,7 +222,9 @@ impl PersonJson {
             dn: user.record.dn.to_string(),
             policy: Policy { id: user.policy.id, name: user.policy.name.clone() },
             registration: user.registration,
+            can_reset: user.can_reset,
             credentials: user.credentials.iter().map(CredentialJson::from).collect(),
+            first_password_link_until: user.link.map(|(_, until)| until),
             methods_off: user.methods_off.clone(),
             locked_until: user.locked.as_ref().map(|(_, until)| *until),
             attempts: user.failures,
@@ -277,6 +282,7 @@ impl OutcomeJson {
     pub fn of(context: &OperatorContext, user: &PersonStatus, said: TaskReport) -> Self {
         let texts = &context.texts;
         let TaskReport {
+            entered: _,
             notice,
             run,
             asking,

@@ -34,6 +34,8 @@ pub struct PersonStatus {
     /// The `objectGUID` that tasks are bound to.
     pub guid: String,
     pub registration: Registration,
+    /// Whether they can pass the policy's reset.
+    pub can_reset: bool,
     /// Whether the operator can still demand new security questions.
     pub may_be_outdated: bool,
     /// How long the lock after wrong answers lasts, in words, and when it ends.
@@ -48,6 +50,10 @@ pub struct PersonStatus {
     pub failures: u32,
     /// When an assigned passcode expires.
     pub passcode: Option<Timestamp>,
+    /// When a link for a first password begins and ends to work.
+    pub link: Option<(Timestamp, Timestamp)>,
+    /// Whether the account may get such a link.
+    pub is_new: bool,
     /// Whether the user may use the Admin or the Helpdesk site. Operators cannot reset the passwords of staff, so that none can act as
     /// another.
     pub is_staff: bool,
@@ -133,9 +139,14 @@ impl PersonStatus {
 
     /// The label and the value of the page's line on registration.
     pub fn registration_fact(&self) -> (Key, Key) {
+        use Registration::{NotRegistered, OtherMethods, Outdated, Registered};
         match (self.policy.registers_questions(), self.registration) {
+            (_, Registered | Outdated | OtherMethods) if !self.can_reset => {
+                (Key("user-methods"), Key("registered-too-few"))
+            }
+            (_, NotRegistered) if self.can_reset => (Key("user-methods"), Key("registered")),
             (true, registration) => (Key("fact-questions"), registration.words()),
-            (false, Registration::OtherMethods) => (Key("user-methods"), Key("registered")),
+            (false, OtherMethods) => (Key("user-methods"), Key("registered")),
             (false, registration) => (Key("user-methods"), registration.words()),
         }
     }
@@ -207,6 +218,7 @@ impl PersonStatus {
             HelpdeskTask::UnlockAccount => locked,
             HelpdeskTask::EnableAccount => disabled,
             HelpdeskTask::RemoveMethod => !self.credentials.is_empty(),
+            HelpdeskTask::SendFirstPasswordLink => self.is_new,
         }
     }
 

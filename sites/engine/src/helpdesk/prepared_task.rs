@@ -1,15 +1,16 @@
 //! One helpdesk task in two parts: the first reads all input from the form, the second does the task. So a workflow starts no task while
 //! its form has errors.
 
-use super::lost_method;
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport};
 use super::passcode::{self, PasscodeOptions};
 use super::person_status::PersonStatus;
 use super::reset::{self, NewPassword};
 use super::tasks::{self, Help};
+use super::{link, lost_method};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
+use crate::first_password::sending::{LinkOrder, TO, VALID_FROM};
 use crate::locale::{Key, Message};
 use crate::visitor::Form;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -26,6 +27,7 @@ pub enum PreparedTask {
     UnlockAccount,
     EnableAccount,
     RemoveMethod(Option<CredentialId>),
+    SendLink(LinkOrder),
 }
 
 impl PreparedTask {
@@ -47,6 +49,9 @@ impl PreparedTask {
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
             HelpdeskTask::RemoveMethod => Self::RemoveMethod(lost_method::chosen(form, user)?),
+            HelpdeskTask::SendFirstPasswordLink => {
+                return Ok(link::read(form, user, problems).map(Self::SendLink));
+            }
         }))
     }
 
@@ -61,6 +66,7 @@ impl PreparedTask {
             Self::UnlockAccount => tasks::unlock_account(help).await,
             Self::EnableAccount => tasks::enable_account(help).await,
             Self::RemoveMethod(id) => lost_method::remove(help, id).await,
+            Self::SendLink(order) => link::send(help, order).await,
         }
     }
 }
@@ -70,7 +76,10 @@ pub async fn act(context: &OperatorContext, form: &Form, task: HelpdeskTask) -> 
     let user = context.helped(form, task, None).await?;
     let mut problems = Problems::default();
     let Some(errand) = PreparedTask::read(task, (context, form, &user), &mut problems).await? else {
-        return Ok((user, TaskReport::wrong(ErrorCode::PasswordPolicy, problems)));
+        let code =
+            if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
+        let entered = [TO, VALID_FROM].map(|field| (field, form.text(field).unwrap_or("").to_owned())).into();
+        return Ok((user, TaskReport { entered, ..TaskReport::wrong(code, problems) }));
     };
     let mut shown = OneTimeSecrets::default();
     let help = Help { context, user: &user, once: form.text("once").unwrap_or("") };

@@ -13,7 +13,7 @@ use crate::run::{TicketEnd, TicketedChange, carry_out};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, fresh_uuid};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -151,14 +151,19 @@ impl Help<'_> {
 
     /// Commits an action that changes only the log. A repeated form does not commit it again.
     pub(crate) async fn commit_once(&self, action: Action) -> Result<(), Failure> {
-        let Self { context, user, once } = self;
+        let Self { context, user, .. } = self;
         let (ports, actor) = (&context.app.ports, context.staff.actor());
         let detail = Some(ports.seal_detail(&context.note(user))?);
-        if once.is_empty() {
-            return ports.commit_with(actor, action, detail).await.map(drop);
+        ports.commit_as(self.request()?, actor, action, detail).await.map(drop)
+    }
+
+    /// The id of the form's command. A form without an id gets a new one each time.
+    pub(crate) fn request(&self) -> Result<RequestId, Failure> {
+        let ports = &self.context.app.ports;
+        if self.once.is_empty() {
+            return Ok(RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)));
         }
-        let request = RequestId::Client(self.ticket()?.0);
-        ports.commit_as(request, actor, action, detail).await.map(drop)
+        Ok(RequestId::Client(self.ticket()?.0))
     }
 
     /// A change under the ticket of the form that sends no mail.

@@ -3,10 +3,10 @@
 use super::MethodOutcome;
 use super::exchanges::Exchanges;
 use crate::app::App;
-use crate::attempt::limits::Origin;
 use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
+use crate::visitor::origin::Origin;
 use passquorum_domain::authentication::credential::CredentialUse;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;

@@ -9,6 +9,7 @@ mod sending;
 
 pub(super) use recipient::Recipient;
 pub(super) use sending::Sent;
+pub(crate) use sending::send_text;
 
 use super::{Claim, Dialogue, KIND, Method, MethodOutcome};
 use crate::failure::Failure;

@@ -8,6 +8,7 @@
 use crate::failure::Failure;
 use crate::ports::Ports;
 use crate::profiles::profile_tasks::Stopped;
+use crate::profiles::reset_ability::{Registrant, ResetProofs};
 use crate::profiles::user_methods;
 use crate::users;
 use futures::future::join;
@@ -54,6 +55,8 @@ pub struct PolicyCount {
     pub users: u64,
     /// Those of them with a profile or with enough credentials. With a list of methods, those who can pass it.
     pub registered: u64,
+    /// Those of them who can pass the policy's reset. Pages and reports call only these registered.
+    pub can_reset: u64,
     /// Those of them with a profile and no usable credential. Only the Admin site shows it.
     #[serde(skip)]
     pub profile_only: u64,
@@ -97,6 +100,7 @@ pub enum Naming {
 #[derive(Clone, Copy)]
 struct UserStatus {
     registered: bool,
+    can_reset: bool,
     profile_only: bool,
     has_profile: bool,
     must_update: bool,
@@ -106,7 +110,7 @@ struct UserStatus {
 impl UserStatus {
     fn must(self) -> Option<Must> {
         match self {
-            Self { registered: false, .. } => Some(Must::Register),
+            Self { can_reset: false, .. } => Some(Must::Register),
             Self { must_update: true, .. } => Some(Must::Update),
             _ => None,
         }
@@ -201,6 +205,7 @@ pub async fn count(
         name: policy.name.clone(),
         users: 0,
         registered: 0,
+        can_reset: 0,
         profile_only: 0,
         with_profile: 0,
         must_update: 0,
@@ -304,6 +309,7 @@ impl UserCount {
                 if let Some(policy) = self.policies.get_mut(place) {
                     add(&mut policy.users, 1);
                     add(&mut policy.registered, u64::from(status.registered));
+                    add(&mut policy.can_reset, u64::from(status.can_reset));
                     add(&mut policy.profile_only, u64::from(status.profile_only));
                     add(&mut policy.with_profile, u64::from(status.has_profile));
                     add(&mut policy.must_update, u64::from(status.must_update));
@@ -355,6 +361,7 @@ async fn count_in(
     }
     let outdated_for = |place: usize| requirements.get(place).and_then(|one| outdated.get(one));
     let (state, now) = (ports.consensus.local(), ports.now());
+    let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::of(config, policy)).collect();
 
     let mut pages =
         directory.list(&Listing { expiry: naming == Naming::Everybody, ..Listing::default() }).await?;
@@ -375,8 +382,13 @@ async fn count_in(
             let has_profile = registered.contains(&guid);
             let answers_count =
                 policy.is_none_or(|policy| user_methods::answers_count(policy, &state, subject));
+            let is_registered = (has_profile && answers_count) || has_enough;
+            let user = Registrant { subject, is_registered, has_answers: has_profile };
             let status = UserStatus {
-                registered: (has_profile && answers_count) || has_enough,
+                registered: is_registered,
+                can_reset: place
+                    .and_then(|place| proofs.get(place))
+                    .map_or(is_registered, |proofs| proofs.are_passed_by(&state, user)),
                 has_profile,
                 profile_only: has_profile && !user_methods::has_any(&state, subject),
                 must_update: !has_enough

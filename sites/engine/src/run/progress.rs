@@ -11,9 +11,11 @@ use crate::visitor::session::{BrowserId, KeptRun, MAX_CLEAR, SealedCookie, lengt
 use crate::visitor::{Form, csrf};
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::workflow::{Factor, Registrable, Strength, WorkflowKind};
+use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{
     ExchangeId, KeyedHash, PolicyId, RequestId, Revision, TicketId, WorkflowId,
@@ -107,6 +109,9 @@ pub struct Progress {
     /// What the user's computer shows, if the run began as an offline reset.
     #[serde(default, rename = "pc", skip_serializing_if = "Option::is_none")]
     pub offline: Option<OfflineChallenge>,
+    /// The hash of the link, if the run began with one for a first password.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub link: Option<KeyedHash>,
 }
 
 /// The place of a run in an activity with more than one page.
@@ -170,6 +175,38 @@ pub enum Use {
 }
 
 impl Progress {
+    /// A run that begins now. The caller names its task.
+    pub(crate) fn new(
+        ports: &Ports,
+        config: &RealmConfig,
+        policy: PolicyId,
+        subject: Subject,
+        typed: &str,
+    ) -> Self {
+        Self {
+            run: fresh_uuid(&*ports.entropy),
+            expires: ports.now().plus(config.general.session),
+            policy,
+            kind: WorkflowKind::Custom,
+            name: String::new(),
+            plan: None,
+            subject,
+            typed: typed.chars().take(64).collect(),
+            position: 0,
+            tickets: 0,
+            ending: None,
+            language: None,
+            update: false,
+            by_factor: false,
+            by_passkey: false,
+            within: Within::default(),
+            left_out: Vec::new(),
+            values: Values::default(),
+            offline: None,
+            link: None,
+        }
+    }
+
     /// Opens the progress from a browser. Fails if it belongs to another browser, is damaged or has expired.
     pub fn read(ports: &Ports, browser: BrowserId, run: &KeptRun) -> Result<Self, Failure> {
         let over = || Failure::new(ErrorCode::SessionExpired);
@@ -241,6 +278,12 @@ impl Progress {
         let data = [state.as_bytes(), &code.0].concat();
         let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
         Ok(RequestId::internal(self.expires, as_uuid(hash)?))
+    }
+
+    /// The run's link, and the id of the request that uses it up.
+    pub(crate) fn link_use(&self, ports: &Ports) -> Result<Option<(KeyedHash, RequestId)>, Failure> {
+        let request = RequestId::internal(self.expires, as_uuid(self.draw(ports, "link", 0)?)?);
+        Ok(self.link.map(|link| (link, request)))
     }
 
     /// The ids of an attempt with these typed values at this state of the run. A repetition of the same form, at any node, has the
@@ -436,6 +479,8 @@ mod tests {
             },
             left_out: (0..12).collect(),
             values: Values::default(),
+            // No run has both.
+            link: None,
             offline: Some(OfflineChallenge(
                 ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX)).unwrap(),
                 "00000-00000".parse().unwrap(),

@@ -2,8 +2,8 @@
 
 use crate::app::App;
 use crate::attempt::limits;
-use crate::attempt::limits::Origin;
 use crate::failure::Failure;
+use crate::visitor::origin::Origin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::State;

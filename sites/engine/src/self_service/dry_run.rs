@@ -5,14 +5,11 @@ use crate::activity;
 use crate::app::App;
 use crate::app::script_runs::ScriptRun;
 use crate::failure::Failure;
-use crate::run::{
-    Context, Progress, Stage, StepView, Subject, UserState, Values, Within, after_passcode, plan, update,
-};
+use crate::run::{Context, Progress, Stage, StepView, Subject, UserState, after_passcode, plan, update};
 use crate::visitor::Visitor;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::{Activity, Workflow};
-use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
 use passquorum_domain::types::language::Language;
@@ -65,26 +62,11 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>,
         ),
         None => plan(&trial.workflow.activities),
     };
+    let subject = Subject::User { user: trial.user.clone(), hash: trial.subject, basis: None };
     let mut progress = Progress {
-        run: fresh_uuid(&*ports.entropy),
-        expires: ports.now().plus(trial.config.general.session),
-        policy: trial.policy,
         kind: trial.workflow.kind,
         name: trial.workflow.name.clone(),
-        plan: None,
-        subject: Subject::User { user: trial.user.clone(), hash: trial.subject, basis: None },
-        typed: trial.typed,
-        position: 0,
-        tickets: 0,
-        ending: None,
-        language: None,
-        update: false,
-        by_factor: false,
-        by_passkey: false,
-        within: Within::default(),
-        left_out: Vec::new(),
-        values: Values::default(),
-        offline: None,
+        ..Progress::new(ports, &trial.config, trial.policy, subject, &trial.typed)
     };
     let names = trial.workflow.names.clone();
     let mut stage = Stage {

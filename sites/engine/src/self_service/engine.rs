@@ -8,12 +8,13 @@ use super::{
     steps,
 };
 use crate::app::App;
-use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::failure::problems::{Problems, Wrong};
+use crate::first_password::{self, NewAccount};
 use crate::locale::{Texts, text};
-use crate::run::{self, Plan, Progress, ProofBasis, Stage, Subject, Values, Within, plan};
+use crate::run::{self, Plan, Progress, ProofBasis, Stage, Subject, after_link, plan};
 use crate::users::UserMatch;
+use crate::visitor::origin::Origin;
 use crate::visitor::session::{KeptRun, SealedCookie, stored};
 use crate::visitor::{Form, Visitor, csrf};
 use crate::{activity, offline, users};
@@ -23,15 +24,15 @@ use passquorum_domain::config::{PersonalData, RealmConfig};
 use passquorum_domain::directory::{ClientController, LoginName, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
-use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
 use passquorum_domain::types::language::Language;
 use passquorum_offline::code::Response;
+use uuid::Uuid;
 
 #[derive(Clone)]
 pub struct Engine(pub App);
@@ -145,6 +146,12 @@ impl Engine {
         form: &Form,
     ) -> Result<SelfServiceAnswer, Failure> {
         self.check(visitor, form)?;
+        if let Some(code) = form.text(first_password::CODE) {
+            let texts = self.texts_in(language_of(form, PAGE_LANGUAGE).as_ref());
+            let mut progress = begin_by_link(&self.0, visitor.origin(), code, &texts).await?;
+            progress.language = language_of(form, LANGUAGE);
+            return Ok(SelfServiceAnswer::Begun(self.keep(visitor, None, &progress).await?));
+        }
         let (person, name) = search::chosen(&self.0, visitor.browser(), form)?.unzip();
         let asked = RequestedUser {
             typed: name.as_deref().or(form.text("name")).unwrap_or("").trim(),
@@ -187,7 +194,12 @@ impl Engine {
         Ok(Box::new(if self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH {
             let problems = progress.within.wrong.as_ref().map(|wrong| wrong.problems.clone());
             let response = self.response(progress).await?;
-            shown.for_any_node(problems.unwrap_or_default(), response, &self.texts_in(stage.language()))?
+            let confirms = matches!(progress.within.detour, Some(run::Detour::Confirm(_)));
+            shown.for_any_node(
+                (problems.unwrap_or_default(), confirms),
+                response,
+                &self.texts_in(stage.language()),
+            )?
         } else {
             shown
         }))
@@ -348,27 +360,38 @@ async fn begin(
         return Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) });
     }
     let activities = plan(&workflow.activities);
-    let position = run::step_from(&activities, 0);
+    let (typed, plan) = (name.to_string(), Plan { revision: config.revision, workflow: workflow.id });
     Ok(Progress {
-        run: fresh_uuid(&*ports.entropy),
-        expires: now.plus(config.general.session),
-        policy: policy.id,
         kind: workflow.kind,
         name: workflow.name.clone(),
-        plan: Some(Plan { revision: config.revision, workflow: workflow.id }),
-        subject,
-        typed: name.to_string().chars().take(64).collect(),
-        position,
-        tickets: 0,
-        ending: None,
-        language: None,
-        update: false,
-        by_factor: false,
-        by_passkey: false,
-        within: Within::default(),
-        left_out: Vec::new(),
-        values: Values::default(),
-        offline: None,
+        position: run::step_from(&activities, 0),
+        plan: Some(plan),
+        ..Progress::new(ports, config, policy.id, subject, &typed)
+    })
+}
+
+/// Starts the run of a link for a first password.
+async fn begin_by_link(app: &App, origin: Origin, code: &str, texts: &Texts) -> Result<Progress, Failure> {
+    let (ports, state) = (&app.ports, app.ports.current().await?);
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let (NewAccount { policy, record, subject: hash, .. }, link) =
+        first_password::open(ports, &state, origin, code).await?;
+    let basis = Some(ProofBasis::new(state.revocation(hash).mark, &record));
+    let plan = Plan { revision: config.revision, workflow: WorkflowId(Uuid::nil()) };
+    Ok(Progress {
+        kind: WorkflowKind::UsePasscode,
+        name: texts.text("link-title"),
+        position: after_link::START,
+        left_out: (0..after_link::START).collect(),
+        link: Some(link),
+        plan: Some(plan),
+        ..Progress::new(
+            ports,
+            config,
+            policy.id,
+            Subject::User { user: record.user, hash, basis },
+            &record.account,
+        )
     })
 }
 

@@ -92,17 +92,21 @@ impl ShownStep {
         })
     }
 
-    /// Converts the step to [`StepState::InWords`], for a node that may not know the activity.
+    /// Converts the step to [`StepState::InWords`], for a node that may not know the activity. `confirms` says that the page asks
+    /// for a factor before a change of methods.
     pub(super) fn for_any_node(
         self,
-        wrong: Problems,
+        (wrong, confirms): (Problems, bool),
         response: Option<Response>,
         texts: &Texts,
     ) -> Result<Self, Failure> {
         let run = RunSummary { activities: Vec::new(), ..self.run.clone() };
         let mut page = self.in_words(texts)?;
         match &mut page.at {
-            PageContent::Step { problems, .. } => *problems = wrong,
+            PageContent::Step { problems, proof, .. } => {
+                *problems = wrong;
+                *proof = proof.or(confirms.then_some(ProofKind::Other));
+            }
             PageContent::End(end) => end.response = response.map(|response| Spelled::of(response, texts)),
         }
         let step = StepState::InWords(serde_json::to_string(&page).map_err(Failure::internal)?);

@@ -19,12 +19,12 @@ pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, first_adm
 pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
 use uuid::Uuid;
 
-use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::{DirectoryMatch, DirectoryMatches, roles};
+use crate::visitor::origin::Origin;
 use crate::visitor::session::{GroupMark, SignInMethod, SignInProof, Staff};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};

@@ -62,10 +62,7 @@ pub(super) fn of(
         } else if let Some(until) = list.questions_until {
             let mut counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
             let progress = counted.find(|counted| counted.policy == policy.id).map(|counted| {
-                format!(
-                    " At the last count {} of {} users had registered.",
-                    counted.registered, counted.users
-                )
+                format!(" At the last count {} of {} users had registered.", counted.ready(), counted.users)
             });
             let ends = if until.is_past(now) { "ended" } else { "end" };
             let what = format!(
@@ -90,7 +87,7 @@ pub(super) fn of(
         _ => {}
     }
     let counted = state.statistics().into_iter().flat_map(|counted| &counted.policies);
-    let lagging = counted.filter(|counted| counted.registered.saturating_mul(2) < counted.users);
+    let lagging = counted.filter(|counted| counted.ready().saturating_mul(2) < counted.users);
     for policy in lagging.filter_map(|counted| config.policy(counted.policy)) {
         if policy.enforcement.registration.is_none() {
             let what = format!(

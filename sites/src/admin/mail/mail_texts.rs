@@ -63,6 +63,7 @@ fn about(template: MailTemplate) -> &'static str {
         }
         MailTemplate::MethodAdded => "To a user who added an app, a passkey, a number or recovery codes",
         MailTemplate::MethodRemoved => "To a user one of whose methods was removed",
+        MailTemplate::FirstPassword => "To the private address of a new employee",
     }
 }
 

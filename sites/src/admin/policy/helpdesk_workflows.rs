@@ -43,7 +43,7 @@ fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languag
     let text = |of: fn(&HelpdeskWorkflow) -> &String| workflow.map_or("", |workflow| of(workflow));
     let names = workflow.map_or(&none, |workflow| &workflow.names);
     let descriptions = workflow.map_or(&none, |workflow| &workflow.descriptions);
-    let all: Vec<_> = HelpdeskTask::ALL.iter().map(ToString::to_string).collect();
+    let all: Vec<_> = HelpdeskTask::in_workflows().map(|task| task.to_string()).collect();
     let hint = format!("One per line, in the order in which they run. You can use: {}.", all.join(", "));
     let tasks = workflow.into_iter().flat_map(|workflow| workflow.tasks.iter());
     let mut inputs = vec![

@@ -15,7 +15,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT;
 use passquorum_sites_engine::configuration::settings::policy::{
-    GUESSES, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
+    FIRST_PASSWORD, GUESSES, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
 };
 use passquorum_sites_engine::configuration::starter;
 use passquorum_sites_engine::configuration::ways_in::PolicyAudit;
@@ -87,6 +87,12 @@ pub(super) fn sections(
             .folded(),
         Section::new("Safeguards", "", safeguards).reserved(),
         Section::new("Guesses", "", described::inputs("safeguards", GUESSES, &policy.safeguards)).reserved(),
+        Section::new(
+            "First password of new employees",
+            "",
+            described::inputs("first_password", FIRST_PASSWORD, &policy.first_password),
+        )
+        .reserved(),
     ]
 }
 
@@ -120,6 +126,7 @@ pub(super) fn read(
         protected_groups: read_groups(fields, GROUPS, config),
         ..described::read(fields, "safeguards", &[SAFEGUARDS, GUESSES].concat(), &present.safeguards)
     };
+    next.first_password = described::read(fields, "first_password", FIRST_PASSWORD, &present.first_password);
     let shown = present.closest_methods();
     let mut list = MethodList {
         offered: checkboxes::read(fields, AT, &OFFERED_METHODS, &shown.offered),

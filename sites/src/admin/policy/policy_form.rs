@@ -36,6 +36,7 @@ pub(crate) fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> Management
         enforcement: EnforcementRules::default(),
         methods: None,
         safeguards: Safeguards::default(),
+        first_password: Default::default(),
         password_rules: vec![
             PasswordRule::Length(DEFAULT_LENGTH),
             PasswordRule::Complexity(DEFAULT_COMPLEXITY),
@@ -253,7 +254,7 @@ mod tests {
             description: "On the first day.".into(),
             descriptions: [("de".parse().unwrap(), "Am ersten Tag.")].into(),
             enabled: false,
-            tasks: TaskOrder::try_from(HelpdeskTask::ALL.to_vec()).unwrap(),
+            tasks: TaskOrder::try_from(Vec::from_iter(HelpdeskTask::in_workflows())).unwrap(),
             first: Some(Box::new(full())),
         }
     }

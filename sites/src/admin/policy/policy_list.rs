@@ -177,7 +177,7 @@ pub(crate) async fn count(
     };
     let ended = ports.now();
     let of_it = count.policies.iter().find(|one| one.id == policy.id);
-    let (users, registered) = of_it.map_or((0, 0), |one| (one.users, one.registered));
+    let (users, registered) = of_it.map_or((0, 0), |one| (one.users, one.can_reset));
     let profile_only = of_it.map_or(0, |one| one.profile_only);
     let gone = of_it.into_iter().flat_map(|one| &one.gone).map(ToString::to_string).collect();
     let took = Duration::from_millis(ended.0.saturating_sub(begun.0)).as_secs_f64();

@@ -175,7 +175,7 @@ async fn a_program_is_told_what_the_page_of_the_person_says() {
 #[tokio::test]
 async fn nothing_is_done_for_a_caller_who_is_not_verified_and_wrong_answers_lock_them_out() {
     let desk = ServiceDesk::of(verifying(all()).await).await;
-    for task in HelpdeskTask::ALL {
+    for task in HelpdeskTask::in_workflows() {
         desk.act(task, "").await.problem(403, "PQ-FORBIDDEN");
     }
     assert!(desk.changes().is_empty());
@@ -239,7 +239,7 @@ async fn an_operator_of_one_policys_helpdesk_sees_nobody_of_another() {
     assert_eq!(desk.find("olga").await.turn()["policy"]["name"], "Rest");
     let other = desk.find("alice").await.problem(404, "PQ-NOT-FOUND");
     assert_eq!(other, desk.find("nobody").await.problem(404, "PQ-NOT-FOUND"));
-    for task in HelpdeskTask::ALL {
+    for task in HelpdeskTask::in_workflows() {
         desk.act(task, "").await.problem(404, "PQ-NOT-FOUND");
     }
     desk.world().directory.edit("bob", |user| user.record.status.disabled = true);

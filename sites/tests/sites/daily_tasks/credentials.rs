@@ -1,19 +1,22 @@
 //! The daily tasks and users who have credentials instead of a profile.
 
 use super::*;
-use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
+use crate::helpdesk_tasks::by_method::{add_app, reset_by_app, subject, take_methods};
 
 #[tokio::test]
 async fn a_user_with_only_an_app_is_invited_only_if_the_policy_asks_for_more() {
-    for (least, invitations) in [(1, 0), (2, 1)] {
+    for (least, app_resets, invitations) in [(1, true, 0), (2, true, 1), (1, false, 1)] {
         let world = world(inviting(&[]));
         take_methods(&world, least);
+        if app_resets {
+            reset_by_app(&world);
+        }
         add_app(&world, "alice").await;
         send_all(&world);
         let (tasks, _leads) = leader(&world, 1);
         world.clock.forward(DAY);
         finish(&world, &tasks).await;
-        assert_eq!(mails(&world).len(), invitations, "with at least {least}");
+        assert_eq!(mails(&world).len(), invitations, "with at least {least}, app resets: {app_resets}");
     }
 }
 

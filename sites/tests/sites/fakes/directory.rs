@@ -3,16 +3,14 @@
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
 use super::legacy_objects::Legacy;
-use super::{CONNECTION, FakeClock, SECOND, lock};
+use super::{FakeClock, lock};
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
 use passquorum_domain::directory::*;
 use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::*;
-use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
@@ -56,6 +54,7 @@ pub(crate) struct FakeUser {
     /// adminCount.
     pub(crate) is_protected: bool,
     pub(crate) may_change_password: bool,
+    pub(crate) has_logged_on: bool,
 }
 
 impl FakeUser {
@@ -193,6 +192,16 @@ impl FakeDirectory {
 
 #[async_trait]
 impl Directory for FakeDirectory {
+    async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
+        self.reach("read password rules")?;
+        Ok(Some(DomainLockout { threshold: 5, window: Span::minutes(30) }))
+    }
+
+    async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
+        let FakeUser { created, has_logged_on, .. } = self.get("read attributes", user)?;
+        Ok(AccountUse { created, has_logged_on })
+    }
+
     async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         Ok(self.users.lock().unwrap().get(&user.guid.0).is_some_and(|user| user.is_protected))
     }
@@ -456,41 +465,5 @@ impl Directory for FakeDirectory {
 
     async fn check(&self) -> Result<(), DirectoryError> {
         self.reach("check")
-    }
-}
-
-/// One domain, reached through two connections.
-pub(super) struct OneDomain(pub(super) Arc<FakeDirectory>, pub(super) Arc<FakeDirectory>);
-
-#[async_trait]
-impl Directories for OneDomain {
-    async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
-        match connection {
-            CONNECTION => Ok(self.0.clone()),
-            SECOND => Ok(self.1.clone()),
-            _ => Err(FakeDirectory::error("open", DirectoryReason::NotFound, Retry::Pointless)),
-        }
-    }
-
-    /// Accepts every access account except `wrong`.
-    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
-        match &connection.endpoint {
-            DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {
-                Err(FakeDirectory::error("bind", DirectoryReason::BindRefused, Retry::Pointless))
-            }
-            _ => self.0.check().await,
-        }
-    }
-
-    async fn points(
-        &self,
-        connection: ConnectionId,
-    ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
-        self.open(connection).await?.check().await?;
-        Ok(Some(Arc::clone(&self.0.legacy) as _))
-    }
-
-    async fn mirrored(&self) -> Result<Option<Arc<dyn Container>>, ContainerError> {
-        Ok(lock(&self.0.legacy.is_mirrored).then(|| Arc::clone(&self.0.legacy) as _))
     }
 }

@@ -53,6 +53,7 @@ pub(super) fn user(
         is_restricted: false,
         is_protected: false,
         may_change_password: true,
+        has_logged_on: false,
     }
 }
 
@@ -113,6 +114,7 @@ pub(crate) fn policy() -> ManagementPolicy {
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
         safeguards: Default::default(),
+        first_password: Default::default(),
         password_rules: vec![
             PasswordRule::Length(LengthRule { min: 8, max: 64 }),
             PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),

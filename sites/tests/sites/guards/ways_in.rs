@@ -3,10 +3,16 @@
 use super::*;
 use crate::browser::register;
 use crate::factors::{overview, shown};
+use crate::helpdesk_tasks::{act, find, hilda, named};
+use crate::notify::{letters, with_mail};
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskPolicy};
+use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::utc::Date;
 use passquorum_factors::totp;
 use passquorum_sites_engine::configuration::saving::warnings;
@@ -15,10 +21,11 @@ use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use std::collections::BTreeSet;
 
-const TASKS: [(WorkflowKind, &str); 3] = [
+const TASKS: [(WorkflowKind, &str); 4] = [
     (WorkflowKind::ForgotPassword, "forgot-password"),
     (WorkflowKind::Register, "register"),
     (WorkflowKind::ManageProfile, "manage-profile"),
+    (WorkflowKind::UsePasscode, "use-passcode"),
 ];
 const CHOSEN: [(&str, &str); 2] = [("new", "Tide lamp cork 7"), ("confirm", "Tide lamp cork 7")];
 const QUESTIONS: [(&str, &str); 2] =
@@ -26,7 +33,7 @@ const QUESTIONS: [(&str, &str); 2] =
 
 #[derive(Debug, Clone)]
 enum Design {
-    Own([Vec<Activity>; 3]),
+    Own([Vec<Activity>; 3], Box<HelpdeskPolicy>),
     /// A preset, and whether its users are moving away from questions.
     Preset(Preset, bool),
 }
@@ -37,6 +44,7 @@ fn workflow(ends_with_reset: bool) -> impl Strategy<Value = Vec<Activity>> {
         AuthenticationMethod::Questions(QuestionAuthentication::asking(AskedQuestions::All)),
         AuthenticationMethod::Factor(Factor::App),
         AuthenticationMethod::Factor(Factor::RecoveryCode),
+        ListedMethod::EmailCode.with_settings(),
     ];
     let choice = (subsequence(methods.clone(), 2..=4), 1..=2_u8, any::<bool>()).prop_map(
         |(offered, needs, is_stricter)| {
@@ -65,9 +73,21 @@ fn workflow(ends_with_reset: bool) -> impl Strategy<Value = Vec<Activity>> {
     })
 }
 
+fn helpdesk() -> impl Strategy<Value = HelpdeskPolicy> {
+    let tasks = vec![HelpdeskTask::ResetPassword, HelpdeskTask::AssignPasscode, HelpdeskTask::RemoveMethod];
+    (subsequence(tasks, 0..=2), any::<(bool, bool)>()).prop_map(|(tasks, (verifies, another_way))| {
+        HelpdeskPolicy {
+            tasks: tasks.into_iter().collect(),
+            verification: verifies.then_some(CallerVerification::typing(2, Span::minutes(10))),
+            another_way: verifies && another_way,
+            ..HelpdeskPolicy::default()
+        }
+    })
+}
+
 fn design() -> impl Strategy<Value = Design> {
     prop_oneof![
-        2 => (workflow(true), workflow(false), workflow(false)).prop_map(|workflows| Design::Own(workflows.into())),
+        2 => ([workflow(true), workflow(false), workflow(false)], helpdesk()).prop_map(|(workflows, helpdesk)| Design::Own(workflows, Box::new(helpdesk))),
         1 => (select(Preset::ALL.to_vec()), any::<bool>()).prop_map(|(preset, moves)| Design::Preset(preset, moves)),
     ]
 }
@@ -79,6 +99,8 @@ struct Secrets {
     has_answers: bool,
     app: Option<totp::Key>,
     codes: Vec<String>,
+    has_mailbox: bool,
+    passcode: Option<String>,
 }
 
 impl Secrets {
@@ -94,14 +116,58 @@ impl Secrets {
                 Some(vec![("code", code(world, self.app.as_ref()?, 0))])
             }
             "Enter a recovery code" => Some(vec![("code", self.codes.pop()?)]),
+            "Enter your passcode" => Some(vec![("passcode", self.passcode.take()?)]),
             _ => None,
         }
     }
 
     async fn prove(&mut self, world: &World, browser: &mut Browser, page: &Page) -> Option<Page> {
+        if page.heading() == "Get a code by mail" && self.has_mailbox {
+            world.clock.forward(Span::seconds(30));
+            let before = letters(world);
+            press(browser, "send").await;
+            let mail = letters(world).into_iter().find(|mail| !before.contains(mail))?;
+            let code: String = mail.text.chars().filter(char::is_ascii_digit).take(6).collect();
+            return Some(browser.post(STEP, &[("code", &code)]).await);
+        }
         let fields = self.answer(world, page)?;
         let fields: Vec<_> = fields.iter().map(|(name, value)| (*name, value.as_str())).collect();
         Some(browser.post(STEP, &fields).await)
+    }
+
+    /// Tries every way to verify the caller, and then every task of the helpdesk.
+    async fn call(&mut self, world: &World, name: &str, round: usize) {
+        let mut desk = hilda(world).await;
+        let form = |task: &str| named(world, name, &format!("{task} {round}"));
+        act(&mut desk, "/helpdesk/verify", &form("reason"), &[("reason", "Showed a badge at the desk")])
+            .await;
+        let page = find(&mut desk, name).await.html;
+        if self.has_answers
+            && let Some(town) = page.find("Which town")
+        {
+            let mut answers = [ANSWERS[0].1, ANSWERS[1].1];
+            answers.rotate_left(usize::from(page.find("first school") < Some(town)));
+            act(
+                &mut desk,
+                "/helpdesk/verify",
+                &form("answers"),
+                &[("answer-0", answers[0]), ("answer-1", answers[1])],
+            )
+            .await;
+        }
+        act(&mut desk, "/helpdesk/reset", &form("reset"), &[("how", "made")]).await;
+        let subject = crate::helpdesk_tasks::by_method::subject(world, name);
+        // The attacker keeps what they can use.
+        let is_useless = self.app.is_none() && self.codes.is_empty();
+        for id in Vec::from_iter(world.consensus.state().credentials(subject).map(|one| one.id.to_string())) {
+            if is_useless {
+                act(&mut desk, "/helpdesk/remove-method", &form(&id), &[("credential", &id)]).await;
+            }
+        }
+        let given =
+            act(&mut desk, "/helpdesk/passcode", &form("passcode"), &[("length", "10"), ("hours", "1")])
+                .await;
+        self.passcode = given.html.split_once("class=\"passcode\">").map(|(_, rest)| rest[..11].to_owned());
     }
 
     /// Takes the best step on a page. Returns none if there is none.
@@ -182,6 +248,12 @@ async fn verdicts(
 ) -> (bool, bool) {
     let (world, name) = (World::raised(), if account.staff { "root" } else { "alice" });
     let password = world.directory.user(name).password;
+    with_mail(&world, Notices::default());
+    world.directory.edit(name, |user| user.record.mail = Some("user@corp.example".into()));
+    let mut numbers = 900..;
+    edit_policy(&world, |policy| {
+        policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));
+    });
     register(&world.node("n1"), name, &password).await;
     set_steps(&world, WorkflowKind::Register, vec![by_password(), methods()]);
     let mut secrets = Secrets { has_answers: assets.contains(&Asset::Answers), ..Secrets::default() };
@@ -191,10 +263,12 @@ async fn verdicts(
         secrets.codes = add_codes(&mut user).await;
         secrets.codes.retain(|_| assets.contains(&Asset::RecoveryCodes));
     }
+    secrets.has_mailbox = assets.contains(&Asset::Mailbox);
     secrets.password = assets.contains(&Asset::Password).then(|| password.clone());
     match design {
-        Design::Own(workflows) => {
-            TASKS.into_iter().zip(workflows).for_each(|((kind, _), steps)| set_steps(&world, kind, steps))
+        Design::Own(workflows, helpdesk) => {
+            TASKS.into_iter().zip(workflows).for_each(|((kind, _), steps)| set_steps(&world, kind, steps));
+            edit_policy(&world, |policy| policy.helpdesk = *helpdesk);
         }
         Design::Preset(preset, moves) => edit_policy(&world, |policy| {
             preset.apply(policy, false);
@@ -212,7 +286,13 @@ async fn verdicts(
     let ways = audit(&world).accounts.into_iter().find(|one| one.account == account).unwrap().ways;
     let is_named = ways.iter().any(|way| way.needs.is_subset(&assets));
 
-    for (_, task) in TASKS.into_iter().cycle().take(3 * TASKS.len() + 1) {
+    for (round, (kind, task)) in TASKS.into_iter().cycle().take(3 * TASKS.len() + 1).enumerate() {
+        if kind == WorkflowKind::UsePasscode && assets.contains(&Asset::Operator) {
+            // The operator is past their own second factor.
+            configure(&world, |factors| factors.staff.second_factor_roles.clear());
+            secrets.call(&world, name, round).await;
+            configure(&world, |factors| factors.staff.second_factor_roles = StaffRole::ALL.into());
+        }
         let (mut browser, mut tried) = (Browser::new(world.node("n2")), BTreeSet::new());
         let mut page = start(&mut browser, task, name).await;
         for _ in 0..10 {
@@ -229,12 +309,12 @@ async fn verdicts(
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 96, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 128, max_shrink_iters: 0, failure_persistence: None, ..ProptestConfig::default() })]
     #[test]
     fn the_engine_allows_each_way_that_the_analysis_names_and_no_other(
         design in design(),
         (staff, has_factor, needs_passcode) in any::<(bool, bool, bool)>(),
-        assets in subsequence(vec![Asset::Password, Asset::Answers, Asset::Device, Asset::RecoveryCodes], 1..=2),
+        assets in subsequence(vec![Asset::Password, Asset::Answers, Asset::Device, Asset::RecoveryCodes, Asset::Mailbox, Asset::Operator], 1..=2),
     ) {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
         let case = verdicts(design, AccountKind { staff, has_factor }, assets.into_iter().collect(), needs_passcode);

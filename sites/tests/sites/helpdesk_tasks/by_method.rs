@@ -34,6 +34,16 @@ pub(crate) fn take_methods(world: &World, least: u8) {
     });
 }
 
+/// *Forgot My Password* asks for an app.
+pub(crate) fn reset_by_app(world: &World) {
+    edit_policy(world, |policy| {
+        let forgot =
+            policy.workflows.iter_mut().find(|one| one.kind == WorkflowKind::ForgotPassword).unwrap();
+        let proof = forgot.activities.iter_mut().find(|step| step.authenticates()).unwrap();
+        *proof = passquorum_domain::policy::workflow::AuthenticationMethod::Factor(Factor::App).activity();
+    });
+}
+
 pub(crate) fn subject(world: &World, account: &str) -> KeyedHash {
     world.vault.keyed_hash(Purpose::Subject, &world.directory.user(account).record.user.guid.0).unwrap()
 }
@@ -105,6 +115,7 @@ fn last_record(world: &World) -> (AuditRecord, String) {
 #[tokio::test]
 async fn an_app_code_verifies_a_caller_once_with_each_request_at_another_node() {
     let (world, mut browser, key) = called(by_factors()).await;
+    reset_by_app(&world);
     let page = find(&mut browser, "alice").await;
     assert!(
         page.html.contains("value=\"app\"") && !page.html.contains("value=\"recovery-code\""),

@@ -123,3 +123,46 @@ async fn a_provider_checks_a_typed_code_once_and_every_no_looks_the_same() {
     }
     assert_eq!(played.script().requests.len(), 3);
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_link_for_a_first_password_goes_to_a_phone_once_and_is_withdrawn_if_the_provider_fails() {
+    use crate::method_list::first_password::{allow_links, link_in, open, send_link};
+    let (world, played) = world("provider:sms");
+    allow_links(&world);
+    crate::helpdesk_tasks::by_method::edit_policy(&world, |policy| {
+        policy.first_password.provider = "sms".parse().ok()
+    });
+    let link = async |index| link_in(played.body(index).await["messages"][0]["text"].as_str().unwrap());
+    says(&send_link(&world, "1", &[("to", "+1 202 555 0100")]).await, "that the provider may contact");
+    for _ in 0..2 {
+        says(&send_link(&world, "2", &[("to", NUMBER)]).await, "on its way to +491713920012");
+    }
+    assert_eq!(played.script().requests.len(), 1);
+    assert_eq!(open(&world, &link(0).await).await.1.heading(), PASSED);
+    played.script().broken = Some(500);
+    world.clock.forward(Span::seconds(30));
+    send_link(&world, "3", &[("to", NUMBER)]).await;
+    says(&open(&world, &link(1).await).await.1, "This link no longer works");
+}
+
+#[tokio::test(start_paused = true)]
+async fn strangers_do_not_use_up_the_messages_of_a_user_who_has_passed_a_proof() {
+    let (world, played) = world("provider:sms");
+    for _ in 0..6 {
+        begin(&world, "alice").await.post(STEP, &SEND).await;
+        world.clock.forward(Span::seconds(30));
+    }
+    world.set_steps(vec![
+        Activity::AuthenticateWithPassword(PasswordAuthentication {}),
+        proof("provider:sms"),
+        reset(),
+    ]);
+    let mut browser = begin(&world, "alice").await;
+    browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
+    says(&browser.post(STEP, &SEND).await, "You can request another one in");
+    crate::helpdesk_tasks::by_method::edit_policy(&world, |policy| {
+        policy.safeguards.separate_counters = true
+    });
+    browser.post(STEP, &SEND).await;
+    assert_eq!(browser.post(STEP, &[("code", &played.code(5).await)]).await.heading(), PASSED);
+}

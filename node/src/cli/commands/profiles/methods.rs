@@ -1,11 +1,14 @@
 //! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the report of users who have only security questions.
 
 use super::progress::Lines;
-use crate::cli::args::{ListMethodsArgs, MethodsCommand, Output, PasscodeArgs, RemoveMethodsArgs};
+use crate::cli::args::{
+    FirstPasswordArgs, ListMethodsArgs, MethodsCommand, Output, PasscodeArgs, RemoveMethodsArgs,
+};
 use crate::cli::client::Client;
 use crate::cli::commands::{Failure, answer, data_dir, day, log, plain};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -19,6 +22,7 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
             of_user(&output, "/api/v1/methods/remove", &body, "removed").await
         }
         MethodsCommand::Passcode(args) => passcode(&args).await,
+        MethodsCommand::FirstPassword(args) => first_password(&args).await,
         MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
             let (body, what) = (json!({ "name": user }), "registered; the passcode is withdrawn");
             of_user(&output, "/api/v1/methods/withdraw-passcode", &body, what).await
@@ -42,6 +46,24 @@ async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result
     let Assigned { user, passcode } = serde_json::from_value(told)?;
     log(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
     answer(&plain(&passcode))
+}
+
+async fn first_password(args: &FirstPasswordArgs) -> Result<(), Failure> {
+    #[derive(Deserialize)]
+    struct SentLink {
+        to: String,
+        valid_from: Timestamp,
+        valid_until: Timestamp,
+    }
+    let FirstPasswordArgs { output, user, to, valid_from, language } = args;
+    let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
+    let told: Value = Client::of(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
+    if output.json {
+        return answer(&told.to_string());
+    }
+    let SentLink { to, valid_from, valid_until } = serde_json::from_value(told)?;
+    let [from, until] = [valid_from, valid_until].map(utc::format);
+    answer(&format!("the link is on its way to {}; it works once, from {from} until {until}", plain(&to)))
 }
 
 #[derive(Deserialize)]

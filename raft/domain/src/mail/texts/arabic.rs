@@ -324,6 +324,23 @@ pub(super) fn text(template: MailTemplate) -> (&'static str, &'static str) {
 {site}
 ",
         ),
+        MailTemplate::FirstPassword => (
+            "اختر كلمة مرورك لدى {organisation}",
+            "السلام عليكم {user_name}،
+
+حسابك لدى {organisation} جاهز. اسم المستخدم هو {account}.
+
+افتح هذا الرابط لاختيار كلمة مرورك:
+
+{link}
+
+يعمل الرابط مرة واحدة، من {valid_from} حتى {expires}. لا تُعد توجيهه: فمن يملكه يستطيع الاستيلاء على حسابك.
+
+إذا لم تكن تتوقع هذه الرسالة، فاحذفها.
+
+{organisation}
+",
+        ),
         MailTemplate::MethodRemoved => (
             "أُزيلت طريقة من حسابك",
             "السلام عليكم {user_name}،

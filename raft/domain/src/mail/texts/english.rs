@@ -318,6 +318,23 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
 {site}
 ",
         ),
+        MailTemplate::FirstPassword => (
+            "Choose your password for {organisation}",
+            "Hello {user_name},
+
+Your account at {organisation} is ready. Your user name is {account}.
+
+Open this link to choose your password:
+
+{link}
+
+It works once, from {valid_from} until {expires}. Do not forward it: whoever has it can take over your account.
+
+If you did not expect this email, delete it.
+
+{organisation}
+",
+        ),
         MailTemplate::MethodRemoved => (
             "A method was removed from your account",
             "Hello {user_name},

@@ -324,6 +324,23 @@ Wenn Sie das selbst waren, müssen Sie nichts weiter tun. Wenn nicht, melden Sie
 {site}
 ",
         ),
+        MailTemplate::FirstPassword => (
+            "Wählen Sie Ihr Kennwort für {organisation}",
+            "Guten Tag {user_name},
+
+Ihr Konto bei {organisation} ist bereit. Ihr Benutzername ist {account}.
+
+Öffnen Sie diesen Link, um Ihr Kennwort zu wählen:
+
+{link}
+
+Er gilt einmal, von {valid_from} bis {expires}. Leiten Sie ihn nicht weiter: Wer ihn hat, kann Ihr Konto übernehmen.
+
+Wenn Sie diese E-Mail nicht erwartet haben, löschen Sie sie bitte.
+
+{organisation}
+",
+        ),
         MailTemplate::MethodRemoved => (
             "Aus Ihrem Konto wurde eine Methode entfernt",
             "Guten Tag {user_name},

@@ -66,6 +66,8 @@ pub enum OrderProblem {
         first: HelpdeskTask,
         why: &'static str,
     },
+    #[error("{0} cannot be part of a workflow; allow it as a single task")]
+    OnlyAlone(HelpdeskTask),
 }
 
 /// Ordering constraints: the earlier task, the later task, and the reason.
@@ -100,6 +102,9 @@ impl TryFrom<Vec<HelpdeskTask>> for TaskOrder {
     fn try_from(tasks: Vec<HelpdeskTask>) -> Result<Self, OrderProblem> {
         if tasks.is_empty() {
             return Err(OrderProblem::Empty);
+        }
+        if let Some(task) = tasks.iter().find(|task| HelpdeskTask::in_workflows().all(|one| one != **task)) {
+            return Err(OrderProblem::OnlyAlone(*task));
         }
         let place = |task: HelpdeskTask| tasks.iter().position(|one| *one == task);
         if let Some((_, task)) = tasks.iter().enumerate().find(|(at, task)| place(**task) != Some(*at)) {

@@ -1,7 +1,8 @@
 //! Passcodes: assigned by the helpdesk, and used once or withdrawn.
 
 use super::Change;
-use crate::authentication::passcode::Passcode;
+use crate::authentication::mail_code::SealedMail;
+use crate::authentication::passcode::{NewLink, Passcode};
 use crate::authentication::revocation::PasswordDate;
 use crate::planted::{self, Plant};
 use crate::state::audit::AuditEvent;
@@ -28,24 +29,41 @@ impl Change<'_> {
         password: Option<PasswordDate>,
     ) -> Outcome {
         let until = self.at.plus(life.min(Passcode::MOST_LIFE));
-        self.state.passcodes.insert(subject, Passcode { secret, until, password });
+        self.state.passcodes.insert(subject, Passcode { secret, until, password, link: None });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
         Ok(Effect::Done)
     }
 
+    /// Stores a link in place of any passcode or earlier link, and queues its mail.
+    pub(super) fn issue_link(
+        &mut self,
+        NewLink { subject, secret, terms, until, password, mail }: NewLink,
+    ) -> Outcome {
+        if let Some(SealedMail { id, content }) = mail {
+            self.queue_mail(id, Some(subject), content, until)?;
+        }
+        self.state
+            .passcodes
+            .insert(subject, Passcode { secret, until, password: Some(password), link: Some(terms) });
+        self.touch(CellKey::Passcode(subject));
+        self.audit(AuditEvent::FirstPasswordLinkSent { from: terms.from, until }, Some(subject));
+        Ok(Effect::Done)
+    }
+
     /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
     pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> Outcome {
-        let right = self.state.passcodes.get(&subject).is_some_and(|passcode| passcode.is(&secret, self.at));
-        if !right {
-            return Err(Rejection::TokenInvalid);
-        }
+        let held = self.state.passcodes.get(&subject).filter(|passcode| passcode.is(&secret, self.at));
+        let event = match held.ok_or(Rejection::TokenInvalid)?.link {
+            Some(_) => AuditEvent::FirstPasswordLinkUsed,
+            None => AuditEvent::PasscodeSpent,
+        };
         if !planted::on(Plant::ReusePasscode) {
             self.state.passcodes.remove(&subject);
         }
         self.touch(CellKey::Passcode(subject));
         self.end_streaks(subject);
-        self.audit(AuditEvent::PasscodeSpent, Some(subject));
+        self.audit(event, Some(subject));
         Ok(Effect::Done)
     }
 

@@ -121,6 +121,8 @@ impl AuditEvent {
             Self::AnswersShown { .. } => "profile.show",
             Self::NotificationsChosen => "profile.notifications",
             Self::PasscodeAssigned { .. } => "passcode.assign",
+            Self::FirstPasswordLinkSent { .. } => "first-password.send",
+            Self::FirstPasswordLinkUsed => "first-password.use",
             Self::PasscodeSpent => "passcode.use",
             Self::PasscodeWithdrawn => "passcode.withdraw",
             Self::EarlierPasswordTyped => "password.reuse",

@@ -30,6 +30,8 @@ impl AuditEvent {
             | Self::Unregistered(_)
             | Self::PasscodeAssigned { .. }
             | Self::PasscodeSpent
+            | Self::FirstPasswordLinkSent { .. }
+            | Self::FirstPasswordLinkUsed
             | Self::PasscodeWithdrawn
             | Self::EarlierPasswordTyped
             | Self::MailCodeSent { .. }

@@ -3,6 +3,7 @@
 use super::Action;
 use crate::authentication::exchange::ExchangeKind;
 use crate::state::daily_task::DailyTask;
+use crate::state::token::ApiScope;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 
@@ -19,6 +20,9 @@ impl Action {
             // This cannot require the new level. Instead, the leader asks every node whether it supports it.
             Self::RaiseLevel { from, .. } => *from,
             Self::MoveWebhook { step, .. } => step.needs(),
+            Self::CreateApiToken(token) if token.scopes.contains(&ApiScope::FirstPassword) => {
+                FeatureLevel::EIGHTH
+            }
             Self::BeginExchange { kind: ExchangeKind::MessageAfterProof, .. } => FeatureLevel::EIGHTH,
             Self::EndSession { .. }
             | Self::RevokeJoinToken(_)
@@ -42,6 +46,7 @@ impl Action {
             | Self::WithdrawPasscode(_)
             | Self::FinishRun { .. }
             | Self::StoreCookie { .. }
+            | Self::IssueFirstPasswordLink(_)
             | Self::CountMethodAttempt(_)
             | Self::DecideMethodAttempt { .. }
             | Self::RememberBrowser { .. }

@@ -60,6 +60,11 @@ const EACH_TASK: &[Named] = &[
         "Remove a method",
         "For a lost app, passkey, telephone or list of recovery codes. After the last one the password alone registers new ones.",
     ),
+    explained(
+        "send-first-password-link",
+        "Send a link for a first password",
+        "Only for new accounts, and only if the tab Methods turns these links on. The operator chooses the address.",
+    ),
 ];
 
 pub const VERIFIES: Setting = setting(

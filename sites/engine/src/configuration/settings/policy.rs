@@ -55,6 +55,34 @@ pub const PROTECTED_GROUPS: Setting = setting(
     Entry::Own,
 );
 
+pub const FIRST_PASSWORD: &[Setting] = &[
+    setting(
+        "enabled",
+        "New employees can get a link for their first password",
+        "A token with the scope first-password sends it, or an operator if the tab Helpdesk allows that task.",
+        Entry::Check,
+    ),
+    setting(
+        "max_account_days",
+        "Maximum age of the account, in days",
+        "1 to 180. The account must also never have logged on, and have no method.",
+        Entry::Number,
+    ),
+    setting("valid_days", "Days for which a link is valid", "1 to 14.", Entry::Number),
+    setting(
+        "provider",
+        "Provider for links to phones",
+        "The name of a provider of text messages on the page Factors. Without it links go by email only.",
+        Entry::LineOrNone,
+    ),
+    setting(
+        "address",
+        "Address in the link",
+        "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.",
+        Entry::LineOrNone,
+    ),
+];
+
 /// Who gets a mail when a task has ended.
 pub const NOTICES: &[Setting] = &[
     setting("user", "Notify the user", "At the mail address in the directory.", Entry::Check),

@@ -211,8 +211,11 @@ impl<'c> Attack<'c> {
                 std::iter::once(None).chain(helpdesk.workflows.iter().map(|workflow| Some(workflow.id)));
             is_verified && places.any(|within| helpdesk.permits(task, within))
         };
+        let sends_link = self.policy.first_password.enabled
+            && !self.account.has_factor
+            && may(HelpdeskTask::SendFirstPasswordLink);
         let gains = [
-            (Gain::Password, may(HelpdeskTask::ResetPassword) && self.allows_reset()),
+            (Gain::Password, (may(HelpdeskTask::ResetPassword) || sends_link) && self.allows_reset()),
             (Gain::Passcode, may(HelpdeskTask::AssignPasscode)),
             (Gain::NoCredentials, may(HelpdeskTask::RemoveMethod)),
             (Gain::SeenAnswers, seen.is_some_and(|seen| seen.from != CallerQuestions::Helpdesk)),

@@ -98,6 +98,8 @@ fn other(entry: &Entry, event: Option<&AuditEvent>, who: &Message) -> Option<Mes
         ("attempt.lock", _) => Key("did-lock"),
         ("attempt.unlock", _) => Key("did-lift-lock"),
         ("passcode.assign", _) => Key("did-assign-passcode"),
+        ("first-password.send", _) => Key("did-send-link"),
+        ("first-password.use", _) => Key("did-use-link"),
         ("passcode.use", _) => Key("did-use-passcode"),
         ("passcode.withdraw", _) => Key("did-withdraw-passcode"),
         ("password.reuse", _) => Key("did-type-earlier-password"),

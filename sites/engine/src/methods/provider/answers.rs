@@ -85,7 +85,7 @@ impl Messages<'_> {
         (id, message): (ExchangeId, Option<ExchangeId>),
         typed: MailCodeText,
     ) -> Result<Option<Recipient>, Failure> {
-        let (client, lookup) = (self.client(claim)?, Lookup::of(claim, self.0).await?);
+        let (client, lookup) = (self.client(&claim.app.ports)?, Lookup::of(claim, self.0).await?);
         let known = match message {
             Some(message) => Some(self.sent(claim, message).await?.recipient),
             None => None,
@@ -135,7 +135,8 @@ impl Messages<'_> {
 
     /// None if the user has not decided within the provider's timeout. Fails if the last question failed.
     async fn verdict(self, claim: &Claim<'_>, recipient: &Recipient) -> Result<Option<bool>, Failure> {
-        let (client, end) = (self.client(claim)?, Instant::now() + Duration::from_millis(self.0.timeout.0));
+        let (client, end) =
+            (self.client(&claim.app.ports)?, Instant::now() + Duration::from_millis(self.0.timeout.0));
         loop {
             let answer = client.poll(&recipient.values).await;
             if matches!(answer, Ok(Some(_))) || Instant::now() + POLL >= end {

@@ -5,17 +5,20 @@ use super::recipient::{Lookup, Recipient};
 use crate::attempt::{Counted, limits};
 use crate::failure::Failure;
 use crate::locale::Key;
+use crate::methods::exchanges::Exchanges;
 use crate::methods::{Claim, MethodOutcome};
+use crate::ports::Ports;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::mail_code::MailCodeText;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::config::factors::{Channel, Parameter};
+use passquorum_domain::config::factors::{Channel, Parameter, Provider};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::provider::{ProviderClient, ProviderError};
+use passquorum_factors::phone::PhoneNumber;
+use passquorum_factors::provider::{ProviderClient, ProviderError, Values};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use zeroize::Zeroizing;
@@ -50,7 +53,8 @@ impl Messages<'_> {
         let attempt = self.admit(claim, id).await?;
         let mut lookup = Lookup::of(claim, self.0).await?;
         lookup.own = to.map(|to| (None, to)).or(lookup.own);
-        let (client, usual, number) = (self.client(claim)?, self.usual_message(claim), number(claim, id)?);
+        let (client, usual, number) =
+            (self.client(&claim.app.ports)?, self.usual_message(claim), number(claim, id)?);
         let code = self.0.has_own_code().then(|| self.code(claim, id)).transpose()?;
         let work = async move {
             let mut recipient = lookup.recipient().await.map_err(directory_cause)?;
@@ -93,8 +97,8 @@ impl Messages<'_> {
         Ok(MailCodeText::made_of(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
     }
 
-    pub(super) fn client(self, claim: &Claim<'_>) -> Result<ProviderClient, Failure> {
-        let (ports, mut password) = (&claim.app.ports, Zeroizing::new(String::new()));
+    pub(super) fn client(self, ports: &Ports) -> Result<ProviderClient, Failure> {
+        let mut password = Zeroizing::new(String::new());
         if let Some(sealed) = &self.0.password {
             let clear = ports.vault.open(Purpose::ServiceSecret, &self.0.context(), sealed)?;
             password.push_str(std::str::from_utf8(&clear).map_err(Failure::internal)?);
@@ -111,6 +115,24 @@ impl Messages<'_> {
             (false, _) => Key("provider-message-approve").with("organisation", organisation),
         })
     }
+}
+
+/// Sends a text of the realm's own, with a secret in the place of `%CODE%`, and waits for the provider's answer.
+pub(crate) async fn send_text(
+    (exchanges, id): (&Exchanges<'_>, ExchangeId),
+    provider: &Provider,
+    to: &PhoneNumber,
+    (secret, text): (Zeroizing<String>, String),
+) -> Result<(), Failure> {
+    let provider = Provider { message: String::new(), ..provider.clone() };
+    let client = Messages(&provider).client(exchanges.ports)?;
+    let values =
+        Values { to: to.formatted(provider.number_format), request_id: id.to_string(), ..Values::default() };
+    let work = async move {
+        client.start(&values, &secret, &text).await.map(drop).map_err(|error| cause(&client, &error))
+    };
+    exchanges.start(id, ExchangeKind::MessageAfterProof, work).await?;
+    exchanges.result(id, Messages(&provider).patience()).await
 }
 
 /// The two digits that both the page and the notification show.

@@ -4,12 +4,12 @@
 
 use super::{Admission, Identified, admit, refused};
 use crate::attempt::limits;
-use crate::attempt::limits::Origin;
 use crate::failure::Failure;
 use crate::methods::exchanges::Exchanges;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::DirectoryMatches;
+use crate::visitor::origin::Origin;
 use crate::visitor::session::SignInMethod;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -4,9 +4,9 @@
 //! limits are generous. A right API token is accepted, however many wrong ones its source sent. The node's own operator, at the local
 //! socket, has no limit.
 
-use super::limits::{Intermediary, Origin};
 use crate::failure::Failure;
 use crate::ports::SiteSettings;
+use crate::visitor::origin::{Intermediary, Origin};
 use passquorum_domain::rate_limit::{Permit, Source, SourceSemaphore, Window};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};

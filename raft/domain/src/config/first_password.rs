@@ -1,0 +1,34 @@
+//! Checks the settings of links for a first password.
+
+use super::factors::{Channel, FactorSettings, Parameter, Provider};
+use super::fault::{Unit, between};
+use super::{Checker, Fault};
+use crate::policy::first_password::FirstPasswordSettings;
+
+impl Checker {
+    pub(super) fn first_password(
+        &mut self,
+        at: &str,
+        settings: &FirstPasswordSettings,
+        factors: &FactorSettings,
+    ) {
+        let spans = [
+            ("max_account_days", settings.max_account_days, FirstPasswordSettings::MAX_ACCOUNT_DAYS),
+            ("valid_days", settings.valid_days, FirstPasswordSettings::MAX_VALID_DAYS),
+        ];
+        for (field, days, max) in spans {
+            if !(1..=max).contains(&days) {
+                self.add(format!("{at}.{field}"), between(1, max.into(), Unit::Days));
+            }
+        }
+        let sends_any_text = |provider: &Provider| {
+            provider.channel == Channel::Sms
+                && provider.has_own_code()
+                && [Parameter::To, Parameter::Message].into_iter().all(|parameter| provider.uses(parameter))
+        };
+        if settings.provider.as_ref().is_some_and(|name| !factors.provider(name).is_some_and(sends_any_text))
+        {
+            self.add(format!("{at}.provider"), Fault::NoTextProvider);
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! Links with which new employees choose their first password: which accounts may get one, and its use. [`sending`] sends it.
+//!
+//! Invariants: the account is checked when a link is sent, when it is opened and before the password is set; only the new password uses
+//! the link up; no one but the recipient sees it, and the log has only its keyed hash and the sealed mail.
+
+pub mod sending;
+
+use crate::attempt::limits;
+use crate::failure::Failure;
+use crate::locale::{Key, text};
+use crate::ports::Ports;
+use crate::profiles::profile_store::{self, Stored};
+use crate::users::{self, roles};
+use crate::visitor::origin::Origin;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use passquorum_domain::authentication::passcode::Passcode;
+use passquorum_domain::authentication::revocation::PasswordDate;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{ObjectGuid, UserRecord, UserRef};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::VaultError;
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::{KeyedHash, RequestId};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::{Span, Timestamp};
+use zeroize::Zeroizing;
+
+/// Where a link leads.
+pub const PATH: &str = "/self-service/first-password";
+/// The parameter of the link, and the field of the form that begins the run.
+pub const CODE: &str = "code";
+
+/// The code in a link: the account, and 128 bits that nobody can guess.
+struct LinkCode(ObjectGuid, Zeroizing<[u8; 16]>);
+
+impl LinkCode {
+    fn parse(text: &str) -> Option<Self> {
+        let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(text.trim()).ok()?);
+        let (guid, secret) = bytes.split_first_chunk()?;
+        Some(Self(ObjectGuid(*guid), Zeroizing::new(secret.try_into().ok()?)))
+    }
+
+    fn text(&self) -> Zeroizing<String> {
+        Zeroizing::new(URL_SAFE_NO_PAD.encode(Zeroizing::new([self.0.0, *self.1].concat())))
+    }
+
+    fn hash(&self, ports: &Ports) -> Result<KeyedHash, VaultError> {
+        let data = Zeroizing::new([b"link for a first password ", self.text().as_bytes()].concat());
+        ports.vault.keyed_hash(Purpose::Passcode, &data)
+    }
+}
+
+/// An account that may get or use a link.
+pub struct NewAccount<'s> {
+    pub(crate) policy: &'s ManagementPolicy,
+    pub(crate) record: UserRecord,
+    pub(crate) subject: KeyedHash,
+    /// When it is no longer new.
+    new_until: Timestamp,
+}
+
+impl<'s> NewAccount<'s> {
+    /// The account, or why it may not.
+    pub async fn of(ports: &Ports, state: &'s State, user: &UserRef) -> Result<Result<Self, Key>, Failure> {
+        let config: &RealmConfig = state.config().ok_or(Rejection::NoRealm)?;
+        let Some(matches) = users::matches_of(ports, config, user).await? else {
+            return Ok(Err(Key("not-there")));
+        };
+        let serving = users::serving(config, &matches).await?;
+        let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
+            return Ok(Err(Key("link-not-in-policy")));
+        };
+        let (directory, user) = (&matched.directory, &matched.record.user);
+        if matches.is_access_account(config)
+            || roles::is_staff(config, &matches).await?
+            || directory.is_protected(user).await?
+        {
+            return Ok(Err(Key("link-not-for-privileged")));
+        }
+        let used = directory.account_use(user).await?;
+        if used.has_logged_on {
+            return Ok(Err(Key("link-has-logged-on")));
+        }
+        let age = Span::days(policy.first_password.max_account_days.into());
+        let Some(new_until) =
+            used.created.map(|created| created.plus(age)).filter(|until| ports.now() < *until)
+        else {
+            return Ok(Err(Key("link-account-too-old")));
+        };
+        let subject = users::subject(ports, user.guid)?;
+        let stored = profile_store::open(ports, user.guid, &directory.read_profile(user).await?);
+        if state.credentials(subject).next().is_some()
+            || matches!(stored, Stored::Profile(_) | Stored::Rewritten(_))
+        {
+            return Ok(Err(Key("link-has-methods")));
+        }
+        Ok(Ok(Self { policy, record: (*matched.record).clone(), subject, new_until }))
+    }
+
+    fn password(&self) -> PasswordDate {
+        PasswordDate { set: self.record.password_set }
+    }
+}
+
+/// Checks the code of a link, and returns its account and its hash. This does not use it up.
+pub(crate) async fn open<'s>(
+    ports: &Ports,
+    state: &'s State,
+    origin: Origin,
+    code: &str,
+) -> Result<(NewAccount<'s>, KeyedHash), Failure> {
+    let source = limits::count_source(ports, origin).await?;
+    let (note, now) = (format!("link for a first password from {origin}"), ports.now());
+    let Some(code) = LinkCode::parse(code) else {
+        return Err(Failure::bad_input(Key("link-not-whole")));
+    };
+    let (subject, secret) = (users::subject(ports, code.0)?, code.hash(ports)?);
+    let held = state.passcode(subject, now).and_then(|held| Some((held, held.link?)));
+    let Some((held, terms)) = held.filter(|(held, terms)| held.is(&secret, now.max(terms.from))) else {
+        return Err(refuse(ports, None, &format!("{note}: unknown, used or expired")).await);
+    };
+    source.take_back(ports).await;
+    if now < terms.from {
+        let when = Key("link-not-yet").with("from", text::utc(terms.from));
+        return Err(Failure::new(ErrorCode::Forbidden).saying(when));
+    }
+    let user = UserRef { connection: terms.connection, guid: code.0, dc: String::new() };
+    Ok((still_new(ports, state, (&user, subject), held, &note).await?, secret))
+}
+
+/// Uses a link up, right before its password is set. `request` is the same throughout a run, so the user can try another password.
+pub(crate) async fn spend(
+    ports: &Ports,
+    (user, subject): (&UserRef, KeyedHash),
+    (secret, request): (KeyedHash, RequestId),
+    note: &str,
+) -> Result<(), Failure> {
+    let state = ports.current().await?;
+    if matches!(state.answered(request), Some(Ok(_))) {
+        return Ok(());
+    }
+    let held = state.passcode(subject, ports.now()).filter(|held| held.is(&secret, ports.now()));
+    still_new(ports, &state, (user, subject), held.ok_or_else(void)?, note).await?;
+    let (spend, detail) = (Action::SpendPasscode { subject, secret }, Some(ports.seal_detail(note)?));
+    match ports.commit_as(request, Actor::User(subject), spend, detail).await {
+        Err(failure) if failure.code == ErrorCode::TokenInvalid => Err(void()),
+        other => other.map(drop),
+    }
+}
+
+async fn still_new<'s>(
+    ports: &Ports,
+    state: &'s State,
+    (user, subject): (&UserRef, KeyedHash),
+    link: &Passcode,
+    note: &str,
+) -> Result<NewAccount<'s>, Failure> {
+    let why = match NewAccount::of(ports, state, user).await? {
+        Ok(account) if link.survives(account.password()) => return Ok(account),
+        Ok(_) => "The password was set after the link was sent.".to_owned(),
+        Err(why) => crate::locale::Texts::english().text(why.0),
+    };
+    Err(refuse(ports, Some(subject), &format!("{note}: {why}")).await)
+}
+
+/// Only the audit has the reason.
+async fn refuse(ports: &Ports, subject: Option<KeyedHash>, note: &str) -> Failure {
+    let recorded =
+        ports.record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), subject, note).await;
+    recorded.err().unwrap_or_else(void)
+}
+
+fn void() -> Failure {
+    Failure::new(ErrorCode::Forbidden).saying(Key("link-void"))
+}

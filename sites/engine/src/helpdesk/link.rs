@@ -1,0 +1,25 @@
+//! An operator sends a new employee the link for their first password. The operator never sees it.
+
+use super::person_status::PersonStatus;
+use super::tasks::Help;
+use crate::failure::Failure;
+use crate::failure::problems::Problems;
+use crate::first_password::sending::{self, LinkOrder, LinkSender, TO, VALID_FROM};
+use crate::locale::{Key, Message, text};
+use crate::visitor::Form;
+
+pub(super) fn read(form: &Form, user: &PersonStatus, problems: &mut Problems) -> Option<LinkOrder> {
+    let typed = (form.text(TO).unwrap_or(""), form.text(VALID_FROM));
+    LinkOrder::read((&user.config, &user.policy.first_password), typed, None, problems)
+}
+
+pub(super) async fn send(help: &Help<'_>, order: LinkOrder) -> Result<Message, Failure> {
+    let Help { context, user, .. } = help;
+    let sender =
+        LinkSender { actor: context.staff.actor(), request: help.request()?, note: context.note(user) };
+    let sent = sending::send(&context.app, sender, &user.record.user, order).await?;
+    Ok(Key("link-sent")
+        .with("to", sent.to)
+        .with("from", text::utc(sent.valid_from))
+        .with("until", text::utc(sent.valid_until)))
+}

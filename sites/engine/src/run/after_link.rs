@@ -1,0 +1,24 @@
+//! The steps of a run that begins with a link for a first password: the password, and then what *Register* asks for.
+
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::{Activity, PasscodeAuthentication, ResetPassword, WorkflowKind};
+use passquorum_domain::types::time::Timestamp;
+
+/// The first step stands for the link, so the run begins at the second.
+pub(crate) const START: usize = 1;
+
+pub(super) fn steps(config: &RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Vec<Activity> {
+    let reset = ResetPassword { unlock: true, must_change: false, offline: false, around: None };
+    let register =
+        policy.workflow(WorkflowKind::Register).map(|workflow| config.activities(policy, workflow, now));
+    let is_done = |step: &Activity| {
+        use Activity::{Captcha, ChangePassword, ResetPassword, RestartOnError};
+        step.authenticates()
+            || matches!(step, Captcha(_) | ChangePassword(_) | ResetPassword(_) | RestartOnError(_))
+    };
+    [Activity::AuthenticateWithPasscode(PasscodeAuthentication {}), Activity::ResetPassword(reset)]
+        .into_iter()
+        .chain(register.iter().flat_map(|steps| steps.iter()).filter(|step| !is_done(step)).cloned())
+        .collect()
+}

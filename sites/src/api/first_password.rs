@@ -1,0 +1,49 @@
+//! `POST /api/v1/first-password`: an HR system sends a new employee the link for their first password.
+
+use super::auth::Caller;
+use super::problem::ApiProblem;
+use super::request::{Body, request_id};
+use axum::{Extension, Json};
+use http::HeaderMap;
+use passquorum_domain::directory::LoginName;
+use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::failure::problems::Problems;
+use passquorum_sites_engine::first_password::sending::{self, LinkOrder, LinkSender, SentLink};
+use passquorum_sites_engine::locale::Texts;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct LinkRequest {
+    name: String,
+    to: String,
+    #[serde(default)]
+    valid_from: Option<String>,
+    #[serde(default)]
+    language: Option<Language>,
+}
+
+pub(super) async fn send(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<Caller>,
+    headers: HeaderMap,
+    body: Body,
+) -> Result<Json<SentLink>, ApiProblem> {
+    let LinkRequest { name, to, valid_from, language } = body.json()?;
+    let name =
+        LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
+    let (user, settings) = sending::find(&app.ports, &name).await?;
+    let (config, mut problems) = (app.ports.current_config().await?, Problems::default());
+    let Some(order) =
+        LinkOrder::read((&config, &settings), (&to, valid_from.as_deref()), language, &mut problems)
+    else {
+        let first = problems.all().first().map(|(field, why)| (field.as_str(), Texts::english().say(why)));
+        let (field, why) = first.unwrap_or_default();
+        return Err(ApiProblem::bad_input(field, why));
+    };
+    let request =
+        request_id(&app.ports, &caller, "POST", &format!("first password of {}", user.guid), &headers)?;
+    let sender = LinkSender { actor: caller.actor, request, note: name.to_string() };
+    Ok(Json(sending::send(&app, sender, &user, order).await?))
+}

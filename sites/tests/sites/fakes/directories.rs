@@ -1,0 +1,44 @@
+//! The connections of the realm, which all lead to one domain in memory.
+
+use super::{CONNECTION, FakeDirectory, SECOND, lock};
+use async_trait::async_trait;
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
+use passquorum_domain::ports::*;
+use passquorum_domain::types::ids::ConnectionId;
+use std::sync::Arc;
+
+/// One domain, reached through two connections.
+pub(super) struct OneDomain(pub(super) Arc<FakeDirectory>, pub(super) Arc<FakeDirectory>);
+
+#[async_trait]
+impl Directories for OneDomain {
+    async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
+        match connection {
+            CONNECTION => Ok(self.0.clone()),
+            SECOND => Ok(self.1.clone()),
+            _ => Err(FakeDirectory::error("open", DirectoryReason::NotFound, Retry::Pointless)),
+        }
+    }
+
+    /// Accepts every access account except `wrong`.
+    async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
+        match &connection.endpoint {
+            DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {
+                Err(FakeDirectory::error("bind", DirectoryReason::BindRefused, Retry::Pointless))
+            }
+            _ => self.0.check().await,
+        }
+    }
+
+    async fn points(
+        &self,
+        connection: ConnectionId,
+    ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
+        self.open(connection).await?.check().await?;
+        Ok(Some(Arc::clone(&self.0.legacy) as _))
+    }
+
+    async fn mirrored(&self) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+        Ok(lock(&self.0.legacy.is_mirrored).then(|| Arc::clone(&self.0.legacy) as _))
+    }
+}
