@@ -40,13 +40,32 @@ offer_factors() {
       ],
       issuers: [{ name: "eid", label: "eID", url: $at, client: "bench", claim: "sub", attribute: "employeeID" }]
     }' | "${call[@]}" --request PUT --json @- --header "If-Match: $revision" --output /dev/stderr
+  edit_config '(.policies[0].workflows[] | select(.kind == "register") | .activities) +=
+    [{ RegisterMethods: { offered: ["app", "passkey", "recovery-codes"] } }]'
+}
+
+edit_config() { # the arguments of jq
   pq 1 config export "$work/config.json" >/dev/null
-  jq '
+  jq "$@" <"$work/config.json" >"$work/edited.json"
+  pq 1 config import "$work/edited.json" >/dev/null
+}
+
+# This comes after the registrations: once a policy takes RADIUS, a user must pass it to register anything.
+reset_by_every_method() {
+  edit_config '
     ($ARGS.positional | map(if . == "password" then { Password: {} } else { Factor: . } end)) as $offered |
     .policies[0].lockout.threshold = 50 |
-    .policies[0].workflows |= map(
-      if .kind == "register" then .activities += [{ RegisterMethods: { offered: ["app", "passkey", "recovery-codes"] } }]
-      elif .kind == "forgot-password" then .activities[0] = { AuthenticationMethods: { offered: $offered } }
-      else . end)' "$work/config.json" --args "${methods[@]}" >"$work/factors.json"
-  pq 1 config import "$work/factors.json" >/dev/null
+    (.policies[0].workflows[] | select(.kind == "forgot-password") | .activities[0]) = { AuthenticationMethods: { offered: $offered } }
+    ' --args "${methods[@]}"
+}
+
+apply_preset() { # standard or migration
+  local until=null
+  methods=(passkey app recovery-code)
+  if [ "$1" = migration ]; then
+    until=$(date --date '+30 days' '+"%F"')
+    methods+=(questions)
+  fi
+  pq 1 policy add --name Preset --alias CORP --group "CN=Served,OU=Crowd,$base" --preset standard >/dev/null
+  edit_config --argjson until "$until" '.policies |= [.[1] + (.[0] | { id, qa }) | .methods.questions_until = $until]'
 }

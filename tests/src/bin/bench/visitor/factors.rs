@@ -63,6 +63,11 @@ pub(crate) async fn guess(visitor: &mut Visitor, place: usize) -> Result<(), Fai
     if asks(visitor, "send") {
         visitor.step(["send", "sent"], field("send", "on")).await?;
     }
+    let wrong: Vec<_> =
+        visitor.answers().into_iter().map(|(field, _)| (field, "a guess".to_owned())).collect();
+    if !wrong.is_empty() {
+        return visitor.step(["guess", "verdict"], wrong).await;
+    }
     let code = if visitor.expect("Recovery code").is_ok() { "00000-00000-00000" } else { "000000" };
     let guesses = [
         ("password", "A-Guess-1"),
