@@ -29,6 +29,7 @@ use passquorum_domain::ports::{
     PushReport, ResetOptions, RightsAsked, RightsReport, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::facts::Attribute;
 use secrecy::SecretString;
 use std::collections::{BTreeMap, BTreeSet};
@@ -341,6 +342,14 @@ impl Directory for Ldaps {
         self.pool
             .run("read attributes", Prefer::This(&user.dc), |lease| async move {
                 find::account_use(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
+    async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
+        self.pool
+            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+                find::password_expiry(&lease.connection, user.guid).await
             })
             .await
     }

@@ -14,7 +14,7 @@ pub(crate) const PAGES: &[ManualPage] = &[
     page!("after-a-breach", "/admin/breach"),
     page!("api"),
     page!("backup"),
-    page!("configuration", "/admin/policies", "/admin/general", "/admin/history"),
+    page!("configuration", "/admin/policies", "/admin/users", "/admin/general", "/admin/history"),
     page!("controllers"),
     page!("factors", "/admin/factors"),
     page!("first-password"),

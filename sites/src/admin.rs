@@ -30,6 +30,7 @@ mod search;
 mod setup;
 mod tasks;
 pub(crate) mod tokens;
+mod users;
 mod webhooks;
 
 use crate::extract::{Checked, Visit};
@@ -55,6 +56,7 @@ const LOOKS: &str = "/admin/looks";
 /// The group, path and label of each entry in the navigation.
 const NAVIGATION: &[(&str, &str, &str)] = &[
     ("Overview", "/admin/", "Dashboard"),
+    ("Overview", users::PART, "Users"),
     ("Overview", reports::PART, "Reports"),
     ("Overview", cluster::PART, "Cluster"),
     ("Overview", "/admin/tasks", "Tasks"),
@@ -66,7 +68,7 @@ const NAVIGATION: &[(&str, &str, &str)] = &[
     ("Self-service", "/admin/scripts", "Scripts"),
     ("Self-service", breach::PART, "After a breach"),
     ("Connections", "/admin/connections", "Domains"),
-    ("Connections", "/admin/mail", "Mail"),
+    ("Connections", "/admin/mail", "Email"),
     ("Connections", "/admin/webhooks", "Webhooks"),
     ("Connections", "/admin/directory", "Legacy clients"),
     ("Realm", "/admin/general", "General"),
@@ -125,8 +127,9 @@ pub const ROUTES: &[Route] = &[
     Route::get("/admin/policies/new", || routing::get(policy::new)).takes(Permission::Administer),
     Route::get("/admin/policies/{id}", || routing::get(policy::show)).takes(Permission::SeePolicy),
     Route::post("/admin/policies/{id}", || routing::post(policy::save)).takes(Permission::EditPolicy),
-    Route::post("/admin/policies/explain", || routing::post(policy_list::explain))
-        .takes(Permission::SeeSettings),
+    Route::get(users::PART, || routing::get(users::start)).takes(Permission::SeeSettings),
+    Route::post(users::PART, || routing::post(users::find)).takes(Permission::SeeSettings),
+    Route::post("/admin/policies/explain", || routing::post(users::find)).takes(Permission::SeeSettings),
     Route::post("/admin/policies/{id}/earlier", || routing::post(policy_list::earlier))
         .takes(Permission::Administer),
     Route::post("/admin/policies/{id}/later", || routing::post(policy_list::later))

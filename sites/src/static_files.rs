@@ -6,7 +6,7 @@ use axum::routing::get;
 use http::header;
 use passquorum_sites_engine::app::App;
 
-const FILES: [(&str, &str, &[u8]); 17] = [
+const FILES: [(&str, &str, &[u8]); 18] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
     ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
     ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
@@ -24,6 +24,7 @@ const FILES: [(&str, &str, &[u8]); 17] = [
     ),
     ("/static/captcha.js", "text/javascript; charset=utf-8", include_bytes!("../static/captcha.js")),
     ("/static/factors.js", "text/javascript; charset=utf-8", include_bytes!("../static/factors.js")),
+    ("/static/keep.js", "text/javascript; charset=utf-8", include_bytes!("../static/keep.js")),
     ("/static/admin.css", "text/css; charset=utf-8", include_bytes!("../static/admin.css")),
     ("/static/admin.js", "text/javascript; charset=utf-8", include_bytes!("../static/admin.js")),
     ("/static/forms.js", "text/javascript; charset=utf-8", include_bytes!("../static/forms.js")),

@@ -37,6 +37,9 @@ pub(crate) const NEVER_DEMANDED: i64 = 0x1_0000 | 0x4_0000;
 const LOCKED_OUT: i64 = 0x10;
 /// ADS_UF_PASSWORD_EXPIRED, in the computed attribute.
 const PASSWORD_EXPIRED: i64 = 0x80_0000;
+/// When a password expires under the present rules of the domain or of the PSO (MS-ADTS 3.1.1.4.5.38). The controller
+/// computes it for each user, so it is read only on request.
+pub(super) const EXPIRY: &str = "msDS-UserPasswordExpiryTimeComputed";
 
 /// The most users with the same name to read, when looking for the one who owns it.
 const NAMESAKES: i32 = 16;
@@ -147,6 +150,14 @@ pub(crate) async fn account_use(connection: &Connection, guid: ObjectGuid) -> Re
         created: entry.text("whenCreated").and_then(instant),
         has_logged_on: !is_unwritten || entry.number("logonCount").is_some_and(|count| count != 0),
     })
+}
+
+pub(crate) async fn password_expiry(
+    connection: &Connection,
+    guid: ObjectGuid,
+) -> Result<Option<Timestamp>, Fault> {
+    let entry = connection.read(&dn_of(guid), filter::USER, &[EXPIRY]).await?;
+    Ok(entry.ok_or(Fault::Because(DirectoryReason::NotFound))?.number(EXPIRY).and_then(instant_of))
 }
 
 async fn record(connection: &Connection, origin: Origin<'_>, entry: &Entry) -> Result<UserRecord, Fault> {

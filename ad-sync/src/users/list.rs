@@ -3,6 +3,7 @@
 //! All pages of a list come over one connection, since another controller cannot continue the list. When the list
 //! breaks off, the caller starts a new one.
 
+use super::find::EXPIRY;
 use crate::connection::{Connection, Entry, MAX_PAGE, filter};
 use crate::error::Fault;
 use crate::users::profile::{self, ProfileAttributes};
@@ -28,10 +29,6 @@ pub(crate) struct List {
     expiry: bool,
     searched: Vec<&'static str>,
 }
-
-/// When a password expires under the present rules of the domain or of the PSO (MS-ADTS 3.1.1.4.5.38). The controller
-/// computes it for each user, so it is read only on request.
-const EXPIRY: &str = "msDS-UserPasswordExpiryTimeComputed";
 
 enum ListPosition {
     Begin,

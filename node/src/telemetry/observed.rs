@@ -25,6 +25,7 @@ use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, TicketId};
+use passquorum_domain::types::time::Timestamp;
 use passquorum_rules::facts::Attribute;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -229,6 +230,10 @@ impl Directory for ObservedDirectory {
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
         self.count("attributes", self.inner.account_use(user)).await
+    }
+
+    async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
+        self.count("attributes", self.inner.password_expiry(user)).await
     }
 
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {

@@ -43,7 +43,7 @@ async fn register(visitor: &mut Visitor, password: &str) {
     let fields =
         [("answer-0", first), ("answer-1", second), ("question-2", question.as_str()), ("answer-2", third)];
     assert_eq!(visitor.step(&fields).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your security questions are saved"), "{}", visitor.page);
+    assert!(visitor.page.contains("Your security questions have been saved"), "{}", visitor.page);
 }
 
 fn answers() -> Vec<(String, String)> {
@@ -96,7 +96,7 @@ async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_an
     assert!(visitor.page.contains("Choose a new password"), "{}", visitor.page);
     assert_eq!(visitor.step(&[("new", REFUSED), ("confirm", REFUSED)]).await, 422, "{}", visitor.page);
     assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your password is changed"), "{}", visitor.page);
+    assert!(visitor.page.contains("Your password has been changed"), "{}", visitor.page);
     realm.restart(first).await;
 
     dmz.until(|status| lenders(status).len() == 3).await;

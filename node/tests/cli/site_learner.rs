@@ -29,7 +29,7 @@ async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
     let given: Vec<_> = given.iter().map(|(field, answer)| (field.as_str(), *answer)).collect();
     assert_eq!(visitor.step(&given).await, 200, "{}", visitor.page);
     assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your password is changed"), "{}", visitor.page);
+    assert!(visitor.page.contains("Your password has been changed"), "{}", visitor.page);
     for path in ["/admin/sign-in", "/helpdesk/sign-in", "/status"] {
         assert_eq!(learner.get(path).await.0, 200, "{path}");
     }

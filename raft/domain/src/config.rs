@@ -37,7 +37,7 @@ mod undo;
 mod webhooks;
 
 pub use bundled::{BundledQuestion, BundledWorkflows, MissingQuestions};
-pub use difference::{FieldDifference, ObjectChange, ObjectDifference, differences, summary};
+pub use difference::{FieldDifference, ObjectChange, ObjectDifference, PathPart, differences, summary};
 pub use entered::{NamedObject, WRITE_A_BASE};
 pub use fault::{Fault, InvalidField, Named, Unit};
 pub use general::{GeneralSettings, MirrorSettings};

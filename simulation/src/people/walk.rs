@@ -20,8 +20,11 @@ const QUESTIONS: &str = "Answer your security questions";
 const PASSWORD: &str = "Enter your password";
 const NEW_PASSWORD: &str = "Choose a new password";
 const UNLOCK: &str = "Unlock your account";
-const DONE: [&str; 3] =
-    ["Your password is changed", "Your account is unlocked", "Your security questions are saved"];
+const DONE: [&str; 3] = [
+    "Your password has been changed",
+    "Your account has been unlocked",
+    "Your security questions have been saved",
+];
 const UNKNOWN: &str = "We do not know the outcome";
 
 /// The behaviour of a user or attacker.

@@ -28,6 +28,7 @@ pub mod person_status;
 pub mod prepared_task;
 pub mod reset;
 pub mod results;
+mod task_advice;
 mod tasks;
 mod verification;
 pub mod verify;

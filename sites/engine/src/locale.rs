@@ -95,6 +95,11 @@ pub struct LanguagePreferences<'r> {
 }
 
 impl Locales {
+    /// Whether a text of the configuration is one that the catalogues translate.
+    pub fn is_built_in(text: &str) -> bool {
+        USUAL_IN_ENGLISH.contains_key(text)
+    }
+
     /// The languages that come with the program.
     #[must_use]
     pub fn built_in() -> Self {

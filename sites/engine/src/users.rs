@@ -2,7 +2,6 @@
 //! outside.
 
 pub mod decoy;
-pub mod explained;
 pub mod roles;
 
 use crate::failure::Failure;

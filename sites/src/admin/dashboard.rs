@@ -108,7 +108,7 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activi
         chart("Passwords reset or changed", |count| count.passwords),
         chart("Unlocks", |count| count.unlocks),
         chart("Wrong attempts and failures", |count| count.failures),
-        chart("Failed mails", |count| count.failed_mails),
+        chart("Failed emails", |count| count.failed_mails),
     ];
     Ok(Activity {
         days,

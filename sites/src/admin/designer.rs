@@ -20,6 +20,7 @@ use super::form::inputs::{Control, Input, Section, element_id, mark};
 use super::form::translations::Languages;
 use super::policy::workflows::kind_label;
 use super::policy::{PART, parse};
+use crate::admin::form::review::ChangeReview;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render_as};
@@ -28,7 +29,7 @@ use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
 use draft::{ButtonEffect, Draft, Press};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
@@ -51,7 +52,7 @@ struct DesignerPage {
     notice: Notice,
     /// Problems with the ids of their inputs, where there is one.
     problems: Vec<(String, String)>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     revision: Revision,
     policy: String,
     list: String,
@@ -156,7 +157,7 @@ struct Shown<'a> {
     revision: Revision,
     notice: Notice,
     problems: &'a [Problem],
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     /// The posted fields, if the page must show them exactly as typed.
     typed: Option<&'a Fields>,
     touched: Option<usize>,

@@ -13,6 +13,7 @@ pub(super) mod lockout_warnings;
 pub(super) mod lookup;
 pub(super) mod preset;
 pub(super) mod requirement;
+pub(super) mod review;
 pub(super) mod scope_form;
 pub(super) mod translations;
 pub(super) mod upload;

@@ -97,7 +97,7 @@ fn daily_tasks(general: &GeneralSettings) -> Section {
     inputs.extend(TaskKind::ALL.map(|kind| {
         let hint = match kind {
             TaskKind::Registration => {
-                "Such as mon-fri 07:00. Mails that are due on another day go out on the next of these days."
+                "Such as mon-fri 07:00. Emails that are due on another day go out on the next of these days."
             }
             TaskKind::PasswordExpiry => {
                 "Such as mon-fri 07:00. Reminders that are due on another day go out on the last of these days before it. If you choose fewer days than before, also press Run now under Tasks, so that users who are due before the next run get their reminder."

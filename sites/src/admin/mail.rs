@@ -72,11 +72,10 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
         Some(mail) => described::inputs(AT, settings::MAIL, mail),
         None => described::inputs(AT, settings::MAIL, &usual),
     };
-    inputs.push(Input::check(TEST, "Send a test mail to the administrators after saving", "", false));
-    let note =
-        "Without a server the service sends no mail. Each policy decides who gets a mail when a task ends.";
+    inputs.push(Input::check(TEST, "Send a test email to the administrators after saving", "", false));
+    let note = "Without a server the service sends no email. Each policy decides who gets an email when a task ends.";
     let mut sections = vec![
-        Section::new("Mail", note, inputs)
+        Section::new("Email", note, inputs)
             .with_rare(|input| input.name.ends_with(".language") || input.name.ends_with(".sender_name")),
     ];
     sections.extend((0..servers.len() + MORE).map(|index| {
@@ -106,16 +105,16 @@ struct Usual<'a> {
 pub(super) fn editor(config: &RealmConfig) -> Editor {
     let can_test = config.general.mail.is_some();
     Editor {
-        title: "Mail".to_owned(),
+        title: "Email".to_owned(),
         part: PART,
         action: PART.to_owned(),
         sections: sections(config),
         related: vec![
-            ("/admin/mail/texts".to_owned(), "Edit the texts of mails".to_owned()),
-            (queue::QUEUE.to_owned(), "Show waiting mails".to_owned()),
+            ("/admin/mail/texts".to_owned(), "Edit the email texts".to_owned()),
+            (queue::QUEUE.to_owned(), "Show waiting emails".to_owned()),
         ],
         buttons: if can_test {
-            vec![(format!("{PART}/test"), "Send a test mail to the administrators", false)]
+            vec![(format!("{PART}/test"), "Send a test email to the administrators", false)]
         } else {
             Vec::new()
         },

@@ -35,7 +35,7 @@ pub(super) fn called(kind: TaskKind) -> &'static str {
         TaskKind::Statistics => "Count of users",
         TaskKind::Leavers => "Profiles of users who have left",
         TaskKind::PasswordAge => "Passwords that are too old",
-        TaskKind::Reports => "Reports by mail",
+        TaskKind::Reports => "Reports by email",
     }
 }
 

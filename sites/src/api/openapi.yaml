@@ -1704,7 +1704,7 @@ paths:
     post:
       operationId: explainUser
       tags: [profiles]
-      summary: Which policy serves a user, and why that one.
+      summary: Whether a user can reset their password, which policy serves them, and why.
       security: [{token: [profiles]}]
       x-body-limit: 65536
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
@@ -2276,7 +2276,7 @@ components:
       properties:
         servers: {type: array, items: {type: string}, title: 'Servers', description: 'In order of preference: ldaps://host or ldaps://host:port for one controller, dns://domain or dns://domain/site for all that DNS names, those of the AD site first; client for the one that the visitor''s computer uses, default for all of this connection''s domain, those of the node''s AD site first.'}
         base: {$ref: '#/components/schemas/Name', title: 'Search base', description: 'Such as DC=example,DC=com.'}
-        authorities: {type: string, title: 'Trusted authorities', description: 'PEM certificates of the authorities that sign the domain controllers'' certificates.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the domain controllers'' certificates.'}
         bind_name: {type: string, title: 'Name', description: 'DN, user principal name or DOMAIN\name.'}
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
@@ -2386,8 +2386,8 @@ components:
       additionalProperties: false
       required: [user, administrators]
       properties:
-        user: {type: boolean, title: 'Notify the user', description: 'At the mail address in the directory.'}
-        administrators: {type: boolean, title: 'Notify the administrators', description: 'At the addresses in the mail settings.'}
+        user: {type: boolean, title: 'Notify the user', description: 'At the email address in the directory.'}
+        administrators: {type: boolean, title: 'Notify the administrators', description: 'At the addresses in the email settings.'}
     EnforcementRules:
       description: 'Which users the policy invites to register, and which it reminds. Leave out to write to no user.'
       type: object
@@ -2482,7 +2482,7 @@ components:
       additionalProperties: false
       required: [min_kinds, forbid_names]
       properties:
-        min_kinds: {type: integer, title: 'Kinds of character', description: 'Of four: capital letters, small letters, digits, others.'}
+        min_kinds: {type: integer, title: 'Kinds of character', description: 'Of four: uppercase letters, lowercase letters, digits, others.'}
         forbid_names: {type: boolean, title: 'Refuse the user''s name and user name'}
     RepetitionRule:
       type: object
@@ -2490,14 +2490,14 @@ components:
       properties:
         in_a_row: {type: [integer, 'null'], title: 'Same character in a row, at most', description: '2 refuses AAA.'}
         anywhere: {type: [integer, 'null'], title: 'Same character anywhere, at most', description: '2 refuses ABACA.'}
-        case_sensitive: {type: boolean, default: false, title: 'Repetitions: treat capital and small letters as different'}
+        case_sensitive: {type: boolean, default: false, title: 'Repetitions: treat uppercase and lowercase letters as different'}
     SequenceRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
         longest: {type: integer, title: 'Letters or digits in sequence, at most', description: '2 refuses ABC and 321.'}
-        case_sensitive: {type: boolean, default: false, title: 'Sequences: treat capital and small letters as different'}
+        case_sensitive: {type: boolean, default: false, title: 'Sequences: treat uppercase and lowercase letters as different'}
     SymmetryRule:
       type: object
       additionalProperties: false
@@ -2505,13 +2505,13 @@ components:
         refuse_whole: {type: boolean, default: false, title: 'Refuse palindromes', description: 'These read the same backwards, such as pass8ssap.'}
         ends: {type: [integer, 'null'], title: 'Characters of the beginning repeated backwards at the end, at most', description: '2 refuses pas47sap.'}
         part: {type: [integer, 'null'], title: 'Longest palindrome inside a password', description: 'Characters.'}
-        case_sensitive: {type: boolean, default: false, title: 'Palindromes: treat capital and small letters as different'}
+        case_sensitive: {type: boolean, default: false, title: 'Palindromes: treat uppercase and lowercase letters as different'}
     DictionaryRule:
       type: object
       additionalProperties: false
       required: [words, anywhere]
       properties:
-        words: {type: array, maxItems: 5000, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Capital and small letters are treated alike.'}
+        words: {type: array, maxItems: 5000, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
         anywhere: {type: boolean, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
     PropertiesRule:
       type: object
@@ -2589,8 +2589,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        capitals: {type: [integer, 'null'], title: 'Capital letters, at least'}
-        small: {type: [integer, 'null'], title: 'Small letters, at least'}
+        capitals: {type: [integer, 'null'], title: 'Uppercase letters, at least'}
+        small: {type: [integer, 'null'], title: 'Lowercase letters, at least'}
         letters: {type: [integer, 'null'], title: 'Letters, at least'}
         digits: {type: [integer, 'null'], title: 'Digits, at least'}
         others: {type: [integer, 'null'], title: 'Other characters, at least', description: 'Neither letters nor digits.'}
@@ -2601,8 +2601,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        capitals: {type: boolean, default: false, title: 'Refuse capital letters'}
-        small: {type: boolean, default: false, title: 'Refuse small letters'}
+        capitals: {type: boolean, default: false, title: 'Refuse uppercase letters'}
+        small: {type: boolean, default: false, title: 'Refuse lowercase letters'}
         digits: {type: boolean, default: false, title: 'Refuse digits'}
         others: {type: boolean, default: false, title: 'Refuse characters other than letters and digits'}
         spaces: {type: boolean, default: false, title: 'Refuse spaces'}
@@ -2620,7 +2620,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Capital and small letters are treated alike.'}
+        words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
         lists: {type: array, items: {type: string}, title: 'Word lists to refuse', description: 'By their names.'}
         anywhere: {type: boolean, default: false, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
         beginning: {type: [integer, 'null'], title: 'First characters of a word, at most', description: '5 accepts passw and refuses passwo. Otherwise only whole words count.'}
@@ -2801,7 +2801,7 @@ components:
       additionalProperties: false
       required: [offered]
       properties:
-        offered: {type: array, items: {enum: [password, account, questions, other, failure, helpdesk, reminders]}, title: 'Mails that users can turn off'}
+        offered: {type: array, items: {enum: [password, account, questions, other, failure, helpdesk, reminders]}, title: 'Emails that users can turn off'}
         around: {$ref: '#/components/schemas/Around'}
     RegisterPrivateAddress:
       type: object
@@ -2869,7 +2869,7 @@ components:
       required: [digits, life]
       properties:
         digits: {type: integer, title: 'Digits of a code', description: '6 to 10.'}
-        life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: 'A minute to half an hour. Mail may take a minute or two.'}
+        life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: 'A minute to half an hour. Email may take a minute or two.'}
         to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity for it.'}
     Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
@@ -2899,7 +2899,7 @@ components:
       additionalProperties: false
       properties:
         methods: {type: integer, minimum: 1, default: 1, title: 'Methods to pass', description: 'How many different methods a user has to pass.'}
-        strong: {type: integer, minimum: 0, default: 0, title: 'Factors among them', description: 'Questions, the password and a code by mail are no factors.'}
+        strong: {type: integer, minimum: 0, default: 0, title: 'Factors among them', description: 'Questions, the password and a code by email are not factors.'}
         phishing_resistant: {type: boolean, title: 'One of them must be a passkey', description: 'A passkey does not work on a forged site.'}
         passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'The numbers then apply to users without one.'}
     Privileged:
@@ -2926,13 +2926,13 @@ components:
       properties:
         organisation: {type: string, title: 'Name', description: 'Shown on every page.'}
         source_limit: {$ref: '#/components/schemas/Lockout'}
-        session: {$ref: '#/components/schemas/Span', title: 'Time for a task', description: 'From the user''s first step to the last.'}
+        session: {$ref: '#/components/schemas/Span', title: 'Self-service session timeout', description: 'From the user''s first step to the last.'}
         mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
         monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. The node''s own host and the nodes of the realm always may.'}
         logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Validity of a node''s certificate', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
-        daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Common time', description: '03:00 means UTC. 03:00+01:00 means a clock that is one hour ahead of UTC. Daylight saving time is not applied.'}
+        daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: '03:00 means UTC. 03:00+01:00 means a clock that is one hour ahead of UTC. Daylight saving time is not applied.'}
         personal_data: {enum: [shown, display-name, hidden], description: 'How pages show the name of the user.', title: 'Name that pages show of the user', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
         logon: {$ref: '#/components/schemas/Logon'}
         looks: {$ref: '#/components/schemas/Looks'}
@@ -2957,9 +2957,9 @@ components:
       type: object
       additionalProperties: false
       properties:
-        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords]}, title: 'Reports to mail', description: 'A mail has the first 50 rows of its report at most, and a link to the rest.'}
-        recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 mail addresses. They get names of users without signing in.'}
-        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that a mailed report covers', description: 'The days before the day of the mail. For expiring passwords, the days from that day on.'}
+        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
+        recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. They get names of users without signing in.'}
+        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that a mailed report covers', description: 'The days before the day of the email. For expiring passwords, the days from that day on.'}
         allowance: {type: [integer, 'null'], minimum: 0, title: 'Allowance of managed users', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
@@ -3092,31 +3092,31 @@ components:
       properties:
         list_domains: {type: boolean, title: 'Show a list of domains', description: 'Anyone who opens the site sees the aliases of the domains. With only one domain there is no list.'}
         identifier: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonIdentifier'}]}
-        search: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonSearch'}], title: 'Let users search for themselves by name or mail address', description: 'Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.'}
+        search: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/LogonSearch'}], title: 'Let users search for themselves by name or email address', description: 'Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.'}
     LogonIdentifier:
       type: object
       additionalProperties: false
       required: [attribute, label]
       properties:
-        attribute: {type: string, examples: [employeeID], title: 'Attribute that identifies users', description: 'Such as mail or employeeID, in place of the logon name, UPN or mail address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.'}
+        attribute: {type: string, examples: [employeeID], title: 'Attribute that identifies users', description: 'Such as mail or employeeID, in place of the logon name, UPN or email address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.'}
         label: {type: string, title: 'Label of this attribute', description: 'Users see it on the page, such as Personnel number.'}
     LogonSearch:
       type: object
       additionalProperties: false
       required: [most]
       properties:
-        most: {type: integer, minimum: 1, maximum: 20, title: 'Most users in a search result', description: '1 to 20. If more users match, the search shows none.'}
+        most: {type: integer, minimum: 1, maximum: 20, title: 'Maximum search results', description: '1 to 20. If more users match, the search shows none.'}
         shown: {type: array, uniqueItems: true, items: {enum: [department, title, company, office, city, mail]}, title: 'Shown of each user', description: 'Besides the name.'}
     Looks:
       type: object
       additionalProperties: false
       description: 'How the pages look.'
       properties:
-        product: {type: string, maxLength: 60, title: 'Name of the product', description: 'Leave empty for passquorum.'}
+        product: {type: string, maxLength: 60, title: 'Product name', description: 'Leave empty for passquorum.'}
         logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo', description: 'PNG, JPEG or SVG, at most 24 KiB. Pages show it 32 pixels high, on light and dark backgrounds.'}
         accent: {$ref: '#/components/schemas/Accent'}
         help: {type: string, maxLength: 500, examples: ['https://help.corp.example/'], title: 'Address for help', description: 'https://, http:// or mailto:. The link is not shown in the small window of a logon screen.'}
-        phone: {type: string, maxLength: 40, title: 'Telephone number of the helpdesk', description: 'At most 40 characters.'}
+        phone: {type: string, maxLength: 40, title: 'Helpdesk phone number', description: 'At most 40 characters.'}
         footer: {type: string, maxLength: 200, title: 'A line of text', description: 'At most 200 characters.'}
     Accent:
       type: object
@@ -3137,7 +3137,7 @@ components:
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
         format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'Syslog, names and notes need another format than the native one.'}
         details: {$ref: '#/components/schemas/RecordDetails', title: 'Personal data to send'}
-        authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
     Factors:
       description: 'The services behind factors, and how staff sign in. They need feature level 7.'
       type: object
@@ -3156,7 +3156,7 @@ components:
       additionalProperties: false
       required: [label, user_attribute, nas_identifier, servers]
       properties:
-        label: {type: string, maxLength: 100, title: 'Name that users see'}
+        label: {type: string, maxLength: 100, title: 'Display name'}
         user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'Attribute with the user name', description: 'The servers get its value as User-Name. Usually sAMAccountName or userPrincipalName.'}
         nas_identifier: {type: string, maxLength: 63, title: 'NAS identifier', description: 'The servers know the realm by this name.'}
         servers: {type: array, minItems: 1, maxItems: 8, items: {$ref: '#/components/schemas/RadiusServer'}}
@@ -3167,7 +3167,7 @@ components:
       properties:
         address: {type: string, title: 'Address', description: 'Host and port, such as nps.corp.example:1812.'}
         secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Shared secret', description: 'It is stored for this address only.'}
-        timeout: {$ref: '#/components/schemas/Span', title: 'Time to answer', description: 'At most 45 seconds. A server that sends a push notification needs the user''s time too.'}
+        timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'At most 45 seconds. A server that sends a push notification needs the user''s time too.'}
         accept_unsigned: {type: boolean, title: 'Accept answers without Message-Authenticator', description: 'An attacker on the network can forge such answers (Blast-RADIUS).'}
     Provider:
       description: '`start` sends the message or notification. `poll` asks whether the user has approved. `check` checks a code that the provider has made.'
@@ -3175,21 +3175,21 @@ components:
       additionalProperties: false
       required: [name, label, channel, timeout, user_attribute, digits, life, start]
       properties:
-        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use small letters, digits and underscores.'}
-        label: {type: string, maxLength: 100, title: 'Name that users see'}
+        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
+        label: {type: string, maxLength: 100, title: 'Display name'}
         channel: {enum: [sms, call, push], title: 'How it reaches users'}
         user: {type: string, title: 'Account at the provider', description: 'Requests contain it as %USER%.'}
         password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Requests contain it as %PASS%. It is stored for the servers of these requests only. Write no key into a request: other administrators and the history would show it.'}
         basic_authentication: {type: boolean, title: 'Send account and password by HTTP basic authentication'}
         sender_id: {type: string, title: 'Sender', description: 'Requests contain it as %SENDERID%.'}
-        authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
-        timeout: {$ref: '#/components/schemas/Span', title: 'Time to answer', description: 'For each request; at most 20 seconds.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'For each request; at most 20 seconds.'}
         user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'Attribute by which the provider knows a user', description: 'Requests contain its value as %ACCOUNT%.'}
-        phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Attributes with telephone numbers', description: 'In order of preference, such as mobile.'}
-        registered_numbers: {type: boolean, title: 'Prefer the telephone number that the user has registered'}
-        number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Format of telephone numbers', description: 'Requests contain the number as %TO%.'}
+        phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Attributes with phone numbers', description: 'In order of preference, such as mobile.'}
+        registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
+        number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'Requests contain the number as %TO%.'}
         country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
-        allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed beginnings of numbers', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
+        allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
         message: {type: string, title: 'Message', description: 'Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.'}
         digits: {type: integer, minimum: 6, maximum: 10, title: 'Digits of a code', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'A code or notification is valid for'}
@@ -3205,8 +3205,8 @@ components:
         headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
         body: {type: string, title: 'Body'}
         encoding: {enum: [form, json, xml, plain], default: form, title: 'Format of the body', description: 'It decides the content type, and how values are escaped.'}
-        statuses: {type: array, items: {type: string}, title: 'Statuses of expected answers', description: 'If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.'}
-        accepted: {type: string, title: 'Pattern of a good answer', description: 'A regular expression. It matches if the message was sent, the user approved or the code is right.'}
+        statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.'}
+        accepted: {type: string, title: 'Pattern of a successful response', description: 'A regular expression. It matches if the message was sent, the user approved or the code is right.'}
         refused: {type: string, title: 'Pattern of a refusal', description: 'A regular expression. It matches if the provider or the user refused.'}
         reference: {type: string, title: 'Pattern of the provider''s id', description: 'A regular expression. Later requests contain its first group as %REFERENCE%.'}
     Issuer:
@@ -3214,15 +3214,15 @@ components:
       additionalProperties: false
       required: [name, label, url, client, claim, attribute]
       properties:
-        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use small letters, digits and underscores.'}
-        label: {type: string, maxLength: 100, title: 'Name that users see'}
+        name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
+        label: {type: string, maxLength: 100, title: 'Display name'}
         url: {type: string, maxLength: 1000, title: 'Issuer', description: 'Its address, exactly as its tokens have it. Discovery starts there.'}
         client: {type: string, title: 'Client id', description: 'The id under which you registered this service there.'}
         secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. It is stored for this issuer and client id only.'}
         scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'Those besides openid, such as email.'}
         claim: {type: string, title: 'Claim that names the user', description: 'Choose one that users cannot change there.'}
         attribute: {type: string, title: 'Attribute with the same value', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
-        authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Claim that shows a strong sign-in'}
         assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs.'}
         independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'That password alone signs no user in there.'}
@@ -3250,12 +3250,12 @@ components:
         issuers: {type: array, items: {$ref: '#/components/schemas/Identifier'}, title: 'Sign-in at an identity provider'}
         kerberos: {type: array, items: {$ref: '#/components/schemas/KerberosDomain'}, title: 'Sign-in by Kerberos', description: 'The browser''s ticket must be for the domain''s access account.'}
         single_sign_on_only: {type: boolean, title: 'Refuse the sign-in with a password', description: 'Members of the emergency groups can still use theirs.'}
-        emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is away.'}
+        emergency: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Emergency groups', description: 'Their members may always sign in with a password, also while the identity provider is unavailable.'}
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff who have none register an app or a passkey when they sign in, with an administrator''s passcode.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'A sign-in is fresh for', description: 'After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
-        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Four eyes for tasks of the full role on the page After a breach. Tasks of responders always need an approval.'}
+        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the page After a breach. Tasks of responders always need an approval.'}
         first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
@@ -3274,7 +3274,7 @@ components:
         sender: {$ref: '#/components/schemas/MailAddress', title: 'Sender', description: 'The address that appears as the sender.'}
         sender_name: {type: string, title: 'Sender''s name', description: 'The name that appears next to the sender''s address.'}
         administrators: {type: array, items: {$ref: '#/components/schemas/MailAddress'}, title: 'Administrators', description: 'Notifications for administrators go to these addresses.'}
-        language: {type: string, title: 'Language', description: 'The language of mails to users whose own language has no texts, such as en or de.'}
+        language: {type: string, title: 'Language', description: 'The language of emails to users whose own language has no texts, such as en or de.'}
         texts: {type: array, items: {type: object, additionalProperties: false, required: [template, language, subject, body], properties: {template: {type: string}, language: {type: string}, subject: {type: string}, body: {type: string}}}}
     MailServer:
       type: object
@@ -3283,8 +3283,8 @@ components:
       properties:
         host: {type: string, title: 'Host', description: 'A host name or an IP address.'}
         port: {type: integer, minimum: 0, maximum: 65535, title: 'Port', description: 'Usually 25, 465 or 587.'}
-        security: {enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change mails.'}
-        authorities: {type: string, title: 'Authorities', description: 'PEM certificates of the authorities that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
+        security: {enum: [starttls, tls, none], title: 'Protection', description: 'With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         login: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MailLogin'}]}
     MailLogin:
       type: object
@@ -3712,8 +3712,16 @@ components:
         - {type: object, additionalProperties: false, required: [found], properties: {found: {enum: [nobody, several]}}}
         - type: object
           additionalProperties: false
-          required: [found, dn, domain, policies]
-          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}}
+          required: [found, dn, domain, policies, verdict]
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
+    ResetVerdict:
+      type: object
+      additionalProperties: false
+      required: [can_reset, text]
+      properties:
+        can_reset: {type: boolean, description: Whether the user can reset their own password now. Scripts in a workflow are not considered.}
+        obstacle: {enum: [no-policy, not-offered, disabled, password-managed, staff, no-notification, locked, not-registered, too-few-methods]}
+        text: {type: string}
     Decided:
       type: object
       additionalProperties: false

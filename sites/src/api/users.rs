@@ -1,4 +1,4 @@
-//! `POST /api/v1/users/explain`: explains which policy serves a user.
+//! `POST /api/v1/users/explain`: explains whether a user can reset, and which policy serves them.
 
 use super::Shared;
 use super::problem::ApiProblem;
@@ -6,7 +6,7 @@ use super::request::Body;
 use axum::Json;
 use axum::extract::State;
 use passquorum_domain::directory::LoginName;
-use passquorum_sites_engine::users::explained::{PolicyExplanation, explain};
+use passquorum_sites_engine::profiles::explained::{PolicyExplanation, explain};
 use serde::Deserialize;
 
 /// The name is in the body, so that it does not get into logs of URLs.

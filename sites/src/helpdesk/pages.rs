@@ -19,16 +19,14 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::helpdesk::caller::Caller;
 use passquorum_sites_engine::helpdesk::caller_dialogue::Asking;
-use passquorum_sites_engine::helpdesk::history::{self, UserHistory};
+use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
 use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
     address, another_way, intake_form, passcode, person_status, prepared_task, reset, verify,
 };
-use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::methods::credentials;
-use passquorum_sites_engine::methods::credentials::CredentialSummary;
+use passquorum_sites_engine::locale::{Key, Message, text};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 use std::sync::Arc;
@@ -54,6 +52,20 @@ struct UserPage {
 impl UserPage {
     fn entered(&self, field: &str) -> &str {
         self.said.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
+    }
+
+    /// Whether a card below the verdict has the task's form.
+    fn lists(&self, task: HelpdeskTask) -> bool {
+        self.user.offers(task) && !self.leads_with(task)
+    }
+
+    /// Whether the task's form stands beside the verdict.
+    fn leads_with(&self, task: HelpdeskTask) -> bool {
+        self.user.offers(task) && self.user.fitting_task() == Some(task)
+    }
+
+    fn fitting_refusal(&self) -> Option<(Key, Message)> {
+        self.user.refusal(self.user.fitting_task()?)
     }
 
     fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {
@@ -108,13 +120,6 @@ struct WorkflowPage {
 impl WorkflowPage {
     /// The initial values of the form for a passcode.
     const LENGTH: usize = PasscodeText::USUAL;
-}
-
-/// The kind of a credential, and what distinguishes it from others of that kind.
-fn described(page: &Page, listed: &CredentialSummary) -> String {
-    let texts = page.texts();
-    let (kind, called) = (texts.text(credentials::title(listed.kind).0), texts.say(&listed.called()));
-    if called == kind { kind } else { format!("{kind}: {called}") }
 }
 
 pub(super) async fn verify(context: OperatorRequest, Checked(form): Checked) -> Result<Response, PageError> {
@@ -205,7 +210,9 @@ pub(super) async fn person_with(
     offline: OfflineFields,
     events: usize,
 ) -> Result<Response, PageError> {
-    let history = history::of_user(context, &user, events).await;
+    let (display_name, threshold) = (user.record.display_name.as_str(), Some(user.policy.lockout.threshold));
+    let whose = HistorySubject { subject: user.subject, display_name, threshold };
+    let history = history::of_user(&context.app.ports, whose, events).await;
     // The browser's history keeps the title, so it contains no name.
     let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("account"))?;
     let (problems, proof) = (std::mem::take(&mut said.problems), said.proof.take());

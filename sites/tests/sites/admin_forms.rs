@@ -227,7 +227,7 @@ async fn the_link_of_a_job_ticks_its_box_and_no_other() {
     send(&mut browser, &path, &fields).await;
     assert_eq!(tasks(), 1);
 
-    let (path, mut fields) = job(&mut browser, "Set up and test mail").await;
+    let (path, mut fields) = job(&mut browser, "Set up and test email").await;
     set(&mut fields, "general.mail.sender", "pw@example.com");
     set(&mut fields, "general.mail.administrators", "it@example.com");
     set(&mut fields, "general.mail.servers[0].host", "mail.example.com");

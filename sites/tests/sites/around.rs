@@ -146,7 +146,7 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
     assert_eq!(tickets(&world), []);
     world.extensions.answer(|_| Ok(Answered::default()));
     browser.get(STEP).await;
-    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
 }
 
 #[tokio::test]
@@ -175,7 +175,7 @@ async fn what_fails_stops_the_activity() {
         // Once the script answers again, the same run continues.
         world.extensions.answer(|_| Ok(Answered::default()));
         browser.get(STEP).await;
-        assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed", "{at:?}");
+        assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed", "{at:?}");
     }
     let world = World::with_steps(vec![password(), reset(Some("other"))]);
     let page = proved(&world).await.0.post(STEP, &NEW).await;
@@ -199,7 +199,7 @@ async fn a_command_is_asked_first_under_a_ticket_of_its_own_and_may_refuse() {
     assert!(page.status == StatusCode::UNPROCESSABLE_ENTITY && !has_new_password(&world), "{}", page.html);
     world.directory.set_controller(Controller::Up);
     let mut replay = browser.clone();
-    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
     world.extensions.told();
     let again = replay.post(STEP, &[("new", "Evil-Horse-9"), ("confirm", "Evil-Horse-9")]).await;
     assert_eq!(again.status, StatusCode::CONFLICT);

@@ -212,7 +212,7 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
     );
     assert!(page.contains("Rita Root: Incident &#60;7&#62;"), "{page}");
     let refused = start(&mut Browser::new(world.node("n1")), "register", "alice").await;
-    assert!(refused.html.contains("an administrator has locked it"), "{}", refused.html);
+    assert!(refused.html.contains("an administrator locked it"), "{}", refused.html);
     let late = Action::AddCredential { subject: subject(&world, "alice"), credential };
     assert!(world.consensus.apply(late).is_err(), "a run that began before the lock adds no method");
 

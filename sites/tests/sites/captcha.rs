@@ -79,7 +79,7 @@ async fn a_question_is_answered_without_scripts_but_not_at_once() {
     assert_eq!(page.hidden("challenge").unwrap(), challenge, "the pause does not begin again");
     world.clock.forward(Span(1_000));
     let page = browser.post(STEP, &[fields[0], ("sum", "7000")]).await;
-    assert!(wrong(&page).starts_with("This is not right."));
+    assert!(wrong(&page).starts_with("That is incorrect."));
     assert_ne!(page.hidden("challenge").unwrap(), challenge, "another question after a wrong answer");
     assert!(wrong(&browser.post(STEP, &[fields[0]]).await).starts_with("Your browser did not"));
     assert_eq!(browser.post(STEP, &fields).await.heading(), NEXT);

@@ -214,7 +214,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
     world.directory.edit("olga", |user| user.record.mail = Some("olga@corp.example".into()));
     world.directory.edit("gone", |user| user.record.status.disabled = true);
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     send_all(&world);
     // A user's opt-out applies only if the policy lets users choose.
     let deaf = world.directory.user("deaf").record.user.guid;
@@ -239,7 +239,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
 async fn other_requirements_call_those_back_who_had_registered() {
     let world = world(inviting(&[]));
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let (tasks, _leads) = leader(&world, 1);
     world.clock.forward(DAY);
     finish(&world, &tasks).await;

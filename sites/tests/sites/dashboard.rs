@@ -54,7 +54,7 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
     world.history.is_down.store(true, Ordering::SeqCst);
     let page = first_page(&world).await;
     assert!(
-        page.contains("its disk is full") && page.contains("Watch the nodes") && !page.contains("No backup")
+        page.contains("its disk is full") && page.contains("View the cluster") && !page.contains("No backup")
     );
 }
 

@@ -216,7 +216,7 @@ async fn a_draft_is_seen_page_by_page_and_nothing_on_the_pages_can_be_sent() {
         "Forgot My Password",
         "Answer your security questions",
         "Choose a new password",
-        "Your password is changed",
+        "Your password has been changed",
     ];
     for (number, heading) in headings.into_iter().enumerate() {
         page = press(&mut browser, &page, &format!("preview.{number}")).await;

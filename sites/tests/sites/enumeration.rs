@@ -152,7 +152,7 @@ async fn an_ambiguous_name_is_nobodys() {
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "register", "shared@example.com").await;
     let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
-    assert!(page.html.contains("is not right"));
+    assert!(page.html.contains("is incorrect"));
     let state = world.consensus.state();
     assert!(state.audit().any(|record| record.event == AuditEvent::NotServed(Site::SelfService)));
 }

@@ -176,7 +176,7 @@ async fn a_code_whose_answer_was_lost_still_lets_its_run_in() {
     browser.clone().post(STEP, &[("code", &typed)]).await;
     assert_eq!(browser.post(STEP, &[("code", codes.first().unwrap())]).await.heading(), PASSED);
     let page = alice.get(STEP).await;
-    assert!(page.html.contains("Codes left: 9") && page.html.contains("Last used"), "{}", page.html);
+    assert!(page.html.contains("9 left") && page.html.contains("Last used"), "{}", page.html);
 }
 
 #[tokio::test]

@@ -27,7 +27,7 @@ fn closed(world: &World, kind: TicketKind) -> Vec<TicketResult> {
 async fn register_keeps_a_sealed_profile_without_a_clear_answer() {
     let world = World::new();
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let stored = world.directory.user("alice").profile.unwrap();
     let text = String::from_utf8_lossy(stored.sealed.as_bytes()).to_lowercase();
     assert!(ANSWERS.iter().all(|(_, answer)| !text.contains(&answer.to_lowercase())));
@@ -51,7 +51,7 @@ async fn forgot_my_password_sets_a_new_one_with_each_step_on_another_node() {
     assert!(page.html.contains("At least 10 characters"), "the domain's rule is the stricter one");
     browser.node = one;
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     let user = world.directory.user("alice");
     assert_eq!(user.password, "Correct-Horse-7");
     assert!(!user.record.status.locked, "the default workflow unlocks too");
@@ -68,7 +68,7 @@ async fn unlock_my_account_leaves_the_password_alone() {
     start(&mut browser, "unlock-account", "alice@example.com").await;
     browser.post(STEP, &ANSWERS).await;
     let page = browser.post(STEP, &[]).await;
-    assert_eq!(page.heading(), "Your account is unlocked");
+    assert_eq!(page.heading(), "Your account has been unlocked");
     let user = world.directory.user("alice");
     assert!(!user.record.status.locked);
     assert_eq!(user.password, "Alice-0ld-Secret");
@@ -85,7 +85,7 @@ async fn manage_my_passwords_asks_for_the_old_and_the_new_one_on_one_page() {
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(page.html.contains("You have 4 attempts left."), "{}", page.html);
     let page = browser.post(STEP, &[("current", "Alice-0ld-Secret"), NEW[0], NEW[1]]).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
 }
 
@@ -110,7 +110,7 @@ async fn manage_my_profile_shows_the_questions_but_never_the_answers() {
         ("answer-3", "a weather cock"),
     ];
     let page = browser.post(STEP, &fields).await;
-    assert_eq!(page.heading(), "Your security questions are saved");
+    assert_eq!(page.heading(), "Your security questions have been saved");
     assert_ne!(world.directory.user("alice").profile, before);
 }
 
@@ -153,14 +153,14 @@ async fn a_password_that_the_domain_refuses_can_be_replaced_by_another() {
     let page = browser.post(STEP, &[("new", "Alice-is-here-1"), ("confirm", "Alice-is-here-1")]).await;
     assert!(page.html.contains("Do not use your name"), "{}", page.html);
     let page = browser.post(STEP, &[NEW[0], ("confirm", "Another-Horse-8")]).await;
-    assert!(page.html.contains("are not the same"));
+    assert!(page.html.contains("do not match"));
     assert_eq!(closed(&world, TicketKind::Reset), [], "none of these reached the directory");
     world.directory.set_controller(Controller::Remembers);
     let page = browser.post(STEP, &NEW).await;
     assert!(page.html.contains("does not accept this password"));
     assert!(!page.html.contains("Correct-Horse-7"));
     let page = browser.post(STEP, &[("new", "Other-Horse-8"), ("confirm", "Other-Horse-8")]).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     assert_eq!(closed(&world, TicketKind::Reset).len(), 2, "each try has its own ticket");
 }
 
@@ -201,7 +201,7 @@ async fn a_running_task_keeps_the_steps_it_began_with() {
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     browser.post(STEP, &ANSWERS).await;
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     let page = Browser::new(browser.node).get("/self-service/start/forgot-password").await;
     assert_eq!(page.status, StatusCode::NOT_FOUND, "but no new one can be started");
 }

@@ -73,7 +73,7 @@ async fn open(world: &World, task: &str, account: &str) -> (Browser, Page) {
 /// Registers a user's answers.
 async fn add_answers(world: &World, account: &str) {
     let (mut browser, _) = open(world, "manage-profile", account).await;
-    assert_eq!(browser.post(STEP, &answers()).await.heading(), "Your security questions are saved");
+    assert_eq!(browser.post(STEP, &answers()).await.heading(), "Your security questions have been saved");
 }
 
 fn answers() -> Vec<(&'static str, &'static str)> {

@@ -139,10 +139,7 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
         );
     }
     let page = find(&mut hilda, "bob").await;
-    assert!(
-        page.html.contains("you can do nothing else for them here"),
-        "who helps one policy is shielded too"
-    );
+    assert!(page.html.contains("you cannot do this for them here"), "who helps one policy is shielded too");
     world.directory.edit("bob", |user| user.groups.retain(|own| *own != group));
     assert_eq!(find(&mut bob, "olga").await.status, StatusCode::UNPROCESSABLE_ENTITY, "at once");
     world.directory.edit("bob", |user| user.groups.push(group.clone()));
@@ -327,7 +324,7 @@ async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
     }
     let fields = [("how", "typed"), ("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-8")];
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "1"), &fields).await;
-    assert!(page.html.contains("The two new passwords are not the same."), "{}", page.html);
+    assert!(page.html.contains("The two new passwords do not match."), "{}", page.html);
     world.directory.set_controller(Controller::Remembers);
     let new = typed("Correct-Horse-7");
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "2"), &new).await;
@@ -434,7 +431,7 @@ async fn a_person_who_must_update_the_profile_does_so_before_the_task_goes_on_an
         } else {
             assert_eq!(page.heading(), "Choose a new password");
         }
-        assert_eq!(alice.post(STEP, &new).await.heading(), "Your password is changed");
+        assert_eq!(alice.post(STEP, &new).await.heading(), "Your password has been changed");
     }
     let kind = |kind| world.consensus.state().tickets().filter(|ticket| ticket.kind == kind).count();
     assert_eq!(kind(TicketKind::WriteProfile), 2, "the registration and the update");

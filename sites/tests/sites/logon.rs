@@ -45,7 +45,7 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, door: &str)
     assert_eq!(page.heading(), "Choose a new password");
     stays_inside(&page, door);
     let page = browser.post(&step, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     stays_inside(&page, door);
     // The same holds for an error page.
     let page = browser.get(&format!("{door}nothing")).await;
@@ -134,7 +134,7 @@ async fn a_step_of_another_task_is_refused_at_the_old_door_before_it_is_taken() 
         assert_eq!(world.consensus.state().tickets().count(), 0);
         browser.get("/self-service/step").await;
         let page = browser.post("/self-service/step", &fields).await;
-        assert_eq!(page.heading(), "Your password is changed", "its own door: {}", page.html);
+        assert_eq!(page.heading(), "Your password has been changed", "its own door: {}", page.html);
     }
 }
 

@@ -66,13 +66,13 @@ fn other_than(codes: &[String]) -> String {
 async fn a_code_goes_by_mail_is_taken_at_another_node_and_once() {
     let world = by_mail();
     let (mut browser, page) = begin(&world, "alice").await;
-    assert_eq!(page.heading(), "Get a code by mail");
+    assert_eq!(page.heading(), "Get a code by email");
     assert!(page.html.contains("<strong>a***@c***.example</strong>"), "{}", page.html);
     assert!(codes(&world).is_empty(), "nothing is sent before it is asked for");
     let page = browser.post(STEP, &[("code", "123456")]).await;
     assert!(page.html.contains("No code was sent yet."), "{}", page.html);
     let page = browser.post(STEP, &SEND).await;
-    assert_eq!(page.heading(), "Enter the code from your mail");
+    assert_eq!(page.heading(), "Enter the code from your email");
     let code = codes(&world).remove(0);
     let letter = letters(&world).remove(0);
     assert!(letter.to.as_str() == "alice@corp.example" && letter.subject.contains("Forgot My Password"));
@@ -111,12 +111,12 @@ async fn a_code_is_of_the_run_that_asked_for_it_and_ends_with_its_time() {
     let both = codes(&world);
     let newest = both.iter().find(|one| **one != code).unwrap();
     let page = first.post(STEP, &[("code", newest)]).await;
-    assert!(page.html.contains("This code is not right"), "of another run: {}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "of another run: {}", page.html);
     let page = first.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is not right"), "replaced: {}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "replaced: {}", page.html);
     world.clock.forward(Span::minutes(10));
     let page = second.post(STEP, &[("code", newest)]).await;
-    assert!(page.html.contains("This code is not right"), "out of date: {}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "out of date: {}", page.html);
 }
 
 #[tokio::test]
@@ -126,7 +126,7 @@ async fn codes_are_sent_slowly_and_only_so_many_within_an_hour() {
     browser.post(STEP, &SEND).await;
     let page = browser.post(STEP, &SEND).await;
     assert!(page.html.contains("You can request another one in 1 minute."), "{}", page.html);
-    assert_eq!(page.heading(), "Enter the code from your mail");
+    assert_eq!(page.heading(), "Enter the code from your email");
     for _ in 0..4 {
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
@@ -216,7 +216,7 @@ async fn a_way_is_chosen_and_another_one_gives_no_new_guesses() {
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world, "alice").await;
     assert_eq!(page.heading(), "How do you want to prove who you are?");
-    assert!(page.html.contains("value=\"0\" checked> Get a code by mail"), "{}", page.html);
+    assert!(page.html.contains("value=\"0\" checked> Get a code by email"), "{}", page.html);
     for nothing in ["", "3", "-1", "x"] {
         let page = browser.post(STEP, &[("method", nothing)]).await;
         assert!(page.html.contains("method-wrong"), "{}", page.html);
@@ -242,7 +242,7 @@ async fn a_way_is_chosen_and_another_one_gives_no_new_guesses() {
     assert!(left.post(STEP, &wrong).await.html.contains("You have 1 attempt left."));
     // After the user chooses mail again, the page still asks for the code that was already sent.
     browser.post(STEP, &[("other", "on")]).await;
-    assert_eq!(browser.post(STEP, &[("method", "0")]).await.heading(), "Enter the code from your mail");
+    assert_eq!(browser.post(STEP, &[("method", "0")]).await.heading(), "Enter the code from your email");
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), PASSED);
 }
 

@@ -62,6 +62,6 @@ async fn a_text_is_tried_saved_and_taken_away_again() {
 async fn without_a_mail_server_there_is_nothing_to_edit() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
-    assert!(browser.get(LIST).await.html.contains("No mail is sent"));
+    assert!(browser.get(LIST).await.html.contains("No email is sent"));
     assert_eq!(browser.get(&format!("{LIST}/test/en")).await.status, StatusCode::NOT_FOUND);
 }

@@ -5,6 +5,8 @@
 pub(crate) mod first_password;
 mod guesses;
 mod migration;
+mod reviews;
+mod verdicts;
 
 use crate::browser::{Browser, Page, STEP, start};
 use crate::factors::{
@@ -80,7 +82,7 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
     assert!(too_early.html.contains(ADD_MORE), "{}", too_early.html);
     let key = add_app(&world, &mut browser, 0).await;
     let registered = browser.post(STEP, &[]).await;
-    assert_eq!(registered.heading(), "Your methods are saved");
+    assert_eq!(registered.heading(), "Your methods have been saved");
 
     let (mut browser, choice) = forgot(&world, "alice").await;
     let rules = by(&mut browser, APP, &[("code", &code(&world, &key, 0))]).await;
@@ -108,7 +110,7 @@ async fn staff_register_until_they_have_a_passkey_or_two_methods() {
     let refused = by(&mut forgot(&world, "root").await.0, APP, &[("code", &code(&world, &key, 0))]).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN);
     let device = add_passkey(&mut root, 1).await;
-    assert_eq!(root.post(STEP, &[]).await.heading(), "Your methods are saved");
+    assert_eq!(root.post(STEP, &[]).await.heading(), "Your methods have been saved");
     let (mut browser, _) = forgot(&world, "root").await;
     let response = device.get(&options(&browser.post(STEP, &[("method", PASSKEY)]).await)).unwrap();
     assert_eq!(browser.post(STEP, &[("passkey", &response)]).await.heading(), NEW_PASSWORD);
@@ -158,7 +160,7 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
     let mut root = administrator(&world).await;
     root.get("/admin/policies").await;
     let explained = root.submit("/admin/policies/explain", &[("name", "alice")]).await.html;
-    assert!(explained.contains("has adminCount 1") && explained.contains("No policy serves"), "{explained}");
+    assert!(explained.contains("has adminCount 1") && explained.contains("no policy applies"), "{explained}");
 
     let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
     edit_policy(&world, |policy| {

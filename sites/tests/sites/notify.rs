@@ -66,7 +66,7 @@ async fn the_user_is_told_and_the_administrators_where_a_policy_says_so() {
     let world = World::new();
     with_mail(&world, Notices { user: true, administrators: true });
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let told = mails(&world);
     assert_eq!(told.len(), 2, "{told:?}");
     assert!(told[0].0 == "admin@corp.example" && told[0].2.contains("done for"), "{told:?}");
@@ -102,7 +102,7 @@ async fn nobody_is_told_where_a_policy_does_not_or_no_address_is_known() {
         with_mail(&world, notices);
         world.directory.edit("alice", |user| user.record.mail = address.map(str::to_owned));
         let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-        assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+        assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
         assert_eq!(mails(&world), [], "{notices:?} {address:?}");
     }
 }
@@ -165,6 +165,6 @@ async fn a_full_outbox_fails_nobodys_task() {
         world.consensus.apply(Action::QueueMail { id, subject: None, content, not_after }).unwrap();
     }
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     assert_eq!(world.consensus.state().outbox_count().waiting, QueuedMail::MOST_WAITING);
 }

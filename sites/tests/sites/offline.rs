@@ -229,14 +229,14 @@ async fn without_the_policys_consent_or_a_challenge_the_password_is_set_without_
     let challenge = enrol(&world, 1, |_| {}).challenge(1);
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     phone.challenge.clear();
-    assert_eq!(phone.set(NEW).await.heading(), "Your password is changed");
+    assert_eq!(phone.set(NEW).await.heading(), "Your password has been changed");
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "forgot-password", "alice").await;
     assert!(!browser.post(STEP, &ANSWERS).await.html.contains("name=\"challenge\""));
     allow(&world, false);
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     assert!(phone.browser.get(STEP).await.html.contains("not available for your account"));
-    assert_eq!(phone.set("Another-Horse-8").await.heading(), "Your password is changed");
+    assert_eq!(phone.set("Another-Horse-8").await.heading(), "Your password has been changed");
     let typed = [("how", "made"), ("computer", "LAP1"), ("challenge", &challenge.to_string())];
     let page = act(&mut hilda(&world).await, "/helpdesk/reset", &named(&world, "alice", "1"), &typed).await;
     assert_eq!((page.status.as_u16(), world.consensus.state().offline().answered()), (403, 0));
@@ -283,8 +283,9 @@ async fn an_operator_gets_the_response_for_a_callers_computer() {
     let mut hilda = hilda(&world).await;
     let mut reset = async |once, how, challenge: Challenge| {
         let challenge = challenge.to_string();
+        let new = if how == "typed" { NEW } else { "" };
         let typed =
-            [("how", how), ("new", NEW), ("confirm", NEW), ("computer", "lap1"), ("challenge", &challenge)];
+            [("how", how), ("new", new), ("confirm", new), ("computer", "lap1"), ("challenge", &challenge)];
         act(&mut hilda, "/helpdesk/reset", &named(&world, "alice", once), &typed).await
     };
     let right = Some(expected(&world, &laptop, laptop.challenge(1), NEW));

@@ -21,7 +21,7 @@ use std::sync::Arc;
 const PASSED: &str = "Choose a new password";
 const STALE: &str = "belongs to another sign-in";
 const OF_ANOTHER: &str = "does not belong to this user name";
-const AWAY: &str = "does not answer as it should";
+const AWAY: &str = "returned an invalid response";
 const UNUSABLE: &str = "finds the cause in the audit";
 const CLOCKS: &str = "compare the clocks";
 
@@ -267,7 +267,7 @@ async fn an_issuer_that_is_away_or_declines_is_named_and_reloading_does_not_reac
     let declined =
         issuer.sign_in(&first, "alice", &Value::Null).replace("code=code-0", "error=access_denied");
     let page = come_back(&mut browser, &declined).await;
-    is_refused(&page, "has not signed you in");
+    is_refused(&page, "did not sign you in");
     issuer.state().is_away = true;
     is_refused(&come_back(&mut browser, &issuer.sign_in(&link(&page), "alice", &Value::Null)).await, AWAY);
     assert!(notes(&world).contains("token endpoint: it cannot be reached"), "{}", notes(&world));

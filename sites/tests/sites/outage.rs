@@ -38,7 +38,7 @@ async fn every_step_says_that_there_is_no_quorum_and_works_again_after() {
         world.consensus.set_quorum(Quorum::Whole);
         browser.post(path, fields).await;
     }
-    assert_eq!(browser.get(STEP).await.heading(), "Your password is changed");
+    assert_eq!(browser.get(STEP).await.heading(), "Your password has been changed");
     assert_eq!(*world.directory.changes.lock().unwrap(), ["write profile", "reset password"]);
 }
 
@@ -97,7 +97,7 @@ async fn an_unreachable_directory_is_said_and_another_try_has_its_own_ticket() {
     assert!(!page.html.contains("dc1.example.com"), "no page names a controller");
     world.directory.set_controller(Controller::Up);
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
 }
 
 #[tokio::test]
@@ -114,7 +114,7 @@ async fn a_step_whose_recording_is_unsure_does_not_reach_the_directory() {
     assert_eq!(page.status, StatusCode::CONFLICT, "the first ticket may still be at work");
     world.clock.forward(passquorum_domain::types::time::Span::minutes(2));
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
 }
 
 #[tokio::test]

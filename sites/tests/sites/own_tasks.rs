@@ -61,7 +61,7 @@ async fn people_turn_off_what_they_may_and_are_told_the_rest() {
     assert!(on(&page.html, "questions") && on(&page.html, "failure"), "{}", page.html);
     assert!(page.html.contains("<li>My password was changed</li>") && !page.html.contains("tell-password"));
     let page = browser.post(STEP, &[("tell-failure", "on")]).await;
-    assert_eq!(page.heading(), "Your choice is saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your choices have been saved", "{}", page.html);
 
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(mails(&world), [], "turned off");

@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 const PILOTS: &str = "CN=Pilots,DC=example,DC=com";
-const CHANGED: &str = "Your password is changed";
+const CHANGED: &str = "Your password has been changed";
 
 /// A policy for the members of these groups.
 pub(crate) fn policy(number: u128, mode: &str, groups: &[&str], rules: &[Value]) -> Value {

@@ -94,7 +94,7 @@ async fn a_page_tells_the_rules_and_a_password_that_breaks_one_is_not_sent_on() 
         assert!(page.html.contains(why), "{password}: {}", page.html);
     }
     assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
-    assert_eq!(choose(&mut browser, "Correct-Horse-7").await.heading(), "Your password is changed");
+    assert_eq!(choose(&mut browser, "Correct-Horse-7").await.heading(), "Your password has been changed");
 }
 
 #[tokio::test]

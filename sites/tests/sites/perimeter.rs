@@ -52,7 +52,7 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
     let world = World::new();
     let perimeter = world.perimeter(Wire::to(&world));
     let page = register(&perimeter, "alice", "Alice-0ld-Secret").await;
-    assert_eq!(page.heading(), "Your security questions are saved", "{}", page.html);
+    assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let mut browser = Browser::new(perimeter.clone());
     let page = start(&mut browser, "forgot-password", "alice").await;
     assert!(page.html.contains("Which town were you born in?"), "{}", page.html);
@@ -65,7 +65,7 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
     assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(page.html.contains("new-wrong"), "{}", page.html);
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed", "{}", page.html);
+    assert_eq!(page.heading(), "Your password has been changed", "{}", page.html);
     assert_eq!(world.directory.user("alice").password, "Correct-Horse-7");
     assert!(world.consensus.state().tickets().all(|ticket| ticket.state != TicketState::Open));
 }

@@ -43,7 +43,7 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
         pages.push(browser.post(STEP, fields).await);
     }
     let last = browser.post(STEP, &[("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")]).await;
-    assert_eq!(last.heading(), "Your password is changed", "{}", last.html);
+    assert_eq!(last.heading(), "Your password has been changed", "{}", last.html);
     pages.push(last);
     let said =
         |line: &&str| line.contains("class=\"for\"") || line.contains("I am") || line.contains("no-words");

@@ -51,7 +51,7 @@ async fn policies_are_moved_copied_and_explained() {
         assert!(page.html.contains(text), "{text} is missing in {}", page.html);
     }
     let page = browser.post("/admin/policies/explain", &[("name", "olga")]).await;
-    assert!(page.html.contains("No policy serves this user."), "{}", page.html);
+    assert!(page.html.contains("no policy applies to this user"), "{}", page.html);
     assert!(page.html.contains("Everyone: not in its scope"));
     let page = browser.post("/admin/policies/explain", &[("name", "nobody")]).await;
     assert!(page.html.contains("No user in any domain has this name."), "{}", page.html);

@@ -25,7 +25,7 @@ const MANAGE: &str = "Manage My Profile";
 const FORGOT: &str = "Forgot My Password";
 const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
-const CHANGED: &str = "Your private mail address was changed";
+const CHANGED: &str = "Your private email address was changed";
 
 fn reset() -> Activity {
     Activity::ResetPassword(ResetPassword { unlock: true, must_change: false, offline: false, around: None })
@@ -90,9 +90,9 @@ async fn an_address_counts_once_its_code_came_back_and_is_a_way_in_then() {
     register(&world.node("n1"), "alice", PASSWORD).await;
     let before = world.directory.user("alice").profile;
     let (mut browser, page) = managing(&world, "alice", PASSWORD).await;
-    assert_eq!(page.heading(), "Register a private mail address");
+    assert_eq!(page.heading(), "Register a private email address");
     let page = browser.post(STEP, &[("address", OWN)]).await;
-    assert_eq!(page.heading(), "Enter the code from your mail");
+    assert_eq!(page.heading(), "Enter the code from your email");
     assert!(page.html.contains("<strong>ann@home.example</strong>"), "{}", page.html);
     let letter = letters(&world).remove(0);
     assert!(!letter.text.to_lowercase().contains("alice"), "it may be a stranger's: {}", letter.text);
@@ -106,7 +106,7 @@ async fn an_address_counts_once_its_code_came_back_and_is_a_way_in_then() {
 
     world.clock.forward(Span::seconds(30));
     let (mut browser, page) = forgotten(&world, "alice").await;
-    let to = "<strong>the private mail address that you have registered</strong>";
+    let to = "<strong>the private email address that you registered</strong>";
     assert!(page.html.contains(to), "{}", page.html);
     browser.post(STEP, &SEND).await;
     assert_eq!(codes(&world, AT_WORK, FORGOT), [""; 0]);
@@ -121,14 +121,14 @@ async fn a_code_confirms_the_address_that_it_went_to_and_no_other() {
     browser.post(STEP, &[("address", "stranger@far.example")]).await;
     let mut other = browser.clone();
     let page = browser.post(STEP, &[("other", "on")]).await;
-    assert_eq!(page.heading(), "Register a private mail address");
+    assert_eq!(page.heading(), "Register a private email address");
     let page = browser.post(STEP, &[("address", OWN)]).await;
     assert!(page.html.contains("You can request another one in 1 minute."), "{}", page.html);
     world.clock.forward(Span::seconds(30));
     browser.post(STEP, &[("address", OWN)]).await;
     let code = codes(&world, OWN, MANAGE).remove(0);
     let page = other.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is not right"), "{}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "{}", page.html);
     assert_eq!(world.directory.user("alice").profile, None);
     assert_eq!(browser.post(STEP, &[("code", &code)]).await.heading(), "Done");
 }
@@ -145,12 +145,12 @@ async fn a_code_that_went_to_the_directorys_address_does_not_do_for_the_private_
     browser.post(STEP, &[("code", spent.first().unwrap())]).await;
     world.clock.forward(Span::seconds(30));
     let page = browser.post(STEP, &SEND).await;
-    assert!(page.html.contains("the private mail address that you have registered"), "{}", page.html);
+    assert!(page.html.contains("the private email address that you registered"), "{}", page.html);
     world.clock.forward(Span::seconds(30));
     first_step.post(STEP, &SEND).await;
     let code = codes(&world, AT_WORK, FORGOT).into_iter().find(|code| !spent.contains(code)).unwrap();
     let page = browser.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is not right"), "{}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "{}", page.html);
 }
 
 #[tokio::test]
@@ -161,9 +161,9 @@ async fn nobody_goes_on_without_an_address_where_there_has_to_be_one() {
     for (field, told) in [
         (("keep", "on"), "Fill in this field."),
         (("remove", "on"), "Fill in this field."),
-        (("address", "ann"), "This is not a mail address."),
-        (("address", "ann@corp.example"), "Your organisation uses this mail domain"),
-        (("address", "ann@mail.corp.example"), "Your organisation uses this mail domain"),
+        (("address", "ann"), "This is not an email address."),
+        (("address", "ann@corp.example"), "This domain belongs to your organisation"),
+        (("address", "ann@mail.corp.example"), "This domain belongs to your organisation"),
     ] {
         let page = browser.post(STEP, &[field]).await;
         assert!(page.html.contains(told), "{field:?}: {}", page.html);
@@ -181,7 +181,7 @@ async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
     let world = usual();
     register_address(&world, "alice", PASSWORD, OWN).await;
     let page = register(&world.node("n1"), "alice", PASSWORD).await;
-    assert_eq!(page.heading(), "Your security questions are saved");
+    assert_eq!(page.heading(), "Your security questions have been saved");
     let (_, page) = managing(&world, "alice", PASSWORD).await;
     assert!(page.html.contains("<strong>a***@h***.example</strong>"), "{}", page.html);
     register_address(&world, "alice", PASSWORD, "al@far.example").await;
@@ -264,11 +264,7 @@ async fn no_page_tells_who_has_a_private_address_who_has_another_and_who_is_nobo
 async fn a_code_may_go_to_the_directorys_address_where_there_is_no_private_one() {
     let world = world(CodeAddress::PrivateOrDirectory, RegisterPrivateAddress::default());
     let (mut browser, page) = forgotten(&world, "alice").await;
-    assert!(
-        page.html.contains("or otherwise to the address that your organisation has for you"),
-        "{}",
-        page.html
-    );
+    assert!(page.html.contains("or else your work email address"), "{}", page.html);
     browser.post(STEP, &SEND).await;
     assert_eq!(codes(&world, AT_WORK, FORGOT).len(), 1);
     world.clock.forward(Span::seconds(30));
@@ -292,7 +288,7 @@ async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() 
     let opened = |event: &AuditEvent| matches!(event, AuditEvent::TicketOpened(_, kind) if *kind == TicketKind::WritePrivateAddress);
     assert_eq!(state.audit().filter(|record| opened(&record.event)).count(), 1);
     let audit = administrator(&world).await.get("/admin/audit").await;
-    assert!(audit.html.contains("changed the private mail address"), "{}", audit.html);
+    assert!(audit.html.contains("changed the private email address"), "{}", audit.html);
     assert!(!audit.html.contains("home.example"), "{}", audit.html);
 }
 
@@ -340,7 +336,7 @@ async fn a_code_proves_nothing_once_its_address_was_taken_away() {
     let page = managing(&world, "alice", PASSWORD).await.0.post(STEP, &[("remove", "on")]).await;
     assert_eq!(page.heading(), "Done");
     let page = thief.post(STEP, &[("code", &code)]).await;
-    assert!(page.html.contains("This code is not right"), "{}", page.html);
+    assert!(page.html.contains("This code is incorrect"), "{}", page.html);
 }
 
 #[tokio::test]
@@ -365,7 +361,7 @@ async fn who_comes_back_with_a_passcode_is_rid_of_the_earlier_address() {
         let pet = ("question-2", "00000000-0000-0000-0000-000000000003");
         let chosen = [pet, ("question-3", "Where was the secret den?")];
         let page = browser.post(STEP, &[&chosen[..], &ANSWERS[..]].concat()).await;
-        assert_eq!(page.heading(), "Your security questions are saved");
+        assert_eq!(page.heading(), "Your security questions have been saved");
         let (_, page) = managing(&world, "alice", PASSWORD).await;
         assert!(page.html.contains("Continue without one"), "{}", page.html);
     }
@@ -390,7 +386,7 @@ async fn the_helpdesk_has_questions_chosen_anew_also_where_an_address_is_asked_f
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![Activity::AuthenticateWithQuestions(questions), address, reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;
-    assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), "Register a private mail address");
+    assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), "Register a private email address");
     let page = browser.post(STEP, &[("keep", "on")]).await;
     assert_eq!(page.heading(), "Choose your security questions");
 }

@@ -116,7 +116,7 @@ async fn a_run_goes_on_after_its_proof() {
     for released in Released::all() {
         assert_eq!(
             released.browser("after the proof").post(STEP, &NEW).await.heading(),
-            "Your password is changed"
+            "Your password has been changed"
         );
         released.assert_reset();
     }

@@ -163,7 +163,7 @@ async fn a_failure_is_told_once_with_the_request_that_is_in_the_log_and_the_step
     assert!(page.html.contains("PQ-DIRECTORY-UNREACHABLE") && page.html.contains(&request), "{}", page.html);
     world.directory.set_controller(Controller::Up);
     assert_eq!(browser.get(location(&sent)).await.heading(), "Choose a new password");
-    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
 }
 
 #[tokio::test]
@@ -200,12 +200,12 @@ async fn a_wrong_password_at_a_staff_site_is_told_by_a_page_that_can_be_loaded_a
         assert_eq!((sent.status, location(&sent)), (StatusCode::SEE_OTHER, path.as_str()));
         let page = look(&mut browser, &path).await;
         assert!(
-            page.html.contains("is not right") && page.html.contains(&format!("value=\"{name}\"")),
+            page.html.contains("is incorrect") && page.html.contains(&format!("value=\"{name}\"")),
             "{}",
             page.html
         );
         let page = look(&mut browser, &path).await;
-        assert_eq!((page.status, page.html.contains("is not right")), (StatusCode::OK, false));
+        assert_eq!((page.status, page.html.contains("is incorrect")), (StatusCode::OK, false));
         for _ in 0..4 {
             sign_in(&mut browser, site, name, "Wrong-Pass-1").await;
         }
@@ -252,7 +252,7 @@ async fn a_password_manager_finds_the_page_that_changes_a_password() {
 #[tokio::test]
 async fn whoever_unlocks_an_account_that_was_not_locked_is_told_so() {
     let world = world().await;
-    for (locked, told) in [(true, "Your account is unlocked"), (false, "Your account was not locked")] {
+    for (locked, told) in [(true, "Your account has been unlocked"), (false, "Your account was not locked")] {
         world.directory.edit("alice", |user| user.record.status.locked = locked);
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "unlock-account", "alice").await;

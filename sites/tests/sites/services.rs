@@ -24,7 +24,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 const PASSED: &str = "Choose a new password";
-const FAILED: &str = "does not answer as it should";
+const FAILED: &str = "returned an invalid response";
 const SEND: [(&str, &str); 1] = [("send", "on")];
 pub(crate) const NUMBER: &str = "+49 171 3920012";
 const FIRST: &str = "first.example.test:1812";

@@ -83,7 +83,7 @@ async fn the_first_policy_by_either_way_serves_and_decides_which_is_used() {
     start(&mut browser, "forgot-password", "EXAMPLE\\alice").await;
     browser.post(STEP, &ANSWERS).await;
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed", "{}", page.html);
+    assert_eq!(page.heading(), "Your password has been changed", "{}", page.html);
     assert_eq!(world.second.user("alice").password, "Correct-Horse-7");
     assert_eq!(*world.directory.changes.lock().unwrap(), [""; 0]);
 }

@@ -72,7 +72,7 @@ async fn a_workflow_does_one_thing_after_the_other_each_under_a_ticket_of_its_ow
     let again = replay.post(STEP, &[("new", "Evil-Horse-9"), ("confirm", "Evil-Horse-9")]).await;
     assert_eq!(again.status, StatusCode::CONFLICT, "the ticket of the first is used up");
     let page = browser.post(STEP, &[]).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
     let user = world.directory.user("alice");
     assert!(user.password == "Correct-Horse-7" && !user.record.status.disabled);
     assert_eq!(done(&world), [TicketKind::Reset, TicketKind::WriteProfile, TicketKind::Enable]);
@@ -93,7 +93,7 @@ async fn a_failure_after_a_mark_leads_back_to_the_first_step() {
     assert_eq!(page.heading(), "Answer your security questions");
     browser.post(STEP, &ANSWERS).await;
     let page = browser.post(STEP, &NEW).await;
-    assert_eq!(page.heading(), "Your password is changed");
+    assert_eq!(page.heading(), "Your password has been changed");
 }
 
 #[tokio::test]
@@ -137,7 +137,7 @@ async fn a_task_that_was_begun_before_the_level_rose_goes_on_after_it() {
     let (mut browser, _) = begin(&world).await;
     world.raise();
     browser.post(STEP, &ANSWERS).await;
-    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
 }
 
 const TOWN: QuestionId = QuestionId(Uuid::from_u128(1));
@@ -266,7 +266,7 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     start(&mut thief, "use-passcode", "alice").await;
     for left in ["3 attempts", "2 attempts"] {
         let page = thief.post(STEP, &[("passcode", &typed)]).await;
-        assert!(page.html.contains("not right, was already used"), "in another run: {}", page.html);
+        assert!(page.html.contains("incorrect, was already used"), "in another run: {}", page.html);
         assert!(page.html.contains(left), "a wrong one counts each time: {}", page.html);
     }
     let fields = [
@@ -279,7 +279,7 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
     ];
     let page = browser.post(STEP, &fields).await;
     assert_eq!(page.heading(), "Choose a new password", "whoever needed a passcode has forgotten theirs");
-    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
     assert_eq!(world.directory.user("alice").password, NEW[0].1);
     let state = world.consensus.state();
     let told = |event: fn(&AuditEvent) -> bool| state.audit().filter(|record| event(&record.event)).count();
@@ -292,7 +292,7 @@ async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers(
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
     for (proofs, title) in [
         (vec![questions(asks(AskedQuestions::All))], "Choose a new password"),
-        (vec![questions(asks(AskedQuestions::All)), password], "Your security questions are saved"),
+        (vec![questions(asks(AskedQuestions::All)), password], "Your security questions have been saved"),
     ] {
         let world = World::raised();
         with_passcodes(&world);
@@ -347,7 +347,7 @@ async fn more_answers_than_were_asked_for_look_the_same_for_everyone() {
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", name).await;
         let page = browser.post(STEP, &fields).await;
-        told.push((page.status, page.html.matches("This answer is not right.").count()));
+        told.push((page.status, page.html.matches("This answer is incorrect.").count()));
     }
     assert!(told[0].1 > 0 && told.iter().all(|one| *one == told[0]), "{told:?}");
 }

@@ -105,7 +105,7 @@ impl Inspector {
         self.look("helpdesk, find").await;
         for (name, page) in [("no-such-person", "helpdesk, nobody"), (person, "helpdesk, a person")] {
             self.browser.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
-            self.browser.fill("Name, mail, telephone or department", name).await.unwrap();
+            self.browser.fill("Name, email, phone or department", name).await.unwrap();
             self.submit().await;
             self.look(page).await;
         }
@@ -128,11 +128,11 @@ impl Inspector {
         self.look("forgot-password, new password").await;
         self.browser.fill("New password", "short").await.unwrap();
         self.browser.fill("New password again", "other").await.unwrap();
-        self.browser.wait_for_text("Easy to guess").await.unwrap();
+        self.browser.wait_for_text("Weak").await.unwrap();
         self.look("forgot-password, a password against the rules").await;
         crate::journey::choose_password(&self.browser, "Access-Passphrase-77").await;
         self.submit().await;
-        self.browser.wait_for_text("Your password is changed").await.unwrap();
+        self.browser.wait_for_text("Your password has been changed").await.unwrap();
         self.look("forgot-password, done").await;
     }
 

@@ -205,7 +205,7 @@ impl Walk<'_> {
     /// Has the operator assign a passcode, and returns it.
     async fn passcode(&self) -> String {
         self.operator.open(&format!("{}/helpdesk/", self.site)).await.unwrap();
-        self.operator.fill("Name, mail, telephone or department", self.person).await.unwrap();
+        self.operator.fill("Name, email, phone or department", self.person).await.unwrap();
         self.operator.submit().await.unwrap();
         self.operator.wait_for_text("Security questions").await.unwrap();
         self.operator.press("Assign a passcode").await.unwrap();
@@ -363,7 +363,7 @@ async fn every_activity_is_walked_in_three_languages_while_nodes_die() {
             browser.fill(answer, ANSWER).await.unwrap();
         }
         browser.submit().await.unwrap();
-        browser.wait_for_text("Your security questions are saved").await.unwrap();
+        browser.wait_for_text("Your security questions have been saved").await.unwrap();
     }
     operator.open(&format!("{site}/helpdesk/")).await.unwrap();
     operator.fill("User name", "hugo").await.unwrap();

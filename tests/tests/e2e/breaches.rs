@@ -94,7 +94,7 @@ async fn a_breached_password_is_refused_and_a_node_that_cannot_tell_takes_none()
     // Follows the page's retry link. The load balancer may send this request to another node.
     visitor.open(&site(2), "/self-service/step").await;
     visitor.step(&site(2), &change(NEW)).await;
-    assert!(visitor.page().contains("Your password is changed"), "{}", visitor.page());
+    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
 
     std::fs::write(list(1), "damaged").unwrap();
     for id in [1, 3] {

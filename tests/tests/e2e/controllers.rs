@@ -121,7 +121,7 @@ async fn operators_see_it(domain: &Domain) {
     browser.wait_for_text(FINDING).await.unwrap();
     look(&browser, "controllers-cluster").await;
     browser.press("Passwords").await.unwrap();
-    browser.wait_for_text("Which rules hold for a user?").await.unwrap();
+    browser.wait_for_text("Which rules apply to a user?").await.unwrap();
     browser.fill("User name", "c-length-2").await.unwrap();
     browser.press("Explain").await.unwrap();
     browser.wait_for_text("Another rule is as strict or stricter").await.unwrap();

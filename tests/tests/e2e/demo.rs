@@ -43,7 +43,7 @@ async fn a_newcomer_resets_a_password_in_the_demo_while_its_leader_is_killed() {
     browser.submit().await.unwrap();
     choose_password(&browser, NEW).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
 
     cluster.restart(first).await.unwrap();
     let returned = cluster.node(first).unwrap().health.clone();
@@ -52,7 +52,7 @@ async fn a_newcomer_resets_a_password_in_the_demo_while_its_leader_is_killed() {
     browser.fill("Current password", NEW).await.unwrap();
     choose_password(&browser, NEWER).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
 
     browser.stop().await.unwrap();
     cluster.stop().await.unwrap();

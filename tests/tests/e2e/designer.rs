@@ -106,7 +106,7 @@ impl Designer {
         let script = "fn pre_load(run) { print(\"so far\"); shwo(`Hello ${run.user.displayName}.`); }";
         browser.fill("Script", script).await.unwrap();
         browser.press("Save").await.unwrap();
-        for changed in ["workflows[Unlock My Account]", "workflows[Careful reset]"] {
+        for changed in ["Workflow “Unlock My Account”", "Workflow “Careful reset”"] {
             browser.wait_for_text(changed).await.unwrap();
         }
         browser.press("Save these changes").await.unwrap();
@@ -131,7 +131,7 @@ impl Designer {
         browser.wait_for_text("Wrong answers are counted").await.unwrap();
         browser.fill("Lock lasts", "2 hours").await.unwrap();
         browser.press("Save").await.unwrap();
-        browser.wait_for_text("denied_groups[CN=SSPR-Helpdesk").await.unwrap();
+        browser.wait_for_text("Denied groups: CN=SSPR-Helpdesk").await.unwrap();
         browser.press("Save these changes").await.unwrap();
         browser.wait_for_text("Saved as revision").await.unwrap();
     }

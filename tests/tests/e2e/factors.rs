@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use std::time::Duration;
 
 const CHOICE: &str = "How do you want to prove who you are?";
-const OVERVIEW: &str = "Each change applies at once.";
+const OVERVIEW: &str = "Changes apply immediately.";
 
 /// The code that OATH Toolkit computes for an app whose clock is ahead by this many seconds.
 pub(crate) fn app_code(key: &str, ahead: u32) -> String {
@@ -64,7 +64,7 @@ async fn register(
     browser.submit().await.unwrap();
     browser.wait_for_text(OVERVIEW).await.unwrap();
     browser.press("Add an app").await.unwrap();
-    browser.wait_for_text("Scan this picture").await.unwrap();
+    browser.wait_for_text("Scan this QR code").await.unwrap();
     look(browser, "40-new-app").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
     next_death(world, dead).await;
@@ -73,8 +73,18 @@ async fn register(
     browser.submit().await.unwrap();
     browser.wait_for_text(OVERVIEW).await.unwrap();
     browser.press("Create new codes").await.unwrap();
-    browser.wait_for_text("Keep your recovery codes").await.unwrap();
+    browser.wait_for_text("Save your recovery codes").await.unwrap();
     look(browser, "41-new-codes").await;
+    browser
+        .execute("navigator.clipboard.writeText = async (text) => { window.copied = text; }")
+        .await
+        .unwrap();
+    browser.press("Copy").await.unwrap();
+    browser.wait_for_text("Copied").await.unwrap();
+    assert_eq!(
+        browser.execute("return window.copied").await.unwrap(),
+        browser.texts("#codes").await.unwrap()[0]
+    );
     let codes = browser.texts("#codes").await.unwrap().remove(0).lines().map(str::to_owned).collect();
     browser.submit().await.unwrap();
     browser.wait_for_text(OVERVIEW).await.unwrap();
@@ -86,14 +96,14 @@ async fn register(
     assert!(browser.text().await.unwrap().contains("Key ring"));
     look(browser, "42-methods").await;
     browser.press("Done").await.unwrap();
-    browser.wait_for_text("Your methods are saved").await.unwrap();
+    browser.wait_for_text("Your methods have been saved").await.unwrap();
     (key, codes)
 }
 
 async fn reset_to(browser: &Browser, world: &World, new: &str) {
     choose_password(browser, new).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", new).await.unwrap());
 }
 
@@ -134,7 +144,7 @@ async fn a_person_resets_by_app_passkey_and_recovery_code_and_combines_two_while
     choose(&browser, "1", "Your browser will ask for").await;
     browser.verify_user(&authenticator, false).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your browser gave no passkey.").await.unwrap();
+    browser.wait_for_text("Your browser did not provide a passkey.").await.unwrap();
     look(&browser, "43-passkey").await;
     next_death(&mut world, &mut dead).await;
     browser.verify_user(&authenticator, true).await.unwrap();
@@ -153,7 +163,7 @@ async fn a_person_resets_by_app_passkey_and_recovery_code_and_combines_two_while
     browser.wait_for_text("You need 2 different methods").await.unwrap();
     choose(&browser, "1", "Your browser will ask for").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("This task needs a further proof").await.unwrap();
+    browser.wait_for_text("This task needs one more of your methods").await.unwrap();
     look(&browser, "44-another-method").await;
     next_death(&mut world, &mut dead).await;
     choose(&browser, "2", "Enter a recovery code").await;

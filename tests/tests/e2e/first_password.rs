@@ -161,7 +161,7 @@ async fn a_new_employee_gets_a_password_by_a_link_and_strangers_lock_nothing_whi
     browser.submit().await.unwrap();
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works(NAME, FORGOTTEN).await.unwrap());
     browser.stop().await.unwrap();
     server.stop().await.unwrap();

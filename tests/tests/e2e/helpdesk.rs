@@ -11,7 +11,7 @@ use passquorum_tests::rig::realm::QUESTIONS;
 use passquorum_tests::rig::samba::seeded_password;
 use serde_json::{Value, json};
 
-pub(crate) const SEARCH: &str = "Name, mail, telephone or department";
+pub(crate) const SEARCH: &str = "Name, email, phone or department";
 const NO_TICKET: &str = "Every call has a ticket, such as INC-4711.";
 
 /// What an operator fills in before anything is done.
@@ -95,7 +95,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.submit().await.unwrap();
     browser.wait_for_text("Choose your security questions").await.unwrap();
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
     for _ in 0..5 {
         world.domain.bind("alice", "not-the-password-1").await.unwrap();
     }
@@ -114,7 +114,16 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     look(&browser, "19-helpdesk-results").await;
     browser.press("Alice Test").await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
-    assert!(!browser.text().await.unwrap().contains("Unlock the account"));
+    let verdict = browser.texts("#verdict").await.unwrap().remove(0);
+    for words in [
+        "Can reset with security questions",
+        "Locked by the domain",
+        "Unlock the account: Verify the caller first.",
+    ] {
+        assert!(verdict.contains(words), "{verdict}");
+    }
+    let expiry = browser.texts(".pairs div:has(time) dt").await.unwrap();
+    assert_eq!(expiry, ["Password last set", "Password expires"]);
     picture(&browser, "20-helpdesk-verify").await;
     next_death(&mut world, &mut dead).await;
     let text = browser.text().await.unwrap();
@@ -128,7 +137,8 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     browser.press("Unlock the account").await.unwrap();
     browser.wait_for_text("The account is unlocked").await.unwrap();
     next_death(&mut world, &mut dead).await;
-    browser.press("Require new security questions").await.unwrap();
+    browser.click(".ask-first summary").await.unwrap();
+    browser.press("Yes, require them").await.unwrap();
     browser.wait_for_text("must choose new questions at the next password reset").await.unwrap();
     next_death(&mut world, &mut dead).await;
     browser.click("#must-change").await.unwrap();
@@ -145,7 +155,7 @@ async fn an_operator_verifies_a_caller_and_helps_while_a_node_dies_between_the_s
     give_answers(&browser).await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap());
 
     verify_by(&mut world, &mut dead, json!({ "characters": 2 })).await;

@@ -33,7 +33,7 @@ async fn add_app(browser: &Browser, site: &str, user: &str) -> String {
 
 async fn find(browser: &Browser, site: &str, user: &str) {
     browser.open(&format!("{site}/helpdesk/")).await.unwrap();
-    browser.fill("Name, mail, telephone or department", user).await.unwrap();
+    browser.fill("Name, email, phone or department", user).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Verify the caller").await.unwrap();
 }
@@ -46,7 +46,7 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     begin_registration(&browser, &site, "alice", "Choose your security questions").await;
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
     world
         .reconfigure(1, |config| {
             let policy = &mut config["policies"][0];
@@ -87,7 +87,9 @@ async fn an_operator_verifies_callers_by_an_app_and_in_another_way_and_removes_t
     browser.wait_for_text("The caller is verified").await.unwrap();
     look(&browser, "28-helpdesk-methods").await;
     next_death(&mut world, &mut dead).await;
-    browser.press("Remove").await.unwrap();
+    browser.click("#methods summary").await.unwrap();
+    look(&browser, "helpdesk-remove-method").await;
+    browser.press("Yes, remove it").await.unwrap();
     browser.wait_for_text("The method is removed.").await.unwrap();
 
     let node = world.other_than(dead.as_slice());

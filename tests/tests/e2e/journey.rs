@@ -79,7 +79,7 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     browser.wait_for_text("Choose your security questions").await.unwrap();
     picture(&browser, "3-register").await;
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
     picture(&browser, "4-registered").await;
 
     start_task(&browser, &site, "forgot-password", "alice@corp.example.test").await;
@@ -92,7 +92,7 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     choose_password(&browser, FORGOTTEN).await;
     picture(&browser, "6-new-password").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     picture(&browser, "7-changed").await;
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "the new password binds");
     assert!(!world.domain.bind_works("alice", &old).await.unwrap(), "the old one does not");
@@ -104,7 +104,7 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     choose_password(&browser, CHANGED).await;
     picture(&browser, "13-change").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", CHANGED).await.unwrap());
 
     for _ in 0..5 {
@@ -116,7 +116,7 @@ async fn a_person_registers_forgets_resets_changes_and_unlocks_while_the_leader_
     browser.wait_for_text("Unlock your account").await.unwrap();
     picture(&browser, "14-unlock").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your account is unlocked").await.unwrap();
+    browser.wait_for_text("Your account has been unlocked").await.unwrap();
     assert!(world.domain.bind_works("alice", CHANGED).await.unwrap());
 
     browser.stop().await.unwrap();
@@ -135,12 +135,12 @@ async fn the_core_tasks_work_without_scripts() {
     browser.fill("Password", &seeded_password("bob")).await.unwrap();
     browser.submit().await.unwrap();
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
     start_task(&browser, &base, "forgot-password", "bob").await;
     give_answers(&browser).await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("bob", FORGOTTEN).await.unwrap());
     browser.stop().await.unwrap();
     world.stop().await;
@@ -156,8 +156,8 @@ async fn an_administrator_signs_in_sees_the_cluster_and_changes_the_policy() {
     browser.fill("User name", "ada").await.unwrap();
     browser.fill("Password", &seeded_password("ada")).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Watch the nodes").await.unwrap();
-    browser.press("Watch the nodes").await.unwrap();
+    browser.wait_for_text("View the cluster").await.unwrap();
+    browser.press("View the cluster").await.unwrap();
     for words in ["Diagram", "node-1", "node-2", "node-3", "Leader"] {
         browser.wait_for_text(words).await.unwrap();
     }

@@ -72,7 +72,7 @@ impl Load<'_> {
             let password = format!("Fresh-Passphrase-{done}");
             let fields = [("new", &*password), ("confirm", &*password)];
             let status = visitor.step(&node(2), &fields).await;
-            let changed = visitor.page().contains("Your password is changed");
+            let changed = visitor.page().contains("Your password has been changed");
             assert!(status.is_success() && changed, "{status}: {}", visitor.page());
             assert!(self.world.domain.bind_works(name, &password).await.unwrap());
             done += 1;

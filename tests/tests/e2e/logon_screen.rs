@@ -69,7 +69,7 @@ async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_
     browser.wait_for_text("Choose your security questions").await.unwrap();
     look(&browser, "3-register").await;
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
     look(&browser, "4-registered").await;
 
     // An old client opens the URL from its service connection point.
@@ -88,7 +88,7 @@ async fn a_person_at_the_logon_screen_registers_and_resets_without_a_way_out_of_
     look(&browser, "7-old-new-password").await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     look(&browser, "8-old-done").await;
     browser.open(&format!("{}/logon-old/nothing", world.base(perimeter))).await.unwrap();
     look(&browser, "9-old-failure").await;

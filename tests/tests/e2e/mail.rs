@@ -343,7 +343,7 @@ async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_passw
     ];
     browser.post(&step).form(&form).send().await.unwrap();
     let page = read(step).await.unwrap().text().await.unwrap();
-    assert!(page.contains("Your password is changed"), "{page}");
+    assert!(page.contains("Your password has been changed"), "{page}");
 
     let mail = || async { world.server.mails().unwrap().into_iter().next() };
     let mail = wait::until("the mail came", SOON, mail).await.unwrap();

@@ -67,7 +67,7 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     browser.submit().await.unwrap();
     browser.wait_for_text("Choose your security questions").await.unwrap();
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
 
     start_task(&browser, &site, "forgot-password", "alice").await;
     browser.wait_for_text("A short check").await.unwrap();
@@ -86,12 +86,12 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     browser.wait_for_text(CHOICE).await.unwrap();
     browser.click("#method-1").await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Get a code by mail").await.unwrap();
+    browser.wait_for_text("Get a code by email").await.unwrap();
     assert!(browser.text().await.unwrap().contains("a***@c***.test"));
     look(&browser, "32-mail-code").await;
     next_death(&mut world, &mut dead).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Enter the code from your mail").await.unwrap();
+    browser.wait_for_text("Enter the code from your email").await.unwrap();
     look(&browser, "33-code").await;
     let code = code(&server, 0).await;
     next_death(&mut world, &mut dead).await;
@@ -105,7 +105,7 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     choose_password(&browser, FORGOTTEN).await;
     next_death(&mut world, &mut dead).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap());
     browser.stop().await.unwrap();
 

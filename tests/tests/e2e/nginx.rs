@@ -71,7 +71,7 @@ async fn one_browser_signs_in_to_both_staff_sites_and_resets_a_password_while_th
     browser.submit().await.unwrap();
     choose_password(&browser, "Proxied-Passphrase-77").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     for (path, _, shown) in staff {
         browser.open(&format!("{site}/{path}/")).await.unwrap();
         browser.wait_for_text(shown).await.unwrap();

@@ -86,7 +86,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     let phone = Browser::start(&screenshots(), Viewport::Phone, Scripts::Blocked).await.unwrap();
     begin_registration(&phone, &site, "alice", "Choose your security questions").await;
     give_answers(&phone).await;
-    phone.wait_for_text("Your security questions are saved").await.unwrap();
+    phone.wait_for_text("Your security questions have been saved").await.unwrap();
 
     // The backup has only the first key. The laptop takes the second without a visit.
     let [backup, secret] =
@@ -158,7 +158,7 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     desk.fill("Password", &seeded_password("hugo")).await.unwrap();
     desk.submit().await.unwrap();
     desk.wait_for_text("Find a user").await.unwrap();
-    desk.fill("Name, mail, telephone or department", "alice").await.unwrap();
+    desk.fill("Name, email, phone or department", "alice").await.unwrap();
     desk.submit().await.unwrap();
     for (command, text) in
         [("revoke", "has revoked offline reset"), ("reinstate", "Response for the computer")]

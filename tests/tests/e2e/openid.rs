@@ -72,7 +72,7 @@ async fn an_administrator_signs_in_and_out_and_a_user_resets_by_an_outside_ident
     sign_in_there(&browser, "alice").await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap());
 
     // The provider's session is alice's now, and she has no role.

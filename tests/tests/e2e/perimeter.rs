@@ -83,7 +83,7 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     browser.fill("Password", &seeded_password("alice")).await.unwrap();
     browser.submit().await.unwrap();
     give_answers(&browser).await;
-    browser.wait_for_text("Your security questions are saved").await.unwrap();
+    browser.wait_for_text("Your security questions have been saved").await.unwrap();
 
     start_task(&browser, &site, "forgot-password", "alice").await;
     give_answers(&browser).await;
@@ -92,7 +92,7 @@ async fn a_person_resets_a_password_through_the_perimeter_while_the_leader_dies(
     world.realm.cluster.kill9(leader).await.unwrap();
     led_by_another_than(leader, &world, node, &client, &balancer).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "the new password binds");
 
     // With all voters dead, the perimeter node reports the outage, also through the balancer.

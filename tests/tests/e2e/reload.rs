@@ -73,7 +73,7 @@ async fn a_tab_whose_task_gave_way_to_another_tabs_says_so_and_saves_nothing() {
     give_answers(&browser).await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap());
     assert!(world.domain.bind_works("bob", &seeded_password("bob")).await.unwrap(), "bob's is as it was");
 
@@ -106,7 +106,7 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     browser.fill("Password", &seeded_password("hugo")).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Find a user").await.unwrap();
-    browser.fill("Name, mail, telephone or department", "alice").await.unwrap();
+    browser.fill("Name, email, phone or department", "alice").await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text("Not registered").await.unwrap();
     browser.press("Assign a passcode").await.unwrap();
@@ -129,7 +129,7 @@ async fn a_passcode_of_the_helpdesk_ends_with_a_password_that_binds() {
     give_answers(&browser).await;
     choose_password(&browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works("alice", FORGOTTEN).await.unwrap(), "the new password binds");
     assert!(
         !world.domain.bind_works("alice", &seeded_password("alice")).await.unwrap(),

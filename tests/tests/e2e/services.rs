@@ -21,7 +21,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;
 
 const SOON: Duration = Duration::from_secs(60);
-const FAILED: &str = "does not answer as it should";
+const FAILED: &str = "returned an invalid response";
 const ADMINISTRATOR: &str = "ada";
 /// Each user's mobile number, and what an administrator reads about the gateway's answer for it.
 const FAULTS: [(&str, &str, &str); 5] = [
@@ -150,7 +150,7 @@ async fn enter(browser: &Browser, page: &str, (label, value): (&str, &str)) {
 async fn reset(browser: &Browser, world: &World, name: &str) {
     choose_password(browser, FORGOTTEN).await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("Your password is changed").await.unwrap();
+    browser.wait_for_text("Your password has been changed").await.unwrap();
     assert!(world.domain.bind_works(name, FORGOTTEN).await.unwrap());
 }
 
@@ -207,10 +207,10 @@ async fn users_reset_by_radius_and_by_a_text_message_while_nodes_die_and_no_fail
     browser.wait_for_text("We will send a text message").await.unwrap();
     browser.submit().await.unwrap();
     let code = gateway.code(0).await;
-    browser.wait_for_text("If we can reach your telephone").await.unwrap();
+    browser.wait_for_text("If we can reach your phone").await.unwrap();
     look(&browser, "71-text-message").await;
     next_death(&mut world, &mut dead).await;
-    enter(&browser, "If we can reach your telephone", ("Code", &code)).await;
+    enter(&browser, "If we can reach your phone", ("Code", &code)).await;
     reset(&browser, &world, "bob").await;
     world.realm.cluster.restart(dead.unwrap()).await.unwrap();
     let sent = |request: &HttpRequest| format!("{} {}", request.path, request.headers["authorization"]);

@@ -28,7 +28,7 @@ async fn connect(browser: &Browser, domain: &Samba) {
         ("Alias", "CORP"),
         ("Servers", &url),
         ("Search base", BASE),
-        ("Trusted authorities", &authority),
+        ("Trusted CAs", &authority),
         ("Name", &account),
         ("Password", "not-the-password-1"),
     ];
@@ -46,14 +46,14 @@ async fn register_and_reset(browser: &Browser, site: &str) {
     browser.wait_for_text("Choose a place that you can reach").await.unwrap();
     send(browser, &[("Name (optional)", "Key ring")], "Your methods").await;
     browser.press("Done").await.unwrap();
-    browser.wait_for_text("Your methods are saved").await.unwrap();
+    browser.wait_for_text("Your methods have been saved").await.unwrap();
     start_task(browser, site, "forgot-password", "alice").await;
     browser.wait_for_text("I can't use these").await.unwrap();
     look(browser, "setup-choice").await;
     send(browser, &[], "Your browser will ask for").await;
     send(browser, &[], "Choose a new password").await;
     choose_password(browser, FORGOTTEN).await;
-    send(browser, &[], "Your password is changed").await;
+    send(browser, &[], "Your password has been changed").await;
 }
 
 #[tokio::test]
@@ -93,7 +93,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
         "User name",
     )
     .await;
-    send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this picture").await;
+    send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this QR code").await;
     look(&browser, "setup-enrolment").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
     send(&browser, &[("Code from the app", &app_code(&key, 0))], "Test with one user").await;
@@ -112,6 +112,12 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.press("Choose how users prove who they are").await.unwrap();
     browser.wait_for_text("What a reset needs").await.unwrap();
     look(&browser, "policy-methods").await;
+    browser.click("nav a[href='/admin/users']").await.unwrap();
+    browser.wait_for_text("See whether a user can reset").await.unwrap();
+    send(&browser, &[("User name", "alice")], "Can reset with a passkey").await;
+    look(&browser, "admin-user").await;
+    let explained = realm.passquorum(other, &["policy", "explain", "bob"]).await.unwrap();
+    assert!(explained.trim_end().ends_with("Cannot reset: no method is registered yet"), "{explained}");
     browser.open(&format!("{site}/admin/manual?on=backup")).await.unwrap();
     browser.wait_for_text("All pages of the manual").await.unwrap();
 

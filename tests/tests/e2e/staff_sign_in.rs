@@ -111,7 +111,7 @@ async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
     let given: Value = serde_json::from_str(&given).unwrap();
     browser.fill("Passcode", given["passcode"].as_str().unwrap()).await.unwrap();
     browser.submit().await.unwrap();
-    browser.wait_for_text("Scan this picture").await.unwrap();
+    browser.wait_for_text("Scan this QR code").await.unwrap();
     let key = browser.texts("#key").await.unwrap().remove(0);
     next_death(&mut world, &mut dead).await;
     browser.fill("Code from the app", &app_code(&key, 0)).await.unwrap();

@@ -77,7 +77,11 @@ impl Visitor {
         self.identify(base, "register", name).await;
         self.step(base, &[("password", password)]).await;
         let status = self.answer(base, answers).await;
-        assert!(status.is_success() && self.page.contains("questions are saved"), "{status}: {}", self.page);
+        assert!(
+            status.is_success() && self.page.contains("questions have been saved"),
+            "{status}: {}",
+            self.page
+        );
     }
 }
 

@@ -1,4 +1,4 @@
-//! `policy explain`: shows which policy serves a user, and why.
+//! `policy explain`: shows which policy serves a user and why, and whether they can reset their password.
 
 use super::{Failure, answer, data_dir, plain};
 use crate::cli::args::ExplainArgs;
@@ -11,7 +11,13 @@ use serde_json::{Value, json};
 enum Explained {
     Nobody,
     Several,
-    One { dn: String, domain: String, policies: Vec<Decided> },
+    One { dn: String, domain: String, policies: Vec<Decided>, verdict: Option<VerdictText> },
+}
+
+/// A node of an earlier release sends none.
+#[derive(Deserialize)]
+struct VerdictText {
+    text: String,
 }
 
 #[derive(Deserialize)]
@@ -36,7 +42,7 @@ pub(super) async fn run(args: &ExplainArgs) -> Result<(), Failure> {
         Explained::Several => Err(Failure::not_now(
             "more than one user has this name; use DOMAIN\\name or the user principal name",
         )),
-        Explained::One { dn, domain, policies } => {
+        Explained::One { dn, domain, policies, verdict } => {
             answer(&format!("{} in {}", plain(&dn), plain(&domain)))?;
             for (place, policy) in (1..).zip(&policies) {
                 answer(&format!("{place}. {}: {}", plain(&policy.name), plain(&policy.why)))?;
@@ -44,7 +50,7 @@ pub(super) async fn run(args: &ExplainArgs) -> Result<(), Failure> {
             if !policies.iter().any(|policy| policy.serves) {
                 answer("no policy serves this user")?;
             }
-            Ok(())
+            verdict.map_or(Ok(()), |verdict| answer(&plain(&verdict.text)))
         }
     }
 }

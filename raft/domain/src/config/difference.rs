@@ -36,6 +36,9 @@ const SUMMARY_LENGTH: usize = 1000;
 pub struct ObjectDifference {
     /// The object, by the names that administrators know, such as `policies[Everyone].workflows[Register]`.
     pub object: String,
+    /// The same in parts. A name may contain dots and brackets, so the text cannot be split.
+    #[serde(skip)]
+    pub path: Vec<PathPart>,
     pub change: ObjectChange,
     /// Its fields that differ.
     pub fields: Vec<FieldDifference>,
@@ -55,8 +58,20 @@ pub enum ObjectChange {
 pub struct FieldDifference {
     /// The path within the object.
     pub field: String,
+    #[serde(skip)]
+    pub path: Vec<PathPart>,
     pub before: Option<String>,
     pub after: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PathPart {
+    Member(String),
+    /// An item of a list. Its key is its id, name, text or index.
+    Item {
+        key: String,
+        label: String,
+    },
 }
 
 impl ObjectDifference {
@@ -121,12 +136,12 @@ fn difference(before: Option<&Object>, after: Option<&Object>) -> Option<ObjectD
     let leaf = |object: Option<&Object>, key| object.and_then(|object| object.leaves.get(key).cloned());
     let fields: Vec<_> =
         keys.into_iter().filter_map(|key| compared(leaf(before, key), leaf(after, key))).collect();
-    let object = before.or(after)?.label.clone();
-    (!fields.is_empty()).then_some(ObjectDifference { object, change, fields })
+    let Name { label: object, path, .. } = before.or(after)?.name.clone();
+    (!fields.is_empty()).then_some(ObjectDifference { object, path, change, fields })
 }
 
 fn compared(before: Option<Leaf>, after: Option<Leaf>) -> Option<FieldDifference> {
-    let field = before.as_ref().or(after.as_ref())?.label.clone();
+    let Name { label: field, path, .. } = before.as_ref().or(after.as_ref())?.name.clone();
     let (before, after) = (before.map(|leaf| leaf.content), after.map(|leaf| leaf.content));
     if before == after {
         return None;
@@ -143,7 +158,7 @@ fn compared(before: Option<Leaf>, after: Option<Leaf>) -> Option<FieldDifference
         (Some(Content::Order(_)), None) | (None, Some(Content::Order(_))) => return None,
         (before, after) => (before.map(|one| one.shown(&field)), after.map(|one| one.shown(&field))),
     };
-    Some(FieldDifference { field, before, after })
+    Some(FieldDifference { field, path, before, after })
 }
 
 /// The items that another list has too, in this list's order.
@@ -160,6 +175,7 @@ fn labels(items: &[Name]) -> String {
 struct Name {
     key: String,
     label: String,
+    path: Vec<PathPart>,
 }
 
 impl PartialEq for Name {
@@ -169,30 +185,29 @@ impl PartialEq for Name {
 }
 
 impl Name {
-    fn of(text: &str) -> Self {
-        Self { key: text.to_owned(), label: text.to_owned() }
-    }
-
     fn member(&self, name: &str) -> Self {
         let dot = if self.key.is_empty() { "" } else { "." };
-        Self { key: format!("{}{dot}{name}", self.key), label: format!("{}{dot}{name}", self.label) }
+        let path = [self.path.clone(), vec![PathPart::Member(name.to_owned())]].concat();
+        Self { key: format!("{}{dot}{name}", self.key), label: format!("{}{dot}{name}", self.label), path }
     }
 
-    fn item(&self, item: &Self) -> Self {
-        Self { key: format!("{}[{}]", self.key, item.key), label: format!("{}[{}]", self.label, item.label) }
+    fn item(&self, Self { key, label, .. }: &Self) -> Self {
+        let path =
+            [self.path.clone(), vec![PathPart::Item { key: key.clone(), label: label.clone() }]].concat();
+        Self { key: format!("{}[{key}]", self.key), label: format!("{}[{label}]", self.label), path }
     }
 }
 
 /// One object of one version.
 struct Object {
-    label: String,
+    name: Name,
     leaves: BTreeMap<String, Leaf>,
 }
 
 /// The end of a path in an object.
 #[derive(Clone)]
 struct Leaf {
-    label: String,
+    name: Name,
     content: Content,
 }
 
@@ -254,7 +269,7 @@ impl Objects {
         let policies = config.policies.iter().map(|policy| (policy.id.to_string(), policy.name.clone()));
         let mut objects = Self { found: BTreeMap::new(), policies: policies.collect() };
         for (name, value) in root.as_object().into_iter().flatten().filter(|(name, _)| *name != "revision") {
-            objects.collect(value, &Name::of(name), &Name::default());
+            objects.collect(value, &Name::default().member(name), &Name::default());
         }
         objects
     }
@@ -298,8 +313,8 @@ impl Objects {
         let present = self
             .found
             .entry(object.key.clone())
-            .or_insert_with(|| Object { label: object.label.clone(), leaves: BTreeMap::new() });
-        present.leaves.insert(field.key.clone(), Leaf { label: field.label.clone(), content });
+            .or_insert_with(|| Object { name: object.clone(), leaves: BTreeMap::new() });
+        present.leaves.insert(field.key.clone(), Leaf { name: field.clone(), content });
     }
 }
 
@@ -321,7 +336,7 @@ fn names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<Name> {
         let times = seen.entry(key.clone()).or_default();
         *times = times.saturating_add(1);
         let twice = if *times > 1 { format!("#{times}") } else { String::new() };
-        named.push(Name { key: format!("{key}{twice}"), label: format!("{label}{twice}") });
+        named.push(Name { key: format!("{key}{twice}"), label: format!("{label}{twice}"), path: Vec::new() });
     }
     named
 }
@@ -364,12 +379,18 @@ mod tests {
         after.revision = Revision(9);
         let field = |field: &str, before: &str, after: &str| FieldDifference {
             field: field.to_owned(),
+            path: vec![PathPart::Member(field.to_owned())],
             before: Some(before.to_owned()),
             after: Some(after.to_owned()),
         };
         let fields = vec![field("organisation", "Old", "New"), field("session", "15m", "1h")];
         let found = differences(&before, &after);
-        let expected = ObjectDifference { object: "general".into(), change: ObjectChange::Changed, fields };
+        let expected = ObjectDifference {
+            object: "general".into(),
+            path: vec![PathPart::Member("general".into())],
+            change: ObjectChange::Changed,
+            fields,
+        };
         assert_eq!(found, [expected]);
         assert_eq!(summary(&found), "general.organisation, general.session");
         assert_eq!(summary(&[]), "nothing but the revision");
@@ -424,6 +445,7 @@ mod tests {
         let [ObjectDifference { fields, .. }] = found.as_slice() else { panic!("{found:?}") };
         let shown = FieldDifference {
             field: "schedules.password-expiry".to_owned(),
+            path: ["schedules", "password-expiry"].map(|name| PathPart::Member(name.into())).into(),
             before: Some("mon-fri 07:00".to_owned()),
             after: Some("never".to_owned()),
         };

@@ -14,6 +14,7 @@ use crate::policy::workflow::UserAttribute;
 use crate::ports::rights::{RightsAsked, RightsReport};
 use crate::ports::{ConnectionPoints, Container, ContainerError, ObjectQuery};
 use crate::types::ids::ConnectionId;
+use crate::types::time::Timestamp;
 use async_trait::async_trait;
 use passquorum_rules::facts::Attribute;
 use serde::{Deserialize, Serialize};
@@ -262,6 +263,11 @@ pub trait Directory: Send + Sync {
 
     async fn account_use(&self, _: &UserRef) -> Result<AccountUse, DirectoryError> {
         Ok(AccountUse::default())
+    }
+
+    /// When the user's password expires by the rules of the domain, if it ever does.
+    async fn password_expiry(&self, _: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
+        Ok(None)
     }
 
     /// Reads the profile attribute, and how often it was written if the directory reports that.

@@ -12,8 +12,8 @@ use rand::seq::SliceRandom as _;
 use std::time::Duration;
 use tokio::time::sleep;
 
-const SEND: &str = "Get a code by mail";
-const CODE: &str = "Enter the code from your mail";
+const SEND: &str = "Get a code by email";
+const CODE: &str = "Enter the code from your email";
 const PASSCODE: &str = "Enter your passcode";
 
 /// How often a user checks the mailbox for a code.

@@ -47,7 +47,7 @@ const ADDRESSES: &[Named] = &[
 #[async_trait]
 impl ActivityHandler for MailCodeAuthentication {
     fn label(&self) -> &'static str {
-        "Authenticate with a code by mail"
+        "Authenticate with a code by email"
     }
 
     fn key(&self) -> &'static str {
@@ -55,7 +55,7 @@ impl ActivityHandler for MailCodeAuthentication {
     }
 
     fn about(&self) -> &'static str {
-        "Sends a code to the user's mail address and asks for it."
+        "Sends a code to the user's email address and asks for it."
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -65,7 +65,7 @@ impl ActivityHandler for MailCodeAuthentication {
                 setting(
                     "life",
                     "A code is valid for",
-                    "A minute to half an hour. Mail may take a minute or two.",
+                    "A minute to half an hour. Email may take a minute or two.",
                     Entry::Seconds,
                 ),
                 setting(

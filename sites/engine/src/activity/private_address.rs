@@ -42,7 +42,7 @@ const OTHER: &str = "other";
 #[async_trait]
 impl ActivityHandler for RegisterPrivateAddress {
     fn label(&self) -> &'static str {
-        "Register private mail address"
+        "Register private email address"
     }
 
     fn key(&self) -> &'static str {
@@ -50,7 +50,7 @@ impl ActivityHandler for RegisterPrivateAddress {
     }
 
     fn about(&self) -> &'static str {
-        "Lets the user register a private mail address for codes."
+        "Lets the user register a private email address for codes."
     }
 
     fn settings(&self) -> &'static [Setting] {

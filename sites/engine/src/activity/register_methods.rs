@@ -32,9 +32,9 @@ use passquorum_domain::policy::workflow::{
 const OFFERED: &[Named] = &[
     explained("passkey", "Passkeys", "They need the address of the sites, on the page Factors."),
     named("app", "Authenticator apps"),
-    explained("phone", "A telephone number", "It needs a provider that sends to registered numbers."),
+    explained("phone", "A phone number", "It needs a provider that sends to registered numbers."),
     named("recovery-codes", "Recovery codes"),
-    explained("private-address", "A private mail address", "It needs a mail server."),
+    explained("private-address", "A private email address", "It needs a mail server."),
     named("questions", "Security questions"),
 ];
 

@@ -33,7 +33,7 @@ const OFFERED: &[Named] = &[
     explained(
         "helpdesk",
         "Users can turn off: Tasks done by the helpdesk",
-        "Without this mail a user may not notice that the helpdesk did something for the account.",
+        "Without this email a user may not notice that the helpdesk did something for the account.",
     ),
 ];
 
@@ -48,11 +48,11 @@ impl ActivityHandler for SubscribeToNotifications {
     }
 
     fn about(&self) -> &'static str {
-        "Lets the user choose mail notifications."
+        "Lets the user choose email notifications."
     }
 
     fn settings(&self) -> &'static [Setting] {
-        const { &[setting("offered", "Mails that users can turn off", "", Entry::Several(OFFERED))] }
+        const { &[setting("offered", "Emails that users can turn off", "", Entry::Several(OFFERED))] }
     }
 
     fn part(&self) -> Option<Key> {

@@ -130,7 +130,7 @@ pub const ALL: &[Described] = &[
         "policies/NAME/policy.toml, [first_password]",
         &[policy::FIRST_PASSWORD],
     ),
-    described("Notices", "Mail about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
+    described("Notices", "Email about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
     described(
         "EnforcementRules",
         "Invitations and reminders",
@@ -308,7 +308,7 @@ pub const ALL: &[Described] = &[
     described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY]),
     described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
-    described("Mail", "Mail", "mail.toml", &[mail::MAIL]),
+    described("Mail", "Email", "mail.toml", &[mail::MAIL]),
     described("MailServer", "Mail servers", "mail.toml, [[servers]]", &[mail::SERVER]),
     described(
         "MailLogin",

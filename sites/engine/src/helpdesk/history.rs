@@ -8,9 +8,8 @@ mod sentence;
 pub use names::OperatorNames;
 pub use sentence::{Sentence, sentence};
 
-use super::operator::OperatorContext;
-use super::person_status::PersonStatus;
 use crate::audit::audit_text;
+use crate::ports::Ports;
 use passquorum_domain::ports::history::{Entry, Selection};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{AuditEvent, EventOutcome, FlatRecord};
@@ -67,9 +66,16 @@ pub struct UserHistory {
     pub is_cut: bool,
 }
 
+#[derive(Clone, Copy)]
+pub struct HistorySubject<'a> {
+    pub subject: KeyedHash,
+    pub display_name: &'a str,
+    /// The attempts after which their policy locks.
+    pub threshold: Option<u32>,
+}
+
 /// Up to `most` things that happened to a user: from the audit window, then from the history store.
-pub async fn of_user(context: &OperatorContext, user: &PersonStatus, most: usize) -> UserHistory {
-    let ports = &context.app.ports;
+pub async fn of_user(ports: &Ports, user: HistorySubject<'_>, most: usize) -> UserHistory {
     let state = ports.consensus.local();
     let mut joiner = Joiner::default();
     let mut events: Vec<(Entry, Option<FlatRecord<'_>>)> = state
@@ -81,7 +87,7 @@ pub async fn of_user(context: &OperatorContext, user: &PersonStatus, most: usize
         .collect();
     let mut is_cut = false;
     if events.len() <= most {
-        let stored = before_the_window(context, &state, user.subject, most).await;
+        let stored = before_the_window(ports, &state, user.subject, most).await;
         is_cut = stored.is_none() && state.audit().next().is_some_and(|first| first.seq > 1);
         let stored = stored.into_iter().flatten();
         let kept = stored.filter(|entry| joiner.keeps(&entry.event, entry.outcome, entry.subject));
@@ -92,28 +98,22 @@ pub async fn of_user(context: &OperatorContext, user: &PersonStatus, most: usize
     let entries: Vec<&Entry> = events.iter().map(|(entry, _)| entry).collect();
     let mut names = OperatorNames::of(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
-    names.set(user.subject, user.record.display_name.clone());
+    names.set(user.subject, user.display_name.to_owned());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.
     let changed = state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));
     let row = |(entry, flat): &(Entry, Option<FlatRecord<'_>>)| {
-        let threshold =
-            changed.is_none_or(|changed| changed.seq < entry.seq).then_some(user.policy.lockout.threshold);
+        let threshold = user.threshold.filter(|_| changed.is_none_or(|changed| changed.seq < entry.seq));
         (entry.at, sentence(entry, flat.as_ref(), &names, threshold))
     };
     UserHistory { rows: events.iter().map(row).collect(), has_earlier, is_cut }
 }
 
 /// The stored entries about a user that the window no longer has; none if the store does not answer.
-async fn before_the_window(
-    context: &OperatorContext,
-    state: &State,
-    user: KeyedHash,
-    most: usize,
-) -> Option<Vec<Entry>> {
+async fn before_the_window(ports: &Ports, state: &State, user: KeyedHash, most: usize) -> Option<Vec<Entry>> {
     let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
     let selection = Selection { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
     // Most rows stand for two entries.
-    let read = context.app.ports.history.read(&selection, None, 3 * (most + 1));
+    let read = ports.history.read(&selection, None, 3 * (most + 1));
     let stored = tokio::time::timeout(HISTORY_TIMEOUT, read).await.ok()?.ok()?;
     let in_window: BTreeSet<_> = state.audit_of(user).map(|record| record.hash).collect();
     // The store also returns what the user did to others, which is not for this page.

@@ -10,8 +10,10 @@ use crate::first_password::NewAccount;
 use crate::locale::{Key, text};
 use crate::methods::{credentials, passcodes};
 use crate::passwords::UserRules;
+use crate::passwords::age::PasswordDates;
 use crate::profiles::profile_store::Stored;
 use crate::profiles::reset_ability::{Registrant, ResetProofs};
+use crate::profiles::reset_verdict::ResetVerdict;
 use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
@@ -125,6 +127,8 @@ async fn status_of(
     let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
     let registrant = Registrant { subject, is_registered: has_answers || has_other_methods, has_answers };
     let mut status = PersonStatus {
+        verdict: ResetVerdict::of(ports, state, policy, matched, &stored).await?,
+        password: PasswordDates::of(ports, config, matched).await?,
         config: Arc::clone(config),
         policy: policy.clone(),
         subject,

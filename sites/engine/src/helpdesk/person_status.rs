@@ -4,6 +4,8 @@ use super::caller;
 use super::caller::{Caller, Pair};
 use super::operator::OperatorContext;
 use crate::notify;
+use crate::passwords::age::PasswordDates;
+use crate::profiles::reset_verdict::ResetVerdict;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Factor;
@@ -33,6 +35,8 @@ pub struct PersonStatus {
     pub name: String,
     /// The `objectGUID` that tasks are bound to.
     pub guid: String,
+    pub verdict: ResetVerdict,
+    pub password: PasswordDates,
     pub registration: Registration,
     /// Whether they can pass the policy's reset.
     pub can_reset: bool,
@@ -173,12 +177,12 @@ impl PersonStatus {
 
     /// Whether the task may be done for this user at all, once the caller is verified.
     pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
-        if !self.policy.helpdesk.permits(task, within) {
-            return forbidden(Key("policy-forbids"));
-        }
         self.refuse_own_account()?;
         if self.is_staff && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
             return forbidden(Key("staff-not-helped"));
+        }
+        if !self.policy.helpdesk.permits(task, within) {
+            return forbidden(Key("policy-forbids"));
         }
         if task == HelpdeskTask::ResetPassword {
             notify::required(&self.config, &self.policy, self.policy.notices, &self.record)?;
@@ -239,18 +243,6 @@ impl PersonStatus {
             GuessableMethod::ShortPasscode => Key("passcode"),
         };
         self.methods_off.iter().map(|method| texts.text(name(method).0)).collect::<Vec<_>>().join(", ")
-    }
-
-    /// What keeps the user from logging on to the domain.
-    pub fn account(&self) -> Vec<Key> {
-        let status = self.record.status;
-        let words = [
-            (status.locked, Key("account-locked")),
-            (status.disabled, Key("account-disabled")),
-            (status.expired, Key("account-expired")),
-            (status.must_change_password, Key("account-must-change")),
-        ];
-        words.into_iter().filter_map(|(holds, word)| holds.then_some(word)).collect()
     }
 }
 

@@ -63,7 +63,12 @@ impl NewPassword {
         if asked.is_some() && !user.resets_offline() {
             return Err(Failure::new(ErrorCode::Forbidden).saying(Key("policy-forbids")));
         }
-        let new = if is_made {
+        let is_typed =
+            ["new", "confirm"].iter().any(|field| form.text(field).is_some_and(|typed| !typed.is_empty()));
+        let new = if is_made && is_typed {
+            problems.add("new", Key("reset-typed-and-generated"));
+            None
+        } else if is_made {
             rules.generated(&context.app.ports).or_else(|| {
                 problems.add("", text::NO_PASSWORD_CAN_BE_MADE);
                 None

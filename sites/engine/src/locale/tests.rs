@@ -130,7 +130,7 @@ fn numbers_are_counted_as_the_language_does() {
 fn a_message_is_put_into_another_in_the_same_language() {
     let wrong = Message::from(Key("wrong-answer"));
     let left = Key("attempts-left").with("wrong", wrong).with("count", 2_u64);
-    assert_eq!(left.to_string(), "This answer is not right. You have 2 attempts left.");
+    assert_eq!(left.to_string(), "This answer is incorrect. You have 2 attempts left.");
     assert_eq!(texts("de").say(&left), "Diese Antwort ist nicht richtig. Sie haben noch 2 Versuche.");
     assert_eq!(left.said_in(&texts("de")).to_string(), texts("de").say(&left));
 }

@@ -2,6 +2,7 @@
 
 use crate::locale::{Key, Message};
 use passquorum_domain::config::daily_time::DailyTime;
+use passquorum_domain::directory::AccountStatus;
 use passquorum_domain::policy::qa::ProfileProblem;
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::Site;
@@ -267,6 +268,17 @@ pub fn field_label(field: &str) -> Option<Message> {
             }
         }
     })
+}
+
+/// What keeps a user from logging on to the domain.
+pub fn account_troubles(status: AccountStatus) -> Vec<Key> {
+    let words = [
+        (status.locked, Key("account-locked")),
+        (status.disabled, Key("account-disabled")),
+        (status.expired, Key("account-expired")),
+        (status.must_change_password, Key("account-must-change")),
+    ];
+    words.into_iter().filter_map(|(holds, word)| holds.then_some(word)).collect()
 }
 
 #[cfg(test)]

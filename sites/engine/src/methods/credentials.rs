@@ -105,6 +105,12 @@ pub fn title(kind: CredentialKind) -> Key {
 }
 
 impl CredentialSummary {
+    /// Its kind, and what distinguishes it from others of that kind.
+    pub fn described(&self, texts: &Texts) -> String {
+        let (kind, called) = (texts.text(title(self.kind).0), texts.say(&self.called()));
+        if called == kind { kind } else { format!("{kind}: {called}") }
+    }
+
     /// What distinguishes it from others of its kind.
     pub fn called(&self) -> Message {
         match self.kind {

@@ -1,6 +1,7 @@
 //! When a password becomes too old for its password policy.
 
 use crate::failure::Failure;
+use crate::locale::{Key, Message, text};
 use crate::ports::Ports;
 use crate::users;
 use crate::users::DirectoryMatch;
@@ -31,4 +32,28 @@ pub async fn ends(
     let length = ports.consensus.local().password_record(subject).and_then(|record| record.length_of(set));
     let end = |policy: &PasswordPolicy| Some(set.plus(Span::days(policy.age()?.days_for(length)?)));
     Ok(Choice { enforced: enforced.and_then(end), shadow: shadow.and_then(end) })
+}
+
+/// When a user's password was set and when it expires.
+#[derive(Debug, Clone, Copy)]
+pub struct PasswordDates {
+    set: Option<Timestamp>,
+    expires: Option<Timestamp>,
+}
+
+impl PasswordDates {
+    /// It expires by the domain's rules or by a password policy, whichever is earlier.
+    pub async fn of(ports: &Ports, config: &RealmConfig, matched: &DirectoryMatch) -> Result<Self, Failure> {
+        let by_domain = matched.directory.password_expiry(&matched.record.user).await?;
+        let by_policy = ends(ports, config, matched).await?.enforced;
+        Ok(Self { set: matched.record.password_set, expires: by_domain.into_iter().chain(by_policy).min() })
+    }
+
+    /// A label and a value for each. The directory has no dates for a password that must be changed.
+    pub fn facts(self) -> Vec<(Key, Message)> {
+        let set = self.set.map(|set| (Key("fact-password-set"), text::utc(set).into()));
+        let never = self.set.map(|_| Key("password-never-expires").into());
+        let expires = self.expires.map(|at| text::utc(at).into()).or(never);
+        set.into_iter().chain(expires.map(|expires| (Key("fact-password-expires"), expires))).collect()
+    }
 }

@@ -1,12 +1,19 @@
 //! Whether a user can pass their policy's *Forgot My Password*, as far as the realm knows without asking for each user.
 //!
-//! The realm cannot know who holds a token, a number in the directory or a mailbox, so these count for everybody. So do the needs of
-//! ordinary users.
+//! The realm cannot know who holds a token or a number in the directory, so these count for everybody. Counts also assume a mailbox
+//! and the needs of ordinary users.
 
 use crate::methods::{credential_of, credentials};
+use crate::ports::Ports;
+use crate::users::roles;
 use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, WorkflowKind};
+use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::workflow::{
+    Activity, AuthenticationMethod, CodeAddress, Factor, WorkflowKind,
+};
+use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -27,39 +34,87 @@ pub struct Registrant {
 }
 
 impl<'c> ResetProofs<'c> {
+    /// For counts, in which questions that users are moving away from do not count.
     pub fn of(config: &'c RealmConfig, policy: &ManagementPolicy) -> Self {
-        // Questions that users are moving away from do not count.
-        let after_move = Timestamp(u64::MAX);
+        Self::at(config, policy, Timestamp(u64::MAX))
+    }
+
+    pub(super) fn at(config: &'c RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Self {
         let forgot = policy.workflow(WorkflowKind::ForgotPassword);
-        let mut steps =
-            forgot.map(|workflow| config.activities(policy, workflow, after_move)).unwrap_or_default();
+        let mut steps = forgot.map(|workflow| config.activities(policy, workflow, now)).unwrap_or_default();
         steps.retain(Activity::authenticates);
         Self { config, steps }
     }
 
+    /// Adds what privileged users need, if this user is one.
+    pub(super) async fn for_user(mut self, ports: &Ports, user: &UserRef) -> Result<Self, DirectoryError> {
+        for step in &mut self.steps {
+            if let Activity::AuthenticationMethods(choice) = step
+                && let Some(needs) = roles::privileged_needs(ports, self.config, user, choice).await?
+            {
+                (choice.needs, choice.questions_suffice) = (needs, false);
+            }
+        }
+        Ok(self)
+    }
+
+    pub fn are_same(&self, other: &ResetProofs<'_>) -> bool {
+        self.steps == other.steps
+    }
+
     /// A user who has registered nothing never counts, although a code by email might reach them.
     pub fn are_passed_by(&self, state: &State, user: Registrant) -> bool {
+        (user.is_registered || super::user_methods::has_any(state, user.subject))
+            && self.usable_methods(state, user, |_| true).is_some()
+    }
+
+    /// The user's methods that count for the reset, if they are enough.
+    pub(super) fn usable_methods(
+        &self,
+        state: &State,
+        user: Registrant,
+        gets_email: impl Fn(CodeAddress) -> bool,
+    ) -> Option<Vec<ListedMethod>> {
         let has = |factor: &Factor| {
             credential_of(factor, &self.config.general.factors)
                 .map(|kind| credentials::has(state, user.subject, kind))
         };
-        let passes = |step: &Activity| match step {
-            Activity::AuthenticationMethods(choice) => {
-                let factors = choice.offered.iter().filter_map(AuthenticationMethod::factor);
-                let has_faded =
-                    choice.questions_fade && factors.into_iter().any(|factor| has(factor) == Some(true));
-                let held = choice.offered.iter().filter(|method| match method {
-                    AuthenticationMethod::Questions(_) => user.has_answers && !has_faded,
-                    AuthenticationMethod::Factor(factor) => has(factor).unwrap_or(true),
-                    AuthenticationMethod::MailCode(_) => true,
-                    AuthenticationMethod::Password(_) => false,
-                });
-                choice.needs.missing(&held.map(AuthenticationMethod::strength).collect::<Vec<_>>()) == 0
+        let held = |method: &AuthenticationMethod| match method {
+            AuthenticationMethod::Questions(_) => user.has_answers.then_some(ListedMethod::Questions),
+            AuthenticationMethod::Factor(factor) => {
+                has(factor).unwrap_or(true).then(|| ListedMethod::Factor(factor.clone()))
             }
-            other if other.asked_questions().is_some() => user.has_answers,
-            other => other.factors().all(|factor| has(factor).unwrap_or(true)),
+            AuthenticationMethod::MailCode(code) => gets_email(code.to).then_some(ListedMethod::EmailCode),
+            AuthenticationMethod::Password(_) => None,
         };
-        (user.is_registered || super::user_methods::has_any(state, user.subject))
-            && self.steps.iter().all(passes)
+        let mut usable = Vec::new();
+        for step in &self.steps {
+            match step {
+                Activity::AuthenticationMethods(choice) => {
+                    let has_faded =
+                        choice.questions_fade && step.factors().any(|factor| has(factor) == Some(true));
+                    let (strengths, methods): (Vec<_>, Vec<_>) = (choice.offered.iter())
+                        .filter_map(|method| Some((method.strength(), held(method)?)))
+                        .filter(|(_, method)| !(has_faded && *method == ListedMethod::Questions))
+                        .unzip();
+                    let suffice = choice.questions_suffice && methods.contains(&ListedMethod::Questions);
+                    if !suffice && choice.needs.missing(&strengths) > 0 {
+                        return None;
+                    }
+                    usable.extend(methods);
+                }
+                Activity::AuthenticateWithQuestions(_) => {
+                    usable.push(user.has_answers.then_some(ListedMethod::Questions)?)
+                }
+                Activity::AuthenticateWithMailCode(code) => {
+                    usable.push(gets_email(code.to).then_some(ListedMethod::EmailCode)?)
+                }
+                Activity::AuthenticateWithFactor(proof) => {
+                    usable.push(held(&AuthenticationMethod::Factor(proof.factor.clone()))?)
+                }
+                _ => {}
+            }
+        }
+        Some(usable)
     }
 }

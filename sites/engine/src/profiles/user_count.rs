@@ -17,6 +17,7 @@ use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::scope::{Belonging, UserScope};
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::history::{CountedUser, Registration};
 use passquorum_domain::ports::{Directory, HavingProfile, Listing};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
@@ -148,6 +149,22 @@ pub async fn within(
         Ok(Err(why)) => Err(why),
         Ok(Ok(())) | Err(_) => Ok(last),
     }
+}
+
+/// How many users can reset their password under a configuration. None if not all could be counted in time.
+pub async fn who_can_reset(limit: Duration, ports: &Ports, config: &RealmConfig) -> Option<u64> {
+    let mut last = None;
+    timeout(limit, gather(ports, config, None, Naming::Nobody, |counted| last = Some(counted)))
+        .await
+        .ok()?
+        .ok()?;
+    let offers_reset = |counted: &&PolicyCount| {
+        config
+            .policy(counted.id)
+            .is_some_and(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some())
+    };
+    let count = last.filter(|count| count.done && count.left_out.is_empty())?;
+    Some(count.policies.iter().filter(offers_reset).map(|counted| counted.can_reset).sum())
 }
 
 /// Counts the users of all policies, however long that takes. Also returns each user of the domains that answered to the end.

@@ -27,7 +27,7 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<Section> {
     };
     let lines = |name, label, hint| Input::lines(name, label, hint, [""; 0]);
     let mut who = vec![
-        lines("users", "Users", "One logon name, user principal name or mail address per line."),
+        lines("users", "Users", "One logon name, user principal name or email address per line."),
         lines("groups", "Members of these groups", "One name per line. Nested members are included.")
             .looking_up(Lookup::Objects(ObjectKind::Group, only)),
         lines("ous", "All users below these OUs", "One name per line.")
@@ -50,13 +50,13 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<Section> {
         Input::check(
             "end_methods",
             "End all methods",
-            "Removes apps, passkeys, telephones and recovery codes, and voids passcodes.",
+            "Removes apps, passkeys, phones and recovery codes, and voids passcodes.",
             false,
         ),
         Input::check(
             "unregister",
             "Unregister",
-            "Ends all methods, and removes the security questions and the private mail address.",
+            "Ends all methods, and removes the security questions and the private email address.",
             false,
         ),
         Input::choice("lock", "Self-service", "A lock does not touch the account in the domain.", "", &locks),

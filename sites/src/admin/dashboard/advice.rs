@@ -33,7 +33,7 @@ pub(super) fn of(
     if let Some(trouble) =
         state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)
     {
-        add(format!("Mails are waiting: {trouble}."), "Look at the queue", "/admin/mail/queue");
+        add(format!("Emails are waiting: {trouble}."), "Look at the queue", "/admin/mail/queue");
     }
     for status in state.webhooks() {
         if let Some(failure) = status.progress.trouble() {
@@ -46,7 +46,7 @@ pub(super) fn of(
     }
     if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > BACKUP_AGE)) {
         let what = "No backup was made in the last 7 days. Run passquorum backup FILE on a voter.";
-        add(what.to_owned(), "See the voters", "/admin/nodes");
+        add(what.to_owned(), "View the cluster", "/admin/nodes");
     }
     for policy in config.idle_policies(state.statistics()) {
         add(format!("The policy {} serves nobody.", policy.name), "Look at the policies", "/admin/policies");
@@ -80,7 +80,7 @@ pub(super) fn of(
             "/admin/mail",
         ),
         1 => add(
-            "Mail stops when the only mail server does.".to_owned(),
+            "Email stops when the only mail server does.".to_owned(),
             "Add a second mail server",
             "/admin/mail",
         ),

@@ -23,9 +23,9 @@ pub(super) fn of(config: &RealmConfig, page: &Page) -> Vec<(String, &'static str
         ),
         ("/admin/policies/new#f-name".to_owned(), "Add a policy for one group"),
         (format!("/admin/roles#f-administrators-{first_domain}"), "Give a group a role"),
-        (format!("/admin/mail?tick={TEST_MAIL}#f-general-mail-sender"), "Set up and test mail"),
+        (format!("/admin/mail?tick={TEST_MAIL}#f-general-mail-sender"), "Set up and test email"),
         ("/admin/looks#f-general-looks-logo".to_owned(), "Change the logo"),
-        ("/admin/history".to_owned(), "Take back a change"),
+        ("/admin/history".to_owned(), "Undo a change"),
     ];
     let questions = [
         ("/admin/reports/show?report=must-register".to_owned(), "See who has not registered"),

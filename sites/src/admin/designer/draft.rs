@@ -152,7 +152,7 @@ pub(super) fn about(workflow: &Workflow, languages: &Languages) -> Vec<Input> {
     let options = TOLD.map(|(key, _, label)| (key, label));
     inputs.push(Input::choice(
         "notices",
-        "Mail when it has ended",
+        "Email when it ends",
         "Replaces the setting of the policy.",
         told.map_or("", |(key, ..)| key),
         &options,

@@ -20,7 +20,7 @@ pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
         Input::line(
             format!("{at}.around.command"),
             "Command to run first",
-            "A name from [commands] in the node.toml of every node that is not in the perimeter. It runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the page Scripts. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the page Scripts. Leave empty for no command.",
             around.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]

@@ -41,8 +41,11 @@ fn key(method: &AuthenticationMethod) -> String {
 
 /// For each possible method a choice of its place.
 fn order_inputs(at: &str, offered: &[AuthenticationMethod], config: &RealmConfig) -> Vec<Input> {
-    let basic =
-        [(QUESTIONS, "Security questions"), (PASSWORD, "The domain password"), (MAIL_CODE, "A code by mail")];
+    let basic = [
+        (QUESTIONS, "Security questions"),
+        (PASSWORD, "The domain password"),
+        (MAIL_CODE, "A code by email"),
+    ];
     let mut methods = basic.map(|(key, label)| (key.to_owned(), label.to_owned())).to_vec();
     let factors =
         checkboxes::factors(&config.general.factors, offered.iter().filter_map(AuthenticationMethod::factor));

@@ -6,12 +6,12 @@
 
 use super::fields::Fields;
 use super::inputs::{Control, Section};
+use super::review::ChangeReview;
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
 use axum::response::Response;
-use passquorum_domain::config::ObjectDifference;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::failure::Failure;
@@ -115,7 +115,7 @@ pub(crate) fn carried(sections: &[Section], fields: &Fields) -> Vec<(String, Str
 #[derive(Default)]
 pub(crate) struct EditPreview {
     /// What it would change.
-    pub(crate) differences: Vec<ObjectDifference>,
+    pub(crate) review: ChangeReview,
     /// Warnings to read before confirming, in whole sentences.
     pub(crate) warnings: Vec<String>,
     pub(crate) notes: Vec<String>,

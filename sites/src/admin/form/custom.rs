@@ -55,7 +55,7 @@ pub(in crate::admin) fn inputs(at: &str, activity: &CustomActivity, languages: &
         Input::line(
             format!("{at}.command"),
             "Command",
-            "A name from [commands] in the node.toml of every node that is not in the perimeter. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the page Scripts: write no secrets there. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the page Scripts: write no secrets there. Leave empty for no command.",
             activity.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]);
@@ -101,7 +101,7 @@ fn control_inputs(
         Input::line(
             name("id"),
             &label("name in scripts"),
-            "Small letters, digits and underscores.",
+            "Lowercase letters, digits and underscores.",
             control.map_or("", |control| control.id.as_str()),
         ),
         Input::choice(name("kind"), &label("type of input"), "", kind, &KINDS),

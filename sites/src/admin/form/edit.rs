@@ -3,8 +3,9 @@
 //! form again with its problems or with what changed meanwhile.
 
 use super::confirm::EditPreview;
-use super::fields::{Fields, Step, refill};
+use super::fields::{Fields, Step, refill, without_effect};
 use super::inputs::{Control, Section, element_id, mark};
+use super::review::ChangeReview;
 use super::{confirm, lockout_warnings};
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
@@ -14,12 +15,12 @@ use crate::view::{Page, render_as};
 use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig, differences, summary};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig, differences, summary};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{self, Draft, EditRefusal, EditSource, Passwords};
-use passquorum_sites_engine::configuration::{saving, scripts};
+use passquorum_sites_engine::configuration::{consequences, saving, scripts};
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::profiles::former_profiles;
 use passquorum_sites_engine::staff::sign_in;
@@ -144,7 +145,7 @@ struct EditPage {
     notice: Notice,
     /// Problems with the ids of their inputs, where there is one.
     problems: Vec<(String, String)>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
 }
 
 impl Editor {
@@ -201,6 +202,20 @@ impl Editor {
         edit: Edit,
         locate: impl Fn(Vec<Problem>) -> Vec<Problem>,
     ) -> Result<Response, PageError> {
+        let unused = without_effect(&self.sections, fields);
+        if edit.step == Step::Sent && edit.problems.is_empty() && !unused.is_empty() {
+            refill(&mut self.sections, fields);
+            confirm::seal(context, &mut self.sections, fields)?;
+            mark(&mut self.sections, &unused);
+            return self.render(
+                context,
+                StatusCode::UNPROCESSABLE_ENTITY,
+                edit.base,
+                Notice::None,
+                &unused,
+                None,
+            );
+        }
         let verdict = context.propose(&edit, &self.title).await?;
         if !matches!(verdict, Verdict::Saved(_)) {
             refill(&mut self.sections, fields);
@@ -250,7 +265,7 @@ impl Editor {
         revision: Revision,
         notice: Notice,
         problems: &[Problem],
-        stale: Option<Vec<ObjectDifference>>,
+        stale: Option<ChangeReview>,
     ) -> Result<Response, PageError> {
         let page = context.page(self.title.clone())?;
         let is_unsaved = matches!(notice, Notice::Unsaved) || !problems.is_empty() || stale.is_some();
@@ -277,10 +292,10 @@ impl Editor {
 }
 
 /// Applies a change to the present configuration, and returns the differences or the problems.
-pub(crate) fn compare(present: &RealmConfig, change: ConfigChange) -> (Vec<ObjectDifference>, Vec<Problem>) {
+pub(crate) fn compare(present: &RealmConfig, change: ConfigChange) -> (ChangeReview, Vec<Problem>) {
     match present.with(change) {
-        Ok(yours) => (differences(present, &yours), Vec::new()),
-        Err(problems) => (Vec::new(), problems),
+        Ok(yours) => (ChangeReview::of(present, &yours), Vec::new()),
+        Err(problems) => (ChangeReview::default(), problems),
     }
 }
 
@@ -310,10 +325,11 @@ impl AdminContext {
         let mut warnings: Vec<_> = self.loss(present, next).await?.map(str::to_owned).into_iter().collect();
         warnings
             .extend(lockout_warnings::lockout(self, &present.general.factors, &next.general.factors).await?);
+        warnings.extend(consequences::of(&self.app.ports, present, next).await);
         warnings.extend(former_profiles::attribute_conflicts(&self.app.ports, present, next).await);
         warnings.extend(scripts::not_allowed(&self.app.ports, present, next));
         warnings.extend(saving::warnings(&self.app.ports, present, next).await);
-        Ok(EditPreview { differences: differences(present, next), warnings, notes: Vec::new() })
+        Ok(EditPreview { review: ChangeReview::of(present, next), warnings, notes: Vec::new() })
     }
 
     /// Warns if the administrator would lose their own full role or access by this edit.

@@ -210,6 +210,28 @@ impl Input {
     }
 }
 
+/// Names what was entered below a box that is not ticked, since saving would drop it. `sections` hold the values that were shown.
+pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Problem> {
+    let inputs = || sections.iter().flat_map(|section| &section.inputs);
+    let is_entered = |input: &&Input| {
+        let (sent, shown) = (fields.raw(&input.name), input.untouched().unwrap_or_default());
+        !sent.trim().is_empty() && !sent.split_whitespace().eq(shown.split_whitespace())
+    };
+    let stays_off =
+        |input: &&Input| matches!(input.control, Control::Check(false)) && !fields.is_checked(&input.name);
+    let problem = |switch: &Input| {
+        let is_below =
+            |input: &&Input| input.name.strip_prefix(&switch.name).is_some_and(|rest| rest.starts_with('.'));
+        let entered = inputs().filter(is_below).find(is_entered)?;
+        let message = format!(
+            "tick this box, or undo your change of “{}”, which has no effect without it",
+            entered.label
+        );
+        Some(Problem { field: switch.name.clone(), message })
+    };
+    inputs().filter(stays_off).filter_map(problem).collect()
+}
+
 /// Fills the inputs with the posted values, except secrets.
 pub(crate) fn refill(sections: &mut [Section], fields: &Fields) {
     sections.iter_mut().flat_map(|section| &mut section.inputs).for_each(|input| input.fill(fields));

@@ -7,6 +7,7 @@ use crate::admin::form::confirm;
 use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
 use crate::admin::form::fields::{Fields, refill};
 use crate::admin::form::inputs::{Control, Input, Section, element_id, mark};
+use crate::admin::form::review::ChangeReview;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use crate::view::{Page, render, render_as};
@@ -14,7 +15,7 @@ use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::mail::{
     MailSettings, MailTemplate, MailText, MailWords, Parameters, built_in_languages, own_or_built_in, words,
 };
@@ -51,15 +52,15 @@ fn about(template: MailTemplate) -> &'static str {
         MailTemplate::OneTimeCode => "To a user who needs a code to continue",
         MailTemplate::AdministratorDone => "To administrators: a user finished a task",
         MailTemplate::AdministratorFailed => "To administrators: a user's task failed",
-        MailTemplate::Test => "Test mail to the administrators",
+        MailTemplate::Test => "Test email to the administrators",
         MailTemplate::RegistrationInvitation => "To a user who should register",
         MailTemplate::RegistrationReminder => "To a user who has still not registered",
         MailTemplate::UpdateInvitation => "To a user whose security questions no longer meet the policy",
         MailTemplate::UpdateReminder => "To a user who has still not changed those questions",
         MailTemplate::PasswordExpiry => "To a user whose password is about to expire",
-        MailTemplate::AddressCode => "To a private mail address that a user wants to register",
+        MailTemplate::AddressCode => "To a private email address that a user wants to register",
         MailTemplate::PrivateAddressChanged => {
-            "To a user whose private mail address was registered, changed or removed"
+            "To a user whose private email address was registered, changed or removed"
         }
         MailTemplate::MethodAdded => "To a user who added an app, a passkey, a number or recovery codes",
         MailTemplate::MethodRemoved => "To a user one of whose methods was removed",
@@ -70,13 +71,13 @@ fn about(template: MailTemplate) -> &'static str {
 /// The mails as settings, for the search.
 pub(crate) fn editor() -> Editor {
     let input = |template: &MailTemplate| {
-        Input::line(template.name(), about(*template), "The subject and the text of this mail.", "")
+        Input::line(template.name(), about(*template), "The subject and the text of this email.", "")
     };
     Editor {
-        title: "Texts of mails".to_owned(),
+        title: "Email texts".to_owned(),
         part: PART,
         action: LIST.to_owned(),
-        sections: vec![Section::new("Texts of mails", "", MailTemplate::ALL.iter().map(input).collect())],
+        sections: vec![Section::new("Email texts", "", MailTemplate::ALL.iter().map(input).collect())],
         related: Vec::new(),
         buttons: Vec::new(),
     }
@@ -125,7 +126,7 @@ pub(crate) async fn list(
         }
     };
     render(&ListPage {
-        page: context.page("Texts of mails")?,
+        page: context.page("Email texts")?,
         part: PART,
         list: LIST,
         notice: Notice::after(context.saved),
@@ -143,7 +144,7 @@ struct TextPage {
     path: String,
     notice: Notice,
     problems: Vec<(String, String)>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     revision: Revision,
     inputs: Vec<Input>,
     /// The preview with example values. `None` while the text is invalid.
@@ -220,7 +221,7 @@ struct Left<'f> {
     status: StatusCode,
     notice: Notice,
     problems: Vec<Problem>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     typed: Option<(&'f Fields, MailSettings)>,
 }
 
@@ -314,7 +315,7 @@ async fn propose(
     action: &str,
     typed: Option<MailSettings>,
 ) -> Result<Response, PageError> {
-    let note = format!("Text of the mail {} ({})", subject.template.name(), subject.language);
+    let note = format!("Text of the email {} ({})", subject.template.name(), subject.language);
     let typed = typed.map(|mail| (fields, mail));
     let left = Left { typed, ..Left::default() };
     match context.propose(&edit, &note).await? {

@@ -77,14 +77,14 @@ pub(in crate::admin) async fn show(
     let state = context.app.ports.current().await?;
     let now = context.app.ports.now();
     let notice = match query.retried {
-        Some(_) => Notice::Good("The service sends the mail now. The audit shows the result.".to_owned()),
+        Some(_) => Notice::Good("The service sends the email now. The audit shows the result.".to_owned()),
         None => Notice::None,
     };
     let mut rows: Vec<Row> = state.outbox().filter_map(|mail| Row::of(mail, now)).collect();
     let waiting = rows.len();
     rows.sort_by_key(|row| (!row.is_set_aside, row.queued_at, row.id));
     rows.truncate(MAX_MAILS);
-    render(&QueuePage { page: context.page("Waiting mails")?, part: PART, notice, waiting, rows })
+    render(&QueuePage { page: context.page("Waiting emails")?, part: PART, notice, waiting, rows })
 }
 
 /// Releases a waiting mail, so that the leader tries it at once.
@@ -93,9 +93,9 @@ pub(in crate::admin) async fn retry(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let id = form.text("mail").and_then(|id| id.parse().ok());
-    let id = id.ok_or_else(|| Failure::bad_input("Choose a mail from the list."))?;
+    let id = id.ok_or_else(|| Failure::bad_input("Choose an email from the list."))?;
     let refused = |failure: Failure| match failure.code {
-        ErrorCode::ConditionFailed => failure.saying("This mail is being sent, or is no longer waiting."),
+        ErrorCode::ConditionFailed => failure.saying("This email is being sent, or is no longer waiting."),
         _ => failure,
     };
     context.app.ports.commit(context.staff.actor(), Action::ReleaseMail(id)).await.map_err(refused)?;

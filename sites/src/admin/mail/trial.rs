@@ -12,18 +12,18 @@ use tokio::time::{Instant, sleep};
 const RESULT_TIMEOUT: Duration = Duration::from_secs(15);
 const PAUSE: Duration = Duration::from_millis(100);
 
-const WAITS: &str = "No result yet. The list of waiting mails shows why the mail waits.";
+const WAITS: &str = "No result yet. The list of waiting emails shows why the email waits.";
 
 /// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
 fn outcome(mail: &QueuedMail) -> Option<Result<String, String>> {
     match &mail.state {
         MailState::Closed { result: MailResult::Sent, .. } => {
-            Some(Ok("The server accepted the mail.".to_owned()))
+            Some(Ok("The server accepted the email.".to_owned()))
         }
         MailState::Closed { result: MailResult::Refused { code }, .. } => Some(Err(format!(
-            "The server refused the mail with the SMTP code {code}. Check the sender, the address and the account."
+            "The server refused the email with the SMTP code {code}. Check the sender, the address and the account."
         ))),
-        MailState::Closed { .. } => Some(Err("The mail was not sent. The audit says why.".to_owned())),
+        MailState::Closed { .. } => Some(Err("The email was not sent. The audit says why.".to_owned())),
         MailState::Waiting { .. } => {
             let trouble = mail.tries.trouble?;
             Some(Err(format!(

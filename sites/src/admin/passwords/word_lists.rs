@@ -22,13 +22,13 @@ fn field(name: &str) -> String {
 }
 
 pub(super) fn editor(config: &RealmConfig) -> Editor {
-    let hint = "One per line, of 3 to 50 characters. Capital and small letters are treated alike.";
+    let hint = "One per line, of 3 to 50 characters. Uppercase and lowercase letters are treated alike.";
     let section = |(name, words): (&String, &Words)| {
         let input = Input::text(field(name), &format!("Words of {name}"), hint, words.as_lines());
         Section::new(name, "Delete all words to remove the list.", vec![input])
     };
     let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
-    let name = Input::line(NEW_NAME, "Name of a new word list", "Small letters, digits and hyphens.", "");
+    let name = Input::line(NEW_NAME, "Name of a new word list", "Lowercase letters, digits and hyphens.", "");
     let note = "The rule Dictionary of a password policy refuses the lists that it names. All lists together may have about 50,000 words.";
     sections.push(Section::new(
         "New list",

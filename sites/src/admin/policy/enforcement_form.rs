@@ -39,7 +39,7 @@ pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> Section
         &BEFORE_EXPIRY,
     ));
     inputs.extend(left_out(PASSWORD_EXPIRY, "Not reminded", rules.password_expiry.as_ref(), config));
-    let note = "The service sends these mails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
+    let note = "The service sends these emails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
     Section::new("Invitations and reminders", note, inputs)
 }
 

@@ -75,8 +75,8 @@ pub(crate) fn sections(
     );
     let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));
     let mail = Section::new(
-        "Mail",
-        "Who gets a mail when a task has ended. Without a mail server the service sends none.",
+        "Email",
+        "Who gets an email when a task has ended. Without a mail server the service sends none.",
         described::inputs("notices", settings::NOTICES, &policy.notices),
     );
     let questions = described::inputs("qa", settings::QUESTIONS, &policy.qa);
@@ -100,7 +100,7 @@ pub(crate) fn sections(
         ("Workflows", vec![Section::new("Workflows", "What users can start.", workflows.collect())]),
         ("Helpdesk", helpdesk),
         ("Operators", vec![operators, denied]),
-        ("Mails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
+        ("Emails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
     ];
     let tabs = tabs.into_iter();
     tabs.flat_map(|(tab, sections)| sections.into_iter().map(move |section| section.in_tab(tab))).collect()

@@ -1,5 +1,4 @@
-//! The ordered list of management policies. Administrators can move or copy a policy, count its users, and ask which
-//! policy serves a user and why.
+//! The ordered list of management policies. Administrators can move or copy a policy, and count its users.
 
 use super::{PART, parse};
 use crate::admin::context::AdminContext;
@@ -14,7 +13,6 @@ use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::ports::fresh_uuid;
@@ -22,10 +20,8 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
 use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::profiles::user_count::{self, UserCount};
-use passquorum_sites_engine::users::explained;
-use passquorum_sites_engine::users::explained::{Decided, PolicyExplanation};
 use passquorum_sites_engine::visitor::Form;
 use std::time::Duration;
 
@@ -42,19 +38,7 @@ struct ListPage {
     /// Whether there is a domain whose users a policy could serve.
     has_domain: bool,
     rows: Vec<Row>,
-    beside: Beside,
-}
-
-impl ListPage {
-    fn is_served(&self, policies: &[Decided]) -> bool {
-        policies.iter().any(|decided| decided.serves)
-    }
-}
-
-/// A user name that the administrator asked about, with the explanation.
-struct PolicyLookup {
-    name: String,
-    answer: Result<PolicyExplanation, Message>,
+    counted: Option<Counted>,
 }
 
 /// The count of one policy's users.
@@ -69,13 +53,6 @@ struct Counted {
     profile_only: u64,
     /// The objects that the policy names but that do not exist in its domains.
     gone: Vec<String>,
-}
-
-/// What the page shows beside the list.
-enum Beside {
-    None,
-    Asked(PolicyLookup),
-    Counted(Counted),
 }
 
 struct Row {
@@ -113,7 +90,7 @@ fn page(
     config: &RealmConfig,
     status: StatusCode,
     notice: Notice,
-    beside: Beside,
+    counted: Option<Counted>,
 ) -> Result<Response, PageError> {
     let shown = context.page("Policies")?;
     let seen = config.policies.iter().filter(|policy| shown.opens(format!("{PART}/{}", policy.id)));
@@ -126,26 +103,14 @@ fn page(
         has_domain: !config.connections.is_empty(),
         rows: seen.map(|policy| Row::of(policy, config, &idle)).collect(),
         page: shown,
-        beside,
+        counted,
     };
     render_as(status, &page)
 }
 
 pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    page(&context, &config, StatusCode::OK, Notice::after(context.saved), Beside::None)
-}
-
-/// Shows which policy serves a user, and why.
-pub(crate) async fn explain(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
-    let name = form.text("name").unwrap_or("").trim().to_owned();
-    let (status, answer) = match LoginName::parse(&name) {
-        Ok(parsed) => (StatusCode::OK, Ok(explained::explain(&context.app.ports, &parsed).await?)),
-        Err(_) => (StatusCode::UNPROCESSABLE_ENTITY, Err(text::NAME_INVALID.into())),
-    };
-    let config = context.config().await?;
-    let name = name.chars().take(LoginName::MAX).collect();
-    page(&context, &config, status, Notice::None, Beside::Asked(PolicyLookup { name, answer }))
+    page(&context, &config, StatusCode::OK, Notice::after(context.saved), None)
 }
 
 /// Counts the users of one policy, as far as it gets within [`COUNTING`].
@@ -167,13 +132,13 @@ pub(crate) async fn count(
                 why.what(),
                 why.remedy(Site::Admin)
             ));
-            return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, Beside::None);
+            return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
         }
     };
     let Some(count) = count else {
         let notice =
             Notice::Bad(format!("The users could not be counted within {} seconds.", COUNTING.as_secs()));
-        return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, Beside::None);
+        return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
     };
     let ended = ports.now();
     let of_it = count.policies.iter().find(|one| one.id == policy.id);
@@ -183,7 +148,7 @@ pub(crate) async fn count(
     let took = Duration::from_millis(ended.0.saturating_sub(begun.0)).as_secs_f64();
     let (name, at, took) = (policy.name.clone(), text::utc(ended), format!("{took:.1}"));
     let counted = Counted { name, at, took, count, users, registered, profile_only, gone };
-    page(&context, &config, StatusCode::OK, Notice::None, Beside::Counted(counted))
+    page(&context, &config, StatusCode::OK, Notice::None, Some(counted))
 }
 
 /// Puts a policy one place earlier.
@@ -248,26 +213,26 @@ async fn change(
     let (place, policy) = found.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
     let mut changed = RealmConfig::clone(&config);
     let Some(done) = edit(&mut changed, place) else {
-        return page(context, &config, StatusCode::OK, Notice::None, Beside::None);
+        return page(context, &config, StatusCode::OK, Notice::None, None);
     };
     let mut fields = Fields::new(form);
     let edit = Edit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
     let note = format!("{done}: policy {}", policy.name);
     match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => page(context, &config, StatusCode::OK, Notice::None, Beside::None),
+        Verdict::Back => page(context, &config, StatusCode::OK, Notice::None, None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{PART}/{id}/{verb}");
             confirm::page(context, (PART, &action), &note, (edit.base, outlook), fields.sent())
         }
         Verdict::Invalid(problems) => {
             let why = problems.first().map(ToString::to_string).unwrap_or_default();
-            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why), Beside::None)
+            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why), None)
         }
         Verdict::Stale(present) => {
             let why =
                 "The configuration changed in the meantime, so nothing was done. This page shows the current state.".to_owned();
-            page(context, &present, StatusCode::CONFLICT, Notice::Bad(why), Beside::None)
+            page(context, &present, StatusCode::CONFLICT, Notice::Bad(why), None)
         }
     }
 }

@@ -5,6 +5,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::review::ChangeReview;
 use crate::admin::form::translations::{Languages, Translation};
 use crate::admin::form::{confirm, translations};
 use crate::extract::Checked;
@@ -14,7 +15,7 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, ObjectDifference, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::qa::{Question, QuestionKind};
 use passquorum_domain::ports::fresh_uuid;
@@ -32,7 +33,7 @@ struct QuestionsPage {
     part: &'static str,
     notice: Notice,
     problems: Vec<(String, String)>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     revision: Revision,
     policy: String,
     path: String,
@@ -65,7 +66,7 @@ impl Row {
 struct Left {
     notice: Notice,
     problems: Vec<(String, String)>,
-    stale: Option<Vec<ObjectDifference>>,
+    stale: Option<ChangeReview>,
     typed: Option<Typed>,
 }
 

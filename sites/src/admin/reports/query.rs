@@ -106,7 +106,7 @@ impl ReportQuery {
             }
             _ => Err(Mistake {
                 field: "name",
-                message: "No user has this name, or several have it. Enter the logon name as DOMAIN\\name, or the mail address.".to_owned(),
+                message: "No user has this name, or several have it. Enter the logon name as DOMAIN\\name, or the email address.".to_owned(),
             }),
         })
     }

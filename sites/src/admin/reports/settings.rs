@@ -17,13 +17,13 @@ const AT: &str = "general.reports";
 pub(in crate::admin) fn editor(config: &RealmConfig) -> Editor {
     let reports = &config.general.reports;
     let when =
-        "The daily task Reports by mail sends them, every day unless you give it other days under General.";
+        "The daily task Reports by email sends them, every day unless you give it other days under General.";
     Editor {
-        title: "Mailed reports and allowance".to_owned(),
+        title: "Reports by email, and user allowance".to_owned(),
         part: super::PART,
         action: PATH.to_owned(),
         sections: vec![
-            Section::new("Reports by mail", when, described::inputs(AT, MAILED, reports)),
+            Section::new("Reports by email", when, described::inputs(AT, MAILED, reports)),
             Section::new("Managed users", "", described::inputs(AT, ALLOWANCE, reports)),
         ],
         related: vec![(

@@ -28,7 +28,7 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
     match step {
         Step::Organisation => one(
             "Welcome",
-            "You need an ordinary user of the domain as the access account, a group for the administrators, and the certificate of the authority that signs the domain controllers' certificates. After this page the link is used up, and only this browser can continue.",
+            "You need an ordinary user of the domain as the access account, a group for the administrators, and the certificate of the CA that signs the domain controllers' certificates. After this page the link is used up, and only this browser can continue.",
             vec![Input::line(
                 ORGANISATION,
                 "Name of your organisation",

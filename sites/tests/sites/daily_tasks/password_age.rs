@@ -35,7 +35,7 @@ async fn a_password_ends_after_the_days_for_its_length_and_one_set_elsewhere_aft
         ("bob", "Fifteen-chars-1"),
         ("root", "More-than-twenty-chars-1"),
     ] {
-        assert_eq!(change(&world, name, new).await.heading(), "Your password is changed");
+        assert_eq!(change(&world, name, new).await.heading(), "Your password has been changed");
     }
     world.directory.edit("root", |user| user.record.password_set = Some(now.plus(Span::seconds(1))));
     let (tasks, _leads) = leader(&world, 1);

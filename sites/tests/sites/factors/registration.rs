@@ -34,7 +34,7 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
         page.html
     );
     let wrong = alice.post(STEP, &[("code", "000000"), ("name", "Tablet")]).await;
-    assert!(wrong.html.contains("does not belong to the key") && wrong.html.contains("value=\"Tablet\""));
+    assert!(wrong.html.contains("does not match the key") && wrong.html.contains("value=\"Tablet\""));
     assert_eq!((shown(&wrong), credentials(&world)), (shown(&page), 0));
     press(&mut alice, "back").await;
 
@@ -53,7 +53,7 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
     assert!(!press(&mut alice, &remove).await.html.contains("Work &#60;phone"));
     assert_eq!(press(&mut repeated, &remove).await.heading(), OVERVIEW);
     assert!(!lets_in(&world, &code(&world, &key, 1)).await);
-    assert_eq!(alice.post(STEP, &[]).await.heading(), "Your methods are saved");
+    assert_eq!(alice.post(STEP, &[]).await.heading(), "Your methods have been saved");
 }
 
 #[tokio::test]
@@ -114,7 +114,7 @@ async fn new_recovery_codes_replace_the_old_ones_and_a_repeated_form_revives_non
     assert!(lets_in(&world, old[0]).await, "codes that were shown count, whatever is pressed next");
     assert_eq!(shown(&press(&mut repeated.clone(), "add-recovery-codes").await), shown(&page));
     let page = press(&mut alice, "back").await;
-    assert!(page.html.contains("Codes left: 9") && !page.html.contains(CONFIRM), "{}", page.html);
+    assert!(page.html.contains("9 left") && !page.html.contains(CONFIRM), "{}", page.html);
     let new = add_codes(&mut alice).await;
     press(&mut repeated.clone(), "add-recovery-codes").await;
     assert_eq!(
@@ -145,7 +145,7 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
             && options.contains("\"userVerification\":\"required\"")
     );
     let page = alice.post(STEP, &[("passkey", &device.create(&options).unwrap())]).await;
-    assert!(page.html.contains("You have registered this passkey already."), "{}", page.html);
+    assert!(page.html.contains("You have already registered this passkey."), "{}", page.html);
 }
 
 #[tokio::test]
@@ -170,5 +170,5 @@ async fn a_private_address_is_confirmed_and_shown_without_leaving_the_overview()
     let digits = text.split(|letter: char| !letter.is_ascii_digit()).find(|word| word.len() == 6).unwrap();
     let page = alice.post(STEP, &[("code", digits)]).await;
     assert!(page.heading() == OVERVIEW && page.html.contains("a***@h***.example"), "{}", page.html);
-    assert_eq!(alice.post(STEP, &[]).await.heading(), "Your methods are saved");
+    assert_eq!(alice.post(STEP, &[]).await.heading(), "Your methods have been saved");
 }

@@ -202,6 +202,10 @@ impl Directory for FakeDirectory {
         Ok(AccountUse { created, has_logged_on })
     }
 
+    async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
+        Ok(self.get("read attributes", user)?.password_expires)
+    }
+
     async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         Ok(self.users.lock().unwrap().get(&user.guid.0).is_some_and(|user| user.is_protected))
     }

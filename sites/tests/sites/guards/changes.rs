@@ -78,7 +78,7 @@ async fn answers_and_private_address_change_only_after_the_users_factor() {
     assert_eq!(world.directory.user("alice").profile, None);
     press(&mut browser, "confirm-app").await;
     browser.post(STEP, &[("code", &code(&world, &key, 0))]).await;
-    assert_eq!(browser.post(STEP, &answers()).await.heading(), "Your security questions are saved");
+    assert_eq!(browser.post(STEP, &answers()).await.heading(), "Your security questions have been saved");
 }
 
 #[tokio::test]

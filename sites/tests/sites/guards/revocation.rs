@@ -5,7 +5,7 @@ use crate::breach::lock_by_task;
 use crate::fakes::FakeUser;
 use passquorum_domain::ports::Clock as _;
 
-const WRONG_PASSCODE: &str = "not right, was already used";
+const WRONG_PASSCODE: &str = "incorrect, was already used";
 
 #[tokio::test]
 async fn an_open_task_ends_with_a_reset_a_new_password_a_disabled_account_or_a_lock() {
@@ -65,7 +65,7 @@ async fn done_ends_every_copy_of_a_run_and_the_last_form_still_gets_its_answer()
     add_codes(&mut alice).await;
     let (mut copy, before) = (alice.clone(), credentials(&world));
     for mut browser in [alice.clone(), alice] {
-        assert_eq!(browser.post(STEP, &[]).await.heading(), "Your methods are saved");
+        assert_eq!(browser.post(STEP, &[]).await.heading(), "Your methods have been saved");
     }
     assert!(!press(&mut copy, "add-recovery-codes").await.html.contains("class=\"shown\""));
     assert_eq!(credentials(&world), before);

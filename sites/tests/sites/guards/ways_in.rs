@@ -122,7 +122,7 @@ impl Secrets {
     }
 
     async fn prove(&mut self, world: &World, browser: &mut Browser, page: &Page) -> Option<Page> {
-        if page.heading() == "Get a code by mail" && self.has_mailbox {
+        if page.heading() == "Get a code by email" && self.has_mailbox {
             world.clock.forward(Span::seconds(30));
             let before = letters(world);
             press(browser, "send").await;

@@ -162,11 +162,7 @@ async fn a_recovery_code_verifies_a_caller_and_is_used_up() {
     let run = begin(&world, &mut browser, "bob", "recovery-code").await;
     let code = shown(&page, "codes").lines().next().unwrap();
     let page = send(&world, &mut browser, "bob", &[("run", &run), ("code", code)]).await;
-    assert!(
-        page.html.contains("The caller is verified.") && page.html.contains("Codes left: 9"),
-        "{}",
-        page.html
-    );
+    assert!(page.html.contains("The caller is verified.") && page.html.contains("9 left"), "{}", page.html);
 }
 
 #[tokio::test]

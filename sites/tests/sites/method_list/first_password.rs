@@ -78,7 +78,7 @@ async fn a_new_employee_chooses_a_password_and_registers_once_though_a_scanner_w
     assert_eq!(choose(&mut browser, FIRST).await.heading(), METHODS);
     assert!(browser.post(STEP, &[]).await.html.contains(ADD_MORE));
     add_app(&world, &mut browser, 0).await;
-    assert_eq!(browser.post(STEP, &[]).await.heading(), "Your password is changed");
+    assert_eq!(browser.post(STEP, &[]).await.heading(), "Your password has been changed");
     assert_eq!(world.directory.user("alice").password, FIRST);
     assert!(open(&world, &link).await.1.html.contains(VOID));
     assert!(

@@ -20,7 +20,7 @@ async fn three_nodes_send_one_message_whose_code_lets_only_its_run_in() {
     let (world, played) = world("provider:sms");
     let mut browser = begin(&world, "alice").await;
     for page in thrice(&world, &mut browser, &SEND).await {
-        says(&page, "If we can reach your telephone");
+        says(&page, "If we can reach your phone");
         assert!(!page.html.contains("•••"));
     }
     let code = played.code(0).await;
@@ -48,9 +48,9 @@ async fn messages_are_few_and_their_codes_end_with_their_time() {
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
     }
-    says(&browser.post(STEP, &[("code", &played.code(3).await)]).await, "This code is not right");
+    says(&browser.post(STEP, &[("code", &played.code(3).await)]).await, "This code is incorrect");
     world.clock.forward(Span::minutes(5));
-    says(&browser.post(STEP, &[("code", &played.code(4).await)]).await, "The time is over.");
+    says(&browser.post(STEP, &[("code", &played.code(4).await)]).await, "The request has expired.");
     assert_eq!(played.script().requests.len(), 5);
 }
 
@@ -88,11 +88,11 @@ async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_di
     let mut browser = begin(&world, "alice").await;
     browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     browser.post(STEP, &[("add-phone", "on")]).await;
-    says(&browser.post(STEP, &[("number", "0171 3920099")]).await, "not a complete telephone number");
+    says(&browser.post(STEP, &[("number", "0171 3920099")]).await, "not a complete phone number");
     says(&browser.post(STEP, &[("number", "+44 7700 900123")]).await, "We cannot contact this number.");
     says(&browser.post(STEP, &[("number", "0049 (0)171 3920099")]).await, "•••099");
     let code = played.code(0).await;
-    says(&browser.post(STEP, &[("code", other_than(&code))]).await, "This code is not right");
+    says(&browser.post(STEP, &[("code", other_than(&code))]).await, "This code is incorrect");
     assert_eq!(world.consensus.state().all_credentials().count(), 0);
     let page = browser.post(STEP, &[("code", &code)]).await;
     says(&page, "Change the number");

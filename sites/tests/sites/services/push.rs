@@ -17,7 +17,7 @@ async fn one_notification_carries_the_number_of_the_page_and_any_node_sees_the_a
     assert_eq!(played.body(0).await["details"]["Number"], number);
     says(&browser.post(STEP, &WAIT).await, "Waiting for the approval");
     played.script().approval = "approved";
-    says(&begin(&world, "alice").await.post(STEP, &WAIT).await, "The time is over.");
+    says(&begin(&world, "alice").await.post(STEP, &WAIT).await, "The request has expired.");
     for page in thrice(&world, &mut browser, &WAIT).await {
         assert_eq!(page.heading(), PASSED);
     }
@@ -34,10 +34,10 @@ async fn five_notifications_lock_the_user_and_only_a_timely_approval_of_one_pass
         world.clock.forward(Span::seconds(30));
         browser.post(STEP, &SEND).await;
     }
-    assert_eq!(browser.clone().post(STEP, &SEND).await.heading(), "Locked for a while");
+    assert_eq!(browser.clone().post(STEP, &SEND).await.heading(), "Temporarily locked");
     played.script().approval = "approved";
     world.clock.forward(Span::minutes(2));
-    says(&browser.clone().post(STEP, &WAIT).await, "The time is over.");
+    says(&browser.clone().post(STEP, &WAIT).await, "The request has expired.");
     world.clock.back(Span::minutes(2));
     assert_eq!(browser.post(STEP, &WAIT).await.heading(), PASSED);
 }

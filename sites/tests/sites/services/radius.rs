@@ -23,7 +23,7 @@ async fn the_same_form_at_three_nodes_is_one_request_and_a_challenge_costs_no_at
         assert_eq!(page.heading(), PASSED);
     }
     assert_eq!(repeated.post(STEP, &RESPONSE).await.heading(), PASSED);
-    says(&other.post(STEP, &[("response", "111111")]).await, "no longer open");
+    says(&other.post(STEP, &[("response", "111111")]).await, "This request has expired.");
     assert_eq!(servers(&played), [FIRST, FIRST]);
     let mut second_run = begin(&world, "alice").await;
     assert_eq!(second_run.post(STEP, &RESPONSE).await.heading(), "Token");

@@ -83,7 +83,7 @@ async fn reset(site: &Site, name: &str, times: &mut Times) -> Result<(), Failure
     let new = fresh_password();
     let fields = ["new", "confirm"].map(|field| (field.to_owned(), new.clone()));
     visitor.step(["reset", "end"], fields.into()).await?;
-    visitor.expect("Your password is changed")?;
+    visitor.expect("Your password has been changed")?;
     times.whole.push(began.elapsed());
     let step =
         visitor.exchanges().iter().find(|exchange| exchange.step == "reset").map(|exchange| exchange.took);

@@ -116,7 +116,7 @@ impl Visitor {
         if self.expect("<h1>Your methods</h1>").is_ok() {
             return factors::register(self).await;
         }
-        self.expect("Your security questions are saved")
+        self.expect("Your security questions have been saved")
     }
 
     /// The first part of the current page between these texts.

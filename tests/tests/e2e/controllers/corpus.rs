@@ -116,7 +116,7 @@ async fn at_the_sites(domain: &Domain, site: &str, group: &Value) {
         visitor.identify(site, "change-password", &user).await;
         let status =
             visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;
-        let is_changed = visitor.page().contains("Your password is changed");
+        let is_changed = visitor.page().contains("Your password has been changed");
         let by_the_site = status == StatusCode::UNPROCESSABLE_ENTITY
             && !visitor.page().contains("Your organisation does not accept");
         assert_eq!(

@@ -106,7 +106,7 @@ pub(in crate::cli::commands) fn readable(found: &[ObjectDifference]) -> String {
     lines
 }
 
-fn readable_field(FieldDifference { field, before, after }: &FieldDifference) -> String {
+fn readable_field(FieldDifference { field, before, after, .. }: &FieldDifference) -> String {
     let field = plain(field);
     match (before.as_deref().map(short), after.as_deref().map(short)) {
         (Some(before), Some(after)) => format!("{field}: {before} -> {after}"),

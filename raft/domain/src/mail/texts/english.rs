@@ -8,9 +8,9 @@ pub(super) fn text(template: MailTemplate) -> (&'static str, &'static str) {
             "Your password was reset",
             "Hello {user_name},
 
-The password of your account {account} was reset on {time} by way of \"{task}\".
+The password of your account {account} was reset on {time} using \"{task}\".
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: somebody else may have passed your identity check.
+If this was you, no action is needed. If it was not, contact your helpdesk immediately: someone else may have passed your identity check.
 
 {organisation}
 {site}
@@ -22,7 +22,7 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
 
 The password of your account {account} was changed on {time}.
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: somebody else knows your password.
+If this was you, no action is needed. If it was not, contact your helpdesk immediately: someone else knows your password.
 
 {organisation}
 {site}
@@ -32,9 +32,9 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
             "Your account was unlocked",
             "Hello {user_name},
 
-Your account {account} was unlocked on {time}. Your password is the same as before.
+Your account {account} was unlocked on {time}. Your password has not changed.
 
-If this was not you, tell your helpdesk at once: somebody else may have passed your identity check.
+If this was not you, contact your helpdesk immediately: someone else may have passed your identity check.
 
 {organisation}
 {site}
@@ -46,7 +46,7 @@ If this was not you, tell your helpdesk at once: somebody else may have passed y
 
 Security questions for your account {account} were registered on {time}. With your answers you can reset your password and unlock your account yourself.
 
-If this was not you, tell your helpdesk at once.
+If this was not you, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -58,7 +58,7 @@ If this was not you, tell your helpdesk at once.
 
 The security questions of your account {account} were changed on {time}.
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: somebody else may know the answers, which can reset your password.
+If this was you, no action is needed. If it was not, contact your helpdesk immediately: someone else may know the answers, which can reset your password.
 
 {organisation}
 {site}
@@ -70,7 +70,7 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
 
 \"{task}\" was done for your account {account} on {time}.
 
-If this was not you, tell your helpdesk at once.
+If this was not you, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -82,7 +82,7 @@ If this was not you, tell your helpdesk at once.
 
 \"{task}\" for your account {account} could not be finished on {time} ({reason}).
 
-You can try again. If it fails once more, ask your helpdesk and give them the code in brackets. If this was not you, tell your helpdesk at once.
+You can try again. If it fails again, ask your helpdesk and give them the code in brackets. If this was not you, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -94,7 +94,7 @@ You can try again. If it fails once more, ask your helpdesk and give them the co
 
 Self-service for your account {account} had been locked after too many failed attempts. The helpdesk unlocked it on {time}. You can try again.
 
-If you did not ask for this, tell your helpdesk at once.
+If you did not ask for this, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -104,9 +104,9 @@ If you did not ask for this, tell your helpdesk at once.
             "The helpdesk reset your password",
             "Hello {user_name},
 
-The helpdesk set a new password for your account {account} on {time}. Your old password does not work any more.
+The helpdesk set a new password for your account {account} on {time}. Your old password no longer works.
 
-If you did not ask for this, tell your helpdesk at once: somebody else may have called in your name.
+If you did not ask for this, contact your helpdesk immediately: someone else may have called in your name.
 
 {organisation}
 {site}
@@ -116,9 +116,9 @@ If you did not ask for this, tell your helpdesk at once: somebody else may have 
             "The helpdesk unlocked your account",
             "Hello {user_name},
 
-The helpdesk unlocked your account {account} on {time}. Your password is the same as before.
+The helpdesk unlocked your account {account} on {time}. Your password has not changed.
 
-If you did not ask for this, tell your helpdesk at once.
+If you did not ask for this, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -128,9 +128,9 @@ If you did not ask for this, tell your helpdesk at once.
             "The helpdesk enabled your account",
             "Hello {user_name},
 
-The helpdesk enabled your account {account} on {time}. Your password is the same as before.
+The helpdesk enabled your account {account} on {time}. Your password has not changed.
 
-If you did not ask for this, tell your helpdesk at once.
+If you did not ask for this, contact your helpdesk immediately.
 
 {organisation}
 {site}
@@ -164,9 +164,9 @@ If you do not know why, ask your helpdesk.
             "The helpdesk assigned you a passcode",
             "Hello {user_name},
 
-The helpdesk assigned a passcode for your account {account} on {time}. You can use it once, to get back into your account. The passcode is never in a mail: the helpdesk reads it to you.
+The helpdesk assigned a passcode for your account {account} on {time}. You can use it once, to get back into your account. The passcode is never sent by email: the helpdesk reads it to you.
 
-If you did not ask for this, tell your helpdesk at once: somebody else may have called in your name.
+If you did not ask for this, contact your helpdesk immediately: someone else may have called in your name.
 
 {organisation}
 {site}
@@ -180,7 +180,7 @@ Your code is {code}.
 
 Type it into the page that asked for it. It can be used once, for a short time. Do not give it to anyone: your helpdesk will never ask for it.
 
-If you did not ask for a code, somebody else has tried to use your account {account}. Tell your helpdesk.
+If you did not ask for a code, someone else has tried to use your account {account}. Tell your helpdesk.
 
 {organisation}
 {site}
@@ -198,17 +198,17 @@ If you did not ask for a code, somebody else has tried to use your account {acco
             "Self-service: {task}, failed for {account}",
             "\"{task}\" for {user_name} ({account}) failed on {time}: {reason}.
 
-The audit on the Admin site shows more.
+See the audit on the Admin site for details.
 
 {organisation}
 {site}
 ",
         ),
         MailTemplate::Test => (
-            "Test mail of {organisation}",
+            "Test email from {organisation}",
             "This is a test of the mail servers of {organisation}. It was sent on {time}.
 
-The servers work. You do not have to do anything.
+The servers work. No action is needed.
 
 {site}
 ",
@@ -286,19 +286,19 @@ Your code is {code}.
 
 Type it into the page that asked for it, to register this address. It can be used once, for a short time. Do not give it to anyone.
 
-If you did not ask for a code, somebody has typed your address by mistake. You do not have to do anything.
+If you did not ask for a code, someone has typed your address by mistake. No action is needed.
 
 {organisation}
 {site}
 ",
         ),
         MailTemplate::PrivateAddressChanged => (
-            "Your private mail address was changed",
+            "Your private email address was changed",
             "Hello {user_name},
 
-The private mail address of your account {account} was registered, changed or removed on {time}.
+The private email address of your account {account} was registered, changed or removed on {time}.
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: a person who reads the mail at that address may be able to reset your password.
+If this was you, no action is needed. If it was not, contact your helpdesk immediately: anyone who can read email at that address may be able to reset your password.
 
 {organisation}
 {site}
@@ -308,11 +308,11 @@ If this was you, there is nothing more to do. If it was not, tell your helpdesk 
             "A method was added to your account",
             "Hello {user_name},
 
-A method to prove who you are was added to your account {account} on {time}:
+A verification method was added to your account {account} on {time}:
 
 {method}
 
-If this was you, there is nothing more to do. If it was not, tell your helpdesk at once: the person who added it may be able to reset your password.
+If this was you, no action is needed. If it was not, contact your helpdesk immediately: the person who added it may be able to reset your password.
 
 {organisation}
 {site}
@@ -339,11 +339,11 @@ If you did not expect this email, delete it.
             "A method was removed from your account",
             "Hello {user_name},
 
-A method to prove who you are was removed from your account {account} on {time}:
+A verification method was removed from your account {account} on {time}:
 
 {method}
 
-If you did this or asked for it, there is nothing more to do. If not, tell your helpdesk at once.
+If you did this or asked for it, no action is needed. If not, contact your helpdesk immediately.
 
 {organisation}
 {site}

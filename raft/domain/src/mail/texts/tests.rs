@@ -58,8 +58,8 @@ fn the_nearest_language_is_taken_and_an_own_text_goes_before_ours() {
     };
     assert_eq!(subject(&settings, Some("fr-ca")), "essai");
     assert_eq!(subject(&settings, Some("de-at")), "eigen");
-    assert_eq!(subject(&settings, Some("en")), "Test mail of");
-    assert_eq!(subject(&settings, Some("it")), "Test mail of");
+    assert_eq!(subject(&settings, Some("en")), "Test email from");
+    assert_eq!(subject(&settings, Some("it")), "Test email from");
     settings.language = tag("fr");
     assert_eq!(subject(&settings, Some("it")), "essai");
     assert_eq!(subject(&settings, None), "essai");

@@ -41,8 +41,8 @@ pub const SITES: &[Setting] = &[setting(
 
 pub const TRUST: &[Setting] = &[setting(
     "authorities",
-    "Trusted authorities",
-    "PEM certificates of the authorities that sign the domain controllers' certificates.",
+    "Trusted CAs",
+    "PEM certificates of the CAs that sign the domain controllers' certificates.",
     Entry::Block,
 )];
 

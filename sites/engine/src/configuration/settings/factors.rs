@@ -21,10 +21,10 @@ pub const SITES: &[Setting] = &[
 const NAME: Setting = setting(
     "name",
     "Short name",
-    "Policies refer to it by this name. Use small letters, digits and underscores.",
+    "Policies refer to it by this name. Use lowercase letters, digits and underscores.",
     Entry::Line,
 );
-const LABEL: Setting = setting("label", "Name that users see", "", Entry::Line);
+const LABEL: Setting = setting("label", "Display name", "", Entry::Line);
 
 pub const RADIUS: &[Setting] = &[
     LABEL,
@@ -42,7 +42,7 @@ pub const SERVER: &[Setting] = &[
     SHARED_SECRET,
     setting(
         "timeout",
-        "Time to answer",
+        "Timeout",
         "At most 45 seconds. A server that sends a push notification needs the user's time too.",
         Entry::Seconds,
     ),
@@ -75,7 +75,7 @@ pub const PROVIDER: &[Setting] = &[
         Entry::Check,
     ),
     setting("sender_id", "Sender", "Requests contain it as %SENDERID%.", Entry::Line),
-    setting("timeout", "Time to answer", "For each request; at most 20 seconds.", Entry::Seconds),
+    setting("timeout", "Timeout", "For each request; at most 20 seconds.", Entry::Seconds),
     AUTHORITIES,
 ];
 
@@ -95,19 +95,14 @@ pub const RECIPIENTS: &[Setting] = &[
     ),
     setting(
         "phone_attributes",
-        "Attributes with telephone numbers",
+        "Attributes with phone numbers",
         "In order of preference, such as mobile.",
         Entry::Lines,
     ),
-    setting(
-        "registered_numbers",
-        "Prefer the telephone number that the user has registered",
-        "",
-        Entry::Check,
-    ),
+    setting("registered_numbers", "Prefer the phone number that the user has registered", "", Entry::Check),
     setting(
         "number_format",
-        "Format of telephone numbers",
+        "Phone number format",
         "Requests contain the number as %TO%.",
         Entry::Choice(&[
             named("plus", "+4930123456"),
@@ -119,7 +114,7 @@ pub const RECIPIENTS: &[Setting] = &[
     COUNTRY_CODE,
     setting(
         "allowed_prefixes",
-        "Allowed beginnings of numbers",
+        "Allowed phone number prefixes",
         "Such as +49. If there are none, any number can get a message at your cost.",
         Entry::Lines,
     ),
@@ -166,13 +161,13 @@ pub const REQUEST: &[Setting] = &[
     ),
     setting(
         "statuses",
-        "Statuses of expected answers",
+        "Expected HTTP status codes",
         "If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.",
         Entry::Lines,
     ),
     setting(
         "accepted",
-        "Pattern of a good answer",
+        "Pattern of a successful response",
         "A regular expression. It matches if the message was sent, the user approved or the code is right.",
         Entry::Line,
     ),
@@ -282,7 +277,7 @@ pub const WAYS: &[Setting] = &[
 pub const EMERGENCY: Setting = setting(
     "emergency",
     "Emergency groups",
-    "Their members may always sign in with a password, also while the identity provider is away.",
+    "Their members may always sign in with a password, also while the identity provider is unavailable.",
     Entry::Own,
 );
 
@@ -324,7 +319,7 @@ pub const FRESH_FOR: Setting = setting(
 pub const BULK_APPROVAL: Setting = setting(
     "bulk_approval",
     "A second administrator approves each bulk task",
-    "Four eyes for tasks of the full role on the page After a breach. Tasks of responders always need an approval.",
+    "Two-person approval for the tasks of full administrators on the page After a breach. Tasks of responders always need an approval.",
     Entry::Check,
 );
 
@@ -333,7 +328,7 @@ pub const REQUIREMENT: &[Setting] = &[
     setting(
         "strong",
         "Factors among them",
-        "Questions, the password and a code by mail are no factors.",
+        "Questions, the password and a code by email are not factors.",
         Entry::Number,
     ),
     setting(

@@ -4,7 +4,12 @@ use super::{Entry, Named, Setting, named, setting};
 
 pub const ORGANISATION: &[Setting] = &[
     setting("organisation", "Name", "Shown on every page.", Entry::Line),
-    setting("session", "Time for a task", "From the user's first step to the last.", Entry::Seconds),
+    setting(
+        "session",
+        "Self-service session timeout",
+        "From the user's first step to the last.",
+        Entry::Seconds,
+    ),
 ];
 
 pub const NODES: &[Setting] = &[setting(
@@ -42,7 +47,7 @@ pub const PERSONAL_DATA: &[Setting] = &[setting(
 
 pub const DAILY_TASKS: Setting = setting(
     "daily_tasks",
-    "Common time",
+    "Default start time",
     "03:00 means UTC. 03:00+01:00 means a clock that is one hour ahead of UTC. Daylight saving time is not applied.",
     Entry::Own,
 );
@@ -125,7 +130,7 @@ pub const IDENTIFIER: &[Setting] = &[
     setting(
         "attribute",
         "Attribute that identifies users",
-        "Such as mail or employeeID, in place of the logon name, UPN or mail address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.",
+        "Such as mail or employeeID, in place of the logon name, UPN or email address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.",
         Entry::Line,
     ),
     setting(
@@ -138,7 +143,7 @@ pub const IDENTIFIER: &[Setting] = &[
 
 pub const SEARCH: Setting = setting(
     "search",
-    "Let users search for themselves by name or mail address",
+    "Let users search for themselves by name or email address",
     "Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.",
     Entry::Own,
 );
@@ -146,7 +151,7 @@ pub const SEARCH: Setting = setting(
 pub const PERSON_SEARCH: &[Setting] = &[
     setting(
         "most",
-        "Most users in a search result",
+        "Maximum search results",
         "1 to 20. If more users match, the search shows none.",
         Entry::Number,
     ),
@@ -159,7 +164,7 @@ const SHOWN: &[Named] = &[
     named("company", "Show the company"),
     named("office", "Show the office"),
     named("city", "Show the city"),
-    named("mail", "Show the mail address"),
+    named("mail", "Show the email address"),
 ];
 
 /// How the pages look.
@@ -176,13 +181,13 @@ pub const ACCENT: &[Setting] = &[
 ];
 
 pub const FOOTER: &[Setting] = &[
-    setting("product", "Name of the product", "Leave empty for passquorum.", Entry::Line),
+    setting("product", "Product name", "Leave empty for passquorum.", Entry::Line),
     setting(
         "help",
         "Address for help",
         "https://, http:// or mailto:. The link is not shown in the small window of a logon screen.",
         Entry::Line,
     ),
-    setting("phone", "Telephone number of the helpdesk", "At most 40 characters.", Entry::Line),
+    setting("phone", "Helpdesk phone number", "At most 40 characters.", Entry::Line),
     setting("footer", "A line of text", "At most 200 characters.", Entry::Line),
 ];

@@ -19,7 +19,7 @@ pub const MAIL: &[Setting] = &[
     setting(
         "language",
         "Language",
-        "The language of mails to users whose own language has no texts, such as en or de.",
+        "The language of emails to users whose own language has no texts, such as en or de.",
         Entry::Line,
     ),
 ];
@@ -30,7 +30,7 @@ pub const SERVER: &[Setting] = &[
     setting(
         "security",
         "Protection",
-        "With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change mails.",
+        "With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.",
         Entry::Choice(&[named("starttls", "STARTTLS"), named("tls", "TLS"), named("none", "None")]),
     ),
     AUTHORITIES,
@@ -39,8 +39,8 @@ pub const SERVER: &[Setting] = &[
 /// The trusted certificate authorities, for a server that the nodes call.
 pub(super) const AUTHORITIES: Setting = setting(
     "authorities",
-    "Authorities",
-    "PEM certificates of the authorities that sign the server's certificate. Leave empty to use those that the node's operating system trusts.",
+    "Trusted CAs",
+    "PEM certificates of the CAs that sign the server's certificate. Leave empty to use those that the node's operating system trusts.",
     Entry::Block,
 );
 
@@ -120,5 +120,5 @@ const EVENTS: &[Named] = &[
     explained("lockouts", "Attempts and locks", "Each attempt that counts towards a lock."),
     explained("configuration", "Configuration", "Includes API tokens."),
     explained("nodes", "Nodes", "Includes keys, backups and upgrades."),
-    explained("everything", "Everything", "Includes labels, mails and daily tasks."),
+    explained("everything", "Everything", "Includes labels, emails and daily tasks."),
 ];

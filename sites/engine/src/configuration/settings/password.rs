@@ -11,7 +11,7 @@ pub const COMPLEXITY: &[Setting] = &[
     setting(
         "min_kinds",
         "Kinds of character",
-        "Of four: capital letters, small letters, digits, others.",
+        "Of four: uppercase letters, lowercase letters, digits, others.",
         Entry::Number,
     ),
     setting("forbid_names", "Refuse the user's name and user name", "", Entry::Check),
@@ -20,7 +20,12 @@ pub const COMPLEXITY: &[Setting] = &[
 pub const REPETITION: &[Setting] = &[
     setting("in_a_row", "Same character in a row, at most", "2 refuses AAA.", Entry::NumberOrNone),
     setting("anywhere", "Same character anywhere, at most", "2 refuses ABACA.", Entry::NumberOrNone),
-    setting("case_sensitive", "Repetitions: treat capital and small letters as different", "", Entry::Check),
+    setting(
+        "case_sensitive",
+        "Repetitions: treat uppercase and lowercase letters as different",
+        "",
+        Entry::Check,
+    ),
 ];
 
 pub const SEQUENCE: &[Setting] = &[
@@ -30,7 +35,12 @@ pub const SEQUENCE: &[Setting] = &[
         "2 refuses ABC and 321.",
         Entry::NumberOrNone,
     ),
-    setting("case_sensitive", "Sequences: treat capital and small letters as different", "", Entry::Check),
+    setting(
+        "case_sensitive",
+        "Sequences: treat uppercase and lowercase letters as different",
+        "",
+        Entry::Check,
+    ),
 ];
 
 pub const SYMMETRY: &[Setting] = &[
@@ -47,13 +57,18 @@ pub const SYMMETRY: &[Setting] = &[
         Entry::NumberOrNone,
     ),
     setting("part", "Longest palindrome inside a password", "Characters.", Entry::NumberOrNone),
-    setting("case_sensitive", "Palindromes: treat capital and small letters as different", "", Entry::Check),
+    setting(
+        "case_sensitive",
+        "Palindromes: treat uppercase and lowercase letters as different",
+        "",
+        Entry::Check,
+    ),
 ];
 
 pub const WORDS: Setting = setting(
     "words",
     "Words to refuse",
-    "At most 5000 words of 3 to 50 characters. Capital and small letters are treated alike.",
+    "At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.",
     Entry::Own,
 );
 
@@ -80,7 +95,7 @@ const USER: &[Named] = &[
     named("account-name", "Refuse parts of the account name"),
     named("display-name", "Refuse parts of the display name"),
     named("principal-name", "Refuse parts of the principal name"),
-    named("mail", "Refuse parts of the mail address"),
+    named("mail", "Refuse parts of the email address"),
 ];
 
 pub const POLICY: &[Setting] =
@@ -127,8 +142,8 @@ pub const HIDES_RULES: Setting = setting(
 );
 
 pub const REQUIRED: &[Setting] = &[
-    setting("capitals", "Capital letters, at least", "", Entry::NumberOrNone),
-    setting("small", "Small letters, at least", "", Entry::NumberOrNone),
+    setting("capitals", "Uppercase letters, at least", "", Entry::NumberOrNone),
+    setting("small", "Lowercase letters, at least", "", Entry::NumberOrNone),
     setting("letters", "Letters, at least", "", Entry::NumberOrNone),
     setting("digits", "Digits, at least", "", Entry::NumberOrNone),
     setting("others", "Other characters, at least", "Neither letters nor digits.", Entry::NumberOrNone),
@@ -148,8 +163,8 @@ pub const REQUIRED: &[Setting] = &[
 ];
 
 pub const DISALLOWED: &[Setting] = &[
-    setting("capitals", "Refuse capital letters", "", Entry::Check),
-    setting("small", "Refuse small letters", "", Entry::Check),
+    setting("capitals", "Refuse uppercase letters", "", Entry::Check),
+    setting("small", "Refuse lowercase letters", "", Entry::Check),
     setting("digits", "Refuse digits", "", Entry::Check),
     setting("others", "Refuse characters other than letters and digits", "", Entry::Check),
     setting("spaces", "Refuse spaces", "", Entry::Check),

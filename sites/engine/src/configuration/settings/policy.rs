@@ -85,11 +85,11 @@ pub const FIRST_PASSWORD: &[Setting] = &[
 
 /// Who gets a mail when a task has ended.
 pub const NOTICES: &[Setting] = &[
-    setting("user", "Notify the user", "At the mail address in the directory.", Entry::Check),
+    setting("user", "Notify the user", "At the email address in the directory.", Entry::Check),
     setting(
         "administrators",
         "Notify the administrators",
-        "At the addresses in the mail settings.",
+        "At the addresses in the email settings.",
         Entry::Check,
     ),
 ];

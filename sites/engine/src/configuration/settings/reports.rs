@@ -16,20 +16,20 @@ const REPORTS: [Named; ReportKind::ALL.len()] = {
 pub const MAILED: &[Setting] = &[
     setting(
         "mailed",
-        "Reports to mail",
-        "A mail has the first 50 rows of its report at most, and a link to the rest.",
+        "Reports to email",
+        "An email has the first 50 rows of its report at most, and a link to the rest.",
         Entry::Several(&REPORTS),
     ),
     setting(
         "recipients",
         "Recipients of reports",
-        "At most 10 mail addresses. They get names of users without signing in.",
+        "At most 10 email addresses. They get names of users without signing in.",
         Entry::Lines,
     ),
     setting(
         "days",
         "Days that a mailed report covers",
-        "The days before the day of the mail. For expiring passwords, the days from that day on.",
+        "The days before the day of the email. For expiring passwords, the days from that day on.",
         Entry::Number,
     ),
 ];

@@ -31,7 +31,7 @@ pub(crate) async fn register(visitor: &mut Visitor) -> Result<(), Failure> {
     visitor
         .step(["registration", "registered"], fields.map(|(name, value)| (name.into(), value.into())).into())
         .await?;
-    visitor.expect("Codes left: 10")?;
+    visitor.expect("10 left")?;
     visitor.expect("Key of the crowd")
 }
 

@@ -1,12 +1,16 @@
-//! Explains which policy serves a user: the decision of each policy, in their order.
+//! Explains for administrators whether a user can reset their password, and which policy serves them.
 
-use super::UserMatch;
+use super::profile_store;
+use super::reset_verdict::{ResetObstacle, ResetVerdict};
 use crate::failure::Failure;
+use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
 use crate::users;
-use passquorum_domain::directory::LoginName;
+use crate::users::UserMatch;
+use passquorum_domain::directory::{LoginName, UserRecord};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
 use serde::Serialize;
 
@@ -22,7 +26,18 @@ pub enum PolicyExplanation {
         /// The alias of the connection through which a policy serves the user, or else of the first that shows them.
         domain: String,
         policies: Vec<Decided>,
+        verdict: ResetVerdict,
+        #[serde(skip)]
+        account: Box<ExplainedAccount>,
     },
+}
+
+/// What only the Admin site shows.
+#[derive(Debug)]
+pub struct ExplainedAccount {
+    pub record: UserRecord,
+    pub subject: KeyedHash,
+    pub password: PasswordDates,
 }
 
 #[derive(Debug, Serialize)]
@@ -54,14 +69,15 @@ fn in_words(decision: &ScopeDecision, serves: bool) -> String {
 }
 
 pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanation, Failure> {
-    let config = ports.current_config().await?;
-    let matches = match users::find(ports, &config, name).await? {
+    let state = ports.current().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let matches = match users::find(ports, config, name).await? {
         UserMatch::One(matches) => matches,
         UserMatch::Nobody => return Ok(PolicyExplanation::Nobody),
         UserMatch::Several => return Ok(PolicyExplanation::Several),
     };
     let mut serving = None;
-    let policies = users::decisions(&config, &matches).await?.into_iter();
+    let policies = users::decisions(config, &matches).await?.into_iter();
     let decided = policies.map(|(policy, matched, decision)| {
         let is_first =
             serving.is_none() && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
@@ -77,8 +93,24 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             serves,
         }
     });
-    let policies = decided.collect();
-    let record = &serving.unwrap_or(&matches.first).record;
-    let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
-    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain: connection.alias.clone(), policies })
+    let policies: Vec<Decided> = decided.collect();
+    let mut earlier = policies.iter().take_while(|one| !one.serves);
+    let is_undecided = earlier.any(|one| matches!(one.decision, ScopeDecision::Undecided(_)));
+    let matched = serving.unwrap_or(&matches.first);
+    let record = &matched.record;
+    let verdict = match policies.iter().find(|one| one.serves).and_then(|one| config.policy(one.id)) {
+        Some(policy) if !is_undecided => {
+            let held = matched.directory.read_profile(&record.user).await?;
+            let stored = profile_store::open(ports, matches.guid(), &held);
+            ResetVerdict::of(ports, &state, policy, matched, &stored).await?
+        }
+        _ => ResetObstacle::NoPolicy.into(),
+    };
+    let account = Box::new(ExplainedAccount {
+        record: UserRecord::clone(record),
+        subject: users::subject(ports, matches.guid())?,
+        password: PasswordDates::of(ports, config, matched).await?,
+    });
+    let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
+    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, policies, verdict, account })
 }

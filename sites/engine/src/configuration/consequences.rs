@@ -1,0 +1,121 @@
+//! What a change of the configuration means for users, for its review: who can no longer reset, which passwords get shorter, and which
+//! translations no longer fit.
+
+use crate::locale::Locales;
+use crate::ports::Ports;
+use crate::profiles::reset_ability::ResetProofs;
+use crate::profiles::user_count;
+use futures::future::join;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::password_rules::PasswordRule;
+use passquorum_domain::policy::workflow::WorkflowKind;
+use serde_json::{Map, Value};
+use std::time::Duration;
+
+/// How long a review waits for the directory to list the users.
+const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
+/// The fields that users read. Their translations are in the field with the plural name.
+const TRANSLATED: [&str; 5] = ["name", "description", "text", "label", "instruction"];
+
+/// The consequences, in whole sentences.
+pub async fn of(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let mut told = Vec::from_iter(lost_resets(ports, present, next).await);
+    told.extend(
+        present.policies.iter().filter_map(|before| shorter_passwords(before, next.policy(before.id)?)),
+    );
+    if let [Ok(before), Ok(after)] = [present, next].map(serde_json::to_value) {
+        outdated_translations(&before, &after, &mut told);
+    }
+    told
+}
+
+/// Counts the users under both versions, if the change can shut any out.
+async fn lost_resets(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Option<String> {
+    let stays = |(before, after): (&ManagementPolicy, &ManagementPolicy)| {
+        let [offered, offers] =
+            [before, after].map(|policy| policy.workflow(WorkflowKind::ForgotPassword).is_some());
+        (&before.scope, &before.safeguards, offered) == (&after.scope, &after.safeguards, offers)
+            && ResetProofs::of(present, before).are_same(&ResetProofs::of(next, after))
+    };
+    let all_stay = present.policies.len() <= next.policies.len()
+        && present.policies.iter().zip(&next.policies).all(stays);
+    // The directory of a changed connection cannot be opened before the change is saved.
+    if all_stay || present.connections != next.connections {
+        return None;
+    }
+    let count = |config| user_count::who_can_reset(COUNT_TIMEOUT, ports, config);
+    let (Some(before), Some(after)) = join(count(present), count(next)).await else {
+        return Some(
+            "The directory did not list its users in time, so it is not known whether any lose their reset."
+                .to_owned(),
+        );
+    };
+    let lost = before.checked_sub(after).filter(|lost| *lost > 0)?;
+    let users = if lost == 1 { "user" } else { "users" };
+    let is_moving = next
+        .policies
+        .iter()
+        .filter_map(|policy| policy.methods.as_ref())
+        .any(|list| list.questions_until.is_some());
+    let when = if is_moving { ", once questions have stopped working" } else { "" };
+    Some(format!(
+        "{lost} fewer {users} can reset their password with what they have registered{when}: {after} instead of {before}."
+    ))
+}
+
+fn shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Option<String> {
+    let [from, to] = [before, after].map(|policy| {
+        policy.password_rules.iter().find_map(|rule| match rule {
+            PasswordRule::Length(length) => Some(length.min),
+            _ => None,
+        })
+    });
+    let from = from.filter(|_| to < from)?;
+    let to = to.map_or("that of the domain".to_owned(), |to| to.to_string());
+    Some(format!("The minimum length in the policy {} falls from {from} to {to}.", after.name))
+}
+
+/// Walks both versions side by side. Items of a list are paired by their id, or else by their place.
+fn outdated_translations(before: &Value, after: &Value, told: &mut Vec<String>) {
+    match (before, after) {
+        (Value::Object(before), Value::Object(after)) => {
+            told.extend(TRANSLATED.iter().filter_map(|field| outdated_translation(before, after, field)));
+            for (name, value) in before {
+                after.get(name).into_iter().for_each(|other| outdated_translations(value, other, told));
+            }
+        }
+        (Value::Array(before), Value::Array(after)) => {
+            for (place, item) in before.iter().enumerate() {
+                let other = match item.get("id") {
+                    Some(id) => after.iter().find(|other| other.get("id") == Some(id)),
+                    None => after.get(place),
+                };
+                other.into_iter().for_each(|other| outdated_translations(item, other, told));
+            }
+        }
+        _ => {}
+    }
+}
+
+fn outdated_translation(
+    before: &Map<String, Value>,
+    after: &Map<String, Value>,
+    field: &str,
+) -> Option<String> {
+    let (old, new) = (before.get(field)?.as_str()?, after.get(field)?.as_str()?);
+    if old == new || new.is_empty() {
+        return None;
+    }
+    let [had, has] = [before, after].map(|one| one.get(&format!("{field}s")).and_then(Value::as_object));
+    let is_kept =
+        |(language, text): &(&String, &Value)| had.and_then(|had| had.get(*language)) == Some(*text);
+    let kept: Vec<_> =
+        has.into_iter().flatten().filter(is_kept).map(|(language, _)| language.as_str()).collect();
+    let start: String = new.chars().take(60).collect();
+    if !kept.is_empty() {
+        return Some(format!("The translation of “{start}” is now out of date ({}).", kept.join(", ")));
+    }
+    (has.is_none() && Locales::is_built_in(old) && !Locales::is_built_in(new))
+        .then(|| format!("“{start}” replaces a built-in text, so it appears like this in every language until you add translations."))
+}

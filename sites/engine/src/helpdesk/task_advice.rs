@@ -1,0 +1,53 @@
+//! Which task fits a user's trouble, and why the operator cannot do others.
+
+use super::outcome;
+use super::person_status::PersonStatus;
+use crate::locale::{Key, Message};
+use crate::profiles::reset_verdict::ResetObstacle;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+
+impl PersonStatus {
+    /// The task that removes what is in the user's way, whether or not the operator may do it.
+    pub fn fitting_task(&self) -> Option<HelpdeskTask> {
+        let task = match self.verdict.obstacle {
+            Some(ResetObstacle::Disabled) => HelpdeskTask::EnableAccount,
+            _ if self.record.status.locked => HelpdeskTask::UnlockAccount,
+            _ if self.any_lock.is_some() => HelpdeskTask::UnlockProfile,
+            _ if self.is_new => HelpdeskTask::SendFirstPasswordLink,
+            Some(ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods) => HelpdeskTask::AssignPasscode,
+            _ if !self.methods_off.is_empty() => HelpdeskTask::AssignPasscode,
+            _ => return None,
+        };
+        Some(task).filter(|task| self.has_use_of(*task))
+    }
+
+    /// The name of a task and why the operator cannot do it now, if so.
+    pub fn refusal(&self, task: HelpdeskTask) -> Option<(Key, Message)> {
+        let why = self.may(task, None).err()?;
+        Some((
+            outcome::label(task),
+            if self.is_in_workflow(task) { Key("only-in-workflow").into() } else { why.what() },
+        ))
+    }
+
+    fn is_in_workflow(&self, task: HelpdeskTask) -> bool {
+        self.workflows().any(|workflow| workflow.tasks.contains(task))
+    }
+
+    /// The tasks that would change something but are not allowed, even for a verified caller, grouped by the reason.
+    pub fn forbidden_tasks(&self) -> Vec<(Message, Vec<Key>)> {
+        let mut groups: Vec<(Message, Vec<Key>)> = Vec::new();
+        for task in HelpdeskTask::ALL {
+            let is_meant =
+                self.has_use_of(task) && !self.is_in_workflow(task) && self.fitting_task() != Some(task);
+            let Some(why) = self.allows(task, None).err().filter(|_| is_meant).map(|why| why.what()) else {
+                continue;
+            };
+            match groups.iter_mut().find(|(known, _)| *known == why) {
+                Some((_, tasks)) => tasks.push(outcome::label(task)),
+                None => groups.push((why, vec![outcome::label(task)])),
+            }
+        }
+        groups
+    }
+}

@@ -1,0 +1,127 @@
+//! Whether one user can reset their own password now, and if not, the first thing in their way.
+
+use super::profile_store::Stored;
+use super::reset_ability::{Registrant, ResetProofs};
+use super::user_methods;
+use crate::failure::Failure;
+use crate::locale::{Key, Message};
+use crate::ports::Ports;
+use crate::users::{DirectoryMatch, roles};
+use crate::{notify, users};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::workflow::{Activity, CodeAddress, Factor, WorkflowKind};
+use passquorum_domain::state::State;
+use passquorum_domain::state::outcome::Rejection;
+use serde::Serialize;
+
+#[derive(Debug, Clone, Serialize)]
+pub struct ResetVerdict {
+    pub can_reset: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<ResetObstacle>,
+    pub text: Message,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ResetObstacle {
+    NoPolicy,
+    NotOffered,
+    Disabled,
+    PasswordManaged,
+    Staff,
+    NoNotification,
+    Locked,
+    NotRegistered,
+    TooFewMethods,
+}
+
+impl From<ResetObstacle> for ResetVerdict {
+    fn from(obstacle: ResetObstacle) -> Self {
+        let text = match obstacle {
+            ResetObstacle::NoPolicy => Key("verdict-no-policy"),
+            ResetObstacle::NotOffered => Key("verdict-not-offered"),
+            ResetObstacle::Disabled => Key("verdict-disabled"),
+            ResetObstacle::PasswordManaged => Key("verdict-password-managed"),
+            ResetObstacle::Staff => Key("verdict-staff"),
+            ResetObstacle::NoNotification => Key("verdict-no-notification"),
+            ResetObstacle::Locked => Key("verdict-locked"),
+            ResetObstacle::NotRegistered => Key("verdict-not-registered"),
+            ResetObstacle::TooFewMethods => Key("verdict-too-few"),
+        };
+        Self { can_reset: false, obstacle: Some(obstacle), text: text.into() }
+    }
+}
+
+impl ResetVerdict {
+    /// Checks what *Forgot My Password* checks, apart from scripts. What the user cannot change by registering comes first.
+    pub async fn of(
+        ports: &Ports,
+        state: &State,
+        policy: &ManagementPolicy,
+        DirectoryMatch { record, directory }: &DirectoryMatch,
+        stored: &Stored,
+    ) -> Result<Self, Failure> {
+        let (config, now) = (state.config().ok_or(Rejection::NoRealm)?, ports.now());
+        let subject = users::subject(ports, record.user.guid)?;
+        let Some(forgot) = policy.workflow(WorkflowKind::ForgotPassword) else {
+            return Ok(ResetObstacle::NotOffered.into());
+        };
+        let enables = forgot.activities.iter().any(|step| matches!(step, Activity::EnableAccount(_)));
+        let is_locked = state.user_counter(subject, now).is_some_and(|counter| {
+            counter.imposed_lock(now).is_some()
+                || (counter.locked_at(now).is_some() && !policy.safeguards.separate_counters)
+        });
+        let obstacle = if record.status.disabled && !enables {
+            Some(ResetObstacle::Disabled)
+        } else if !directory.may_change_password(&record.user).await? {
+            Some(ResetObstacle::PasswordManaged)
+        } else if config.is_delegated(policy.id) && roles::has_role(ports, config, &record.user).await? {
+            Some(ResetObstacle::Staff)
+        } else if notify::required(config, policy, forgot.notices.unwrap_or(policy.notices), record).is_err()
+        {
+            Some(ResetObstacle::NoNotification)
+        } else {
+            is_locked.then_some(ResetObstacle::Locked)
+        };
+        if let Some(obstacle) = obstacle {
+            return Ok(obstacle.into());
+        }
+
+        let has_answers = matches!(stored, Stored::Profile(registered) if registered.has_questions());
+        let is_registered = has_answers || user_methods::has_any(state, subject);
+        let gets_email = |to| {
+            (to != CodeAddress::Private && notify::address(record).is_some())
+                || (to != CodeAddress::Directory && stored.has_private_address())
+        };
+        let proofs = ResetProofs::at(config, policy, now).for_user(ports, &record.user).await?;
+        Ok(
+            match proofs.usable_methods(state, Registrant { subject, is_registered, has_answers }, gets_email)
+            {
+                Some(methods) => {
+                    Self { can_reset: true, obstacle: None, text: can_reset_with(config, &methods) }
+                }
+                None if is_registered => ResetObstacle::TooFewMethods.into(),
+                None => ResetObstacle::NotRegistered.into(),
+            },
+        )
+    }
+}
+
+fn can_reset_with(config: &RealmConfig, methods: &[ListedMethod]) -> Message {
+    let name = |method: &ListedMethod| -> Message {
+        match method {
+            ListedMethod::Questions => Key("with-questions").into(),
+            ListedMethod::EmailCode => Key("with-email-code").into(),
+            ListedMethod::Factor(Factor::App) => Key("with-app").into(),
+            ListedMethod::Factor(Factor::Passkey) => Key("with-passkey").into(),
+            ListedMethod::Factor(Factor::RecoveryCode) => Key("with-recovery-code").into(),
+            ListedMethod::Factor(outside) => config.general.factors.label(outside).into(),
+        }
+    };
+    let list =
+        methods.iter().map(name).reduce(|list, next| Key("list-of").with("list", list).with("next", next));
+    list.map_or(Key("verdict-can").into(), |list| Key("verdict-can-with").with("methods", list))
+}

@@ -1,0 +1,146 @@
+//! The differences between two versions of the configuration, with the labels and values that the forms show.
+//!
+//! Invariant: every value comes from a [`FieldDifference`], which hides secrets, or is the name of something.
+
+mod labels;
+
+use labels::{FieldLabel, heading};
+use passquorum_domain::config::{
+    FieldDifference, ObjectChange, ObjectDifference, PathPart, RealmConfig, differences,
+};
+use passquorum_sites_engine::activity;
+
+const YES: &str = "Yes";
+const NO: &str = "No";
+
+#[derive(Default)]
+pub(crate) struct ChangeReview {
+    pub(crate) objects: Vec<ReviewedObject>,
+    /// The same by paths, as in the tree of files and the API.
+    pub(crate) differences: Vec<ObjectDifference>,
+}
+
+pub(crate) struct ReviewedObject {
+    pub(crate) heading: String,
+    change: ObjectChange,
+    pub(crate) rows: Vec<ReviewRow>,
+    /// The less telling settings of an object that is added or removed whole.
+    pub(crate) further_rows: Vec<ReviewRow>,
+}
+
+pub(crate) struct ReviewRow {
+    pub(crate) label: String,
+    pub(crate) before: Option<String>,
+    pub(crate) after: Option<String>,
+}
+
+impl ChangeReview {
+    pub(crate) fn of(present: &RealmConfig, next: &RealmConfig) -> Self {
+        let differences = differences(present, next);
+        let is_in_whole = |object: &ObjectDifference| {
+            let mut wholes = differences.iter().filter(|whole| whole.change != ObjectChange::Changed);
+            wholes.any(|whole| object.path.len() > whole.path.len() && object.path.starts_with(&whole.path))
+        };
+        let objects = differences.iter().filter(|object| !is_in_whole(object));
+        Self { objects: objects.map(|object| reviewed(object, [present, next])).collect(), differences }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.differences.is_empty()
+    }
+}
+
+impl ReviewedObject {
+    /// The class and the word for an object that is added or removed.
+    pub(crate) fn badge(&self) -> Option<(&'static str, &'static str)> {
+        match self.change {
+            ObjectChange::Added => Some(("good", "added")),
+            ObjectChange::Removed => Some(("bad", "removed")),
+            ObjectChange::Changed => None,
+        }
+    }
+}
+
+fn reviewed(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> ReviewedObject {
+    let is_telling = |field: &&FieldDifference| {
+        let telling = ["scope", "methods", "endpoint", "group", "role", "enabled"];
+        object.change == ObjectChange::Changed
+            || field
+                .path
+                .iter()
+                .take(1)
+                .any(|part| matches!(part, PathPart::Member(name) if telling.contains(&name.as_str())))
+    };
+    let (telling, further): (Vec<_>, Vec<_>) = object.fields.iter().partition(is_telling);
+    let contents = contents(object, versions).filter(|row| row.before != row.after);
+    ReviewedObject {
+        heading: heading(&object.path),
+        change: object.change,
+        rows: contents.into_iter().chain(rows(object, &telling, versions)).collect(),
+        further_rows: rows(object, &further, versions),
+    }
+}
+
+/// The steps of a workflow, or the workflows of a policy that is added or removed. The differences have only their places.
+fn contents(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<ReviewRow> {
+    let mut ids = object.path.iter().filter_map(|part| match part {
+        PathPart::Item { key, .. } => Some(key),
+        PathPart::Member(_) => None,
+    });
+    let (policy, workflow) = (ids.next()?, ids.next());
+    let [before, after] = versions.map(|config| {
+        let workflows = &config.policies.iter().find(|one| one.id.to_string() == *policy)?.workflows;
+        let names: Vec<&str> = match workflow {
+            Some(id) => workflows
+                .iter()
+                .find(|one| one.id.to_string() == *id)?
+                .activities
+                .iter()
+                .map(activity::label)
+                .collect(),
+            None if object.change == ObjectChange::Changed => return None,
+            None => workflows.iter().filter(|one| one.enabled).map(|one| one.name.as_str()).collect(),
+        };
+        Some(names.join(", "))
+    });
+    Some(ReviewRow {
+        label: if workflow.is_some() { "Steps" } else { "Workflows" }.to_owned(),
+        before,
+        after,
+    })
+}
+
+/// Fields with the same label become one row, so that an item that only moved in its list is no change.
+fn rows(
+    object: &ObjectDifference,
+    fields: &[&FieldDifference],
+    versions: [&RealmConfig; 2],
+) -> Vec<ReviewRow> {
+    let mut merged: Vec<(String, [Vec<String>; 2])> = Vec::new();
+    for field in fields {
+        let Some(label) = FieldLabel::of(&object.path, &field.path) else { continue };
+        for (side, (value, config)) in [&field.before, &field.after].into_iter().zip(versions).enumerate() {
+            let Some((text, value)) = value.as_deref().map(|value| label.with_value(value, config)) else {
+                continue;
+            };
+            if !merged.iter().any(|(known, _)| *known == text) {
+                merged.push((text.clone(), Default::default()));
+            }
+            let values = merged
+                .iter_mut()
+                .rfind(|(known, _)| *known == text)
+                .and_then(|(_, sides)| sides.get_mut(side));
+            values.into_iter().for_each(|values| values.push(value.clone()));
+        }
+    }
+    let row = |(label, sides): (String, [Vec<String>; 2])| {
+        let is_switch =
+            object.change == ObjectChange::Changed && sides.iter().flatten().all(|value| value == YES);
+        let [before, after] = sides.map(|values| match values.is_empty() {
+            true => is_switch.then(|| NO.to_owned()),
+            false => Some(values.join(", ")),
+        });
+        ReviewRow { label, before, after }
+    };
+    merged.into_iter().map(row).filter(|row| row.before != row.after).collect()
+}

@@ -1,0 +1,209 @@
+//! Turns a path in the configuration into the labels of the forms.
+
+use super::{NO, YES};
+use passquorum_domain::config::{PathPart, RealmConfig};
+use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_sites_engine::activity;
+use passquorum_sites_engine::configuration::settings::{self, Entry, Setting, fields_of};
+
+/// The members that lead to other settings: the member before it if that matters, the member, its label unless a setting has one,
+/// and the type of its settings in [`settings::ALL`]. A member with the label `-` is left out of labels.
+const MEMBERS: &[(&str, &str, &str, &str)] = &[
+    ("", "general", "General settings", "General"),
+    ("", "connections", "Domain", "Connection"),
+    ("", "endpoint", "-", ""),
+    ("", "Ldaps", "-", "Ldaps"),
+    ("passwords", "policies", "Password policy", "PasswordPolicy"),
+    ("", "policies", "Policy", "Policy"),
+    ("", "workflows", "Workflow", ""),
+    ("", "activities", "-", ""),
+    ("", "connection", "Domain", ""),
+    ("", "allowed_ous", "Allowed OUs", ""),
+    ("", "denied_ous", "Denied OUs", ""),
+    ("", "scope", "Users", "PasswordScope"),
+    ("", "qa", "Security questions", "QaPolicy"),
+    ("", "lockout", "Lockout", "Lockout"),
+    ("", "source_limit", "Limit for one address", "Lockout"),
+    ("policies", "methods", "Methods", "MethodList"),
+    ("", "needs", "What a reset needs", "Requirement"),
+    ("", "safeguards", "Safeguards", "Safeguards"),
+    ("", "first_password", "First password", "FirstPasswordSettings"),
+    ("", "notices", "Notifications", "Notices"),
+    ("", "enforcement", "Reminders", "EnforcementRules"),
+    ("", "helpdesk", "Helpdesk", "HelpdeskPolicy"),
+    ("", "verification", "", "Verification"),
+    ("", "password_rules", "Password rules", ""),
+    ("password_rules", "Dictionary", "", "DictionaryRule"),
+    ("password_rules", "Properties", "Details of the user", "PropertiesRule"),
+    ("", "passwords", "-", ""),
+    ("", "rules", "-", "PolicyRule"),
+    ("", "rule", "-", ""),
+    ("", "Dictionary", "", "WordRule"),
+    ("", "Properties", "User properties", "AttributeRule"),
+    ("", "Breached", "Refuse breached passwords", ""),
+    ("", "Common", "Refuse common passwords", ""),
+    ("", "message", "", "PolicyMessage"),
+    ("", "controllers", "Domain controllers", "ControllerSettings"),
+    ("", "mirror", "Legacy clients", "MirrorSettings"),
+    ("", "mail", "Email", "Mail"),
+    ("mail", "servers", "Server", "MailServer"),
+    ("", "login", "-", "MailLogin"),
+    ("", "oauth", "OAuth", "OauthClient"),
+    ("", "logon", "Identification", "Logon"),
+    ("", "identifier", "-", "LogonIdentifier"),
+    ("", "search", "", "LogonSearch"),
+    ("", "looks", "Appearance", "Looks"),
+    ("", "accent", "Colour", "Accent"),
+    ("", "webhooks", "Webhook", "Webhook"),
+    ("", "factors", "", "Factors"),
+    ("", "radius", "RADIUS", "Radius"),
+    ("radius", "servers", "Server", "RadiusServer"),
+    ("", "providers", "Provider", "Provider"),
+    ("providers", "start", "", "ProviderRequest"),
+    ("providers", "poll", "", "ProviderRequest"),
+    ("providers", "check", "", "ProviderRequest"),
+    ("factors", "issuers", "Identity provider", "Issuer"),
+    ("", "staff", "Staff sign-in", "StaffSignIn"),
+    ("", "offline", "Offline reset", "OfflineSettings"),
+    ("", "reports", "", "ReportSettings"),
+    ("", "history", "", "HistorySettings"),
+    ("", "attempts", "", "AttemptSettings"),
+    ("", "Factor", "-", ""),
+    ("", "around", "Script", ""),
+];
+
+/// The labels along a path, and the last setting on it.
+#[derive(Default)]
+pub(super) struct FieldLabel {
+    parts: Vec<String>,
+    settings: Vec<Setting>,
+    setting: Option<Setting>,
+    member: String,
+    /// Whether the path ends at an item of a list, whose value is its name.
+    is_item: bool,
+}
+
+pub(super) fn heading(object: &[PathPart]) -> String {
+    FieldLabel::default().along(object).parts.join(" › ")
+}
+
+/// `allowed_groups` and `MailCode` as words.
+fn in_words(name: &str) -> String {
+    let mut words = String::new();
+    for letter in name.chars() {
+        match letter {
+            _ if words.is_empty() => words.extend(letter.to_uppercase()),
+            '_' | '-' => words.push(' '),
+            _ if letter.is_uppercase() => words.extend(std::iter::once(' ').chain(letter.to_lowercase())),
+            _ => words.push(letter),
+        }
+    }
+    words
+}
+
+fn settings_of(schema: &str) -> Vec<Setting> {
+    settings::ALL.iter().filter(|one| one.schema == schema).flat_map(|one| one.settings.concat()).collect()
+}
+
+impl FieldLabel {
+    /// Returns none for an id, which no form shows.
+    pub(super) fn of(object: &[PathPart], field: &[PathPart]) -> Option<Self> {
+        let within = Self::default().along(object);
+        let label = Self { parts: Vec::new(), ..within }.along(field);
+        (label.member != "id").then_some(label)
+    }
+
+    fn along(mut self, path: &[PathPart]) -> Self {
+        for (place, part) in path.iter().enumerate() {
+            match part {
+                PathPart::Member(name) => self.enter(name),
+                PathPart::Item { key, label } => {
+                    self.is_item = place + 1 == path.len();
+                    let is_named = key.parse::<usize>().is_err() && !self.is_value();
+                    if let Some(list) = self.parts.last_mut().filter(|_| is_named) {
+                        *list = format!("{list} “{label}”");
+                    } else if is_named {
+                        self.parts.push(format!("“{label}”"));
+                    }
+                }
+            }
+        }
+        self
+    }
+
+    /// The last item of an object's path names that object. That of a field's path is a value.
+    fn is_value(&self) -> bool {
+        self.is_item && !["connections", "policies", "workflows"].contains(&self.member.as_str())
+    }
+
+    fn enter(&mut self, name: &str) {
+        let parent = std::mem::replace(&mut self.member, name.to_owned());
+        let setting = self.settings.iter().find(|setting| setting.field == name).copied();
+        let member =
+            MEMBERS.iter().find(|(before, member, ..)| *member == name && ["", &parent].contains(before));
+        let kinds = if parent == "activities" { activity::kinds().to_vec() } else { Vec::new() };
+        let step = kinds.iter().find(|kind| fields_of(kind).contains_key(name));
+        let label = match (step, setting, member) {
+            (Some(step), ..) => activity::label(step).to_owned(),
+            (_, Some(setting), _) => setting.label.to_owned(),
+            (.., Some((_, _, label, _))) if !label.is_empty() => (*label).to_owned(),
+            // A translation is named by its language tag.
+            _ if ["names", "descriptions", "texts", "labels", "instructions"].contains(&parent.as_str()) => {
+                name.to_owned()
+            }
+            _ => in_words(name),
+        };
+        self.parts.extend(Some(label).filter(|label| label != "-"));
+        self.settings = match (step, member) {
+            (Some(step), _) => [activity::settings(step), &settings_of(name)].concat(),
+            (_, Some((.., schema))) => settings_of(schema),
+            _ => settings_of(&format!("{name}Rule")),
+        };
+        (self.setting, self.is_item) = (setting, name == "Factor");
+    }
+
+    /// The label and the value of a row. Each item of a list has a row that says whether it is there.
+    pub(super) fn with_value(&self, value: &str, config: &RealmConfig) -> (String, String) {
+        let options = match self.setting.map(|setting| setting.entry) {
+            Some(Entry::Choice(options) | Entry::Several(options)) => options,
+            _ => &[],
+        };
+        let is_method = ["offered", "Factor", "factor", "caller_factors", "second_factors"]
+            .contains(&self.member.as_str());
+        let is_text =
+            matches!(self.setting.map(|setting| setting.entry), Some(Entry::Line | Entry::Paragraphs));
+        let domain =
+            config.connections.iter().find(|one| self.member == "connection" && one.id.to_string() == value);
+        let shown = match (options.iter().find(|option| option.value == value), domain, value.parse()) {
+            (Some(option), ..) => option.label.to_owned(),
+            (_, Some(domain), _) => domain.alias.clone(),
+            (.., Ok(ListedMethod::Factor(factor))) if is_method => config.general.factors.label(&factor),
+            (.., Ok(ListedMethod::Questions)) if is_method => "Security questions".to_owned(),
+            (.., Ok(ListedMethod::EmailCode)) if is_method => "Code by email".to_owned(),
+            _ if !is_text && ["true", "{}"].contains(&value) => YES.to_owned(),
+            _ if !is_text && value == "false" => NO.to_owned(),
+            _ => value.to_owned(),
+        };
+        let label = self.parts.join(" › ");
+        if self.is_item { (format!("{label}: {shown}"), YES.to_owned()) } else { (label, shown) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_described_type_can_be_reached_and_every_member_names_one() {
+        let named: Vec<_> =
+            MEMBERS.iter().map(|(.., schema)| *schema).filter(|schema| !schema.is_empty()).collect();
+        assert_eq!(Vec::from_iter(named.iter().filter(|schema| settings_of(schema).is_empty())), [&""; 0]);
+        let is_reached = |schema: &&str| {
+            named.contains(schema) || schema.ends_with("Rule") || *schema == "AuthenticationMethods"
+        };
+        assert_eq!(
+            Vec::from_iter(settings::ALL.iter().map(|one| one.schema).filter(|schema| !is_reached(schema))),
+            [""; 0]
+        );
+    }
+}

@@ -1,0 +1,85 @@
+//! One user, for administrators: whether they can reset their password, and which policy applies and why. Only roles that may read
+//! the audit see the user's methods and history.
+
+use crate::admin::context::AdminContext;
+use crate::extract::Checked;
+use crate::page_error::PageError;
+use crate::view::{Page, render_as};
+use askama::Template;
+use axum::response::Response;
+use http::StatusCode;
+use passquorum_domain::directory::LoginName;
+use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
+use passquorum_sites_engine::helpdesk::person_status::LATEST;
+use passquorum_sites_engine::locale::{Message, text};
+use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
+use passquorum_sites_engine::profiles::explained::{self, Decided, PolicyExplanation};
+use passquorum_sites_engine::profiles::reset_verdict::ResetObstacle;
+use passquorum_sites_engine::staff::permission::Permission;
+
+pub(super) const PART: &str = "/admin/users";
+
+#[derive(Template)]
+#[template(path = "admin/user.html")]
+struct UserPage {
+    page: Page,
+    part: &'static str,
+    name: String,
+    answer: Option<Result<PolicyExplanation, Message>>,
+    records: Option<(Vec<CredentialSummary>, UserHistory)>,
+}
+
+/// The address and the label of the page that removes an obstacle.
+fn remedy(obstacle: Option<&ResetObstacle>, policies: &[Decided]) -> Option<(String, &'static str)> {
+    let in_policy =
+        |rest| Some(format!("/admin/policies/{}{rest}", policies.iter().find(|one| one.serves)?.id));
+    Some(match obstacle? {
+        ResetObstacle::NoPolicy | ResetObstacle::Staff => {
+            ("/admin/policies".to_owned(), "Change which users a policy serves")
+        }
+        ResetObstacle::NotOffered => (in_policy("/workflows")?, "Turn on Forgot My Password"),
+        ResetObstacle::NoNotification => ("/admin/mail".to_owned(), "Check the email settings"),
+        ResetObstacle::NotRegistered | ResetObstacle::TooFewMethods => {
+            ("/admin/factors/passcode".to_owned(), "Create a passcode")
+        }
+        ResetObstacle::Disabled | ResetObstacle::PasswordManaged | ResetObstacle::Locked => return None,
+    })
+}
+
+impl UserPage {
+    fn blank(context: &AdminContext) -> Result<Self, PageError> {
+        Ok(Self {
+            page: context.page("Users")?,
+            part: PART,
+            name: String::new(),
+            answer: None,
+            records: None,
+        })
+    }
+}
+
+pub(super) async fn start(context: AdminContext) -> Result<Response, PageError> {
+    render_as(StatusCode::OK, &UserPage::blank(&context)?)
+}
+
+/// A POST, so that no user name appears in a URL.
+pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+    let (ports, typed) = (&context.app.ports, form.text("name").unwrap_or("").trim());
+    let mut page =
+        UserPage { name: typed.chars().take(LoginName::MAX).collect(), ..UserPage::blank(&context)? };
+    let Ok(name) = LoginName::parse(typed) else {
+        page.answer = Some(Err(text::NAME_INVALID.into()));
+        return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
+    };
+    let explanation = explained::explain(ports, &name).await?;
+    if let PolicyExplanation::One { account, .. } = &explanation
+        && context.rights.permit(Permission::SeeAudit, None)
+    {
+        let (subject, display_name) = (account.subject, account.record.display_name.as_str());
+        let events =
+            history::of_user(ports, HistorySubject { subject, display_name, threshold: None }, LATEST).await;
+        page.records = Some((credentials::list(ports, &ports.consensus.local(), subject), events));
+    }
+    page.answer = Some(Ok(explanation));
+    render_as(StatusCode::OK, &page)
+}

@@ -1,0 +1,127 @@
+//! A user's page on the Helpdesk and the Admin site: its verdict, and the task that fits.
+
+use super::*;
+use crate::roles::{give, signed_in};
+use passquorum_domain::config::admin_role::AdminRole;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::workflow::WorkflowKind;
+use passquorum_domain::ports::Clock as _;
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::locale::text;
+
+fn verdict(page: &Page) -> &str {
+    between(page, "id=\"verdict\"", "</section>")
+}
+
+async fn look_up(browser: &mut Browser, name: &str) -> Page {
+    browser.get("/admin/users").await;
+    browser.submit("/admin/users", &[("name", name)]).await
+}
+
+#[tokio::test]
+async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
+    type Change = fn(&World);
+    let cases: [(&str, Change); 7] = [
+        ("Can reset with an authenticator app", |_| {}),
+        ("Cannot reset: the account is disabled", |world| {
+            world.directory.edit("alice", |user| user.record.status.disabled = true)
+        }),
+        ("Cannot reset: the account has “User cannot", |world| {
+            world.directory.edit("alice", |user| user.may_change_password = false)
+        }),
+        ("Cannot reset: the policy requires an email", |world| {
+            edit_policy(world, |policy| policy.safeguards.require_notification = true)
+        }),
+        ("Cannot reset: the registered methods are not enough", |world| {
+            edit_policy(world, |policy| policy.methods.as_mut().unwrap().needs = Requirement::PASSKEY_OR_TWO);
+        }),
+        ("Cannot reset: the registered methods are not enough", |world| {
+            let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
+            edit_policy(world, |policy| {
+                policy.safeguards.protected_groups = vec![RoleScope { connection: CONNECTION, group }]
+            });
+        }),
+        ("Cannot reset: the policy does not offer", |world| {
+            edit_policy(world, |policy| {
+                policy.workflows.retain(|one| one.kind != WorkflowKind::ForgotPassword)
+            });
+        }),
+    ];
+    for (words, change) in cases {
+        let world = world(Preset::Standard);
+        let key = add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
+        change(&world);
+        let pages = [
+            find(&mut hilda(&world).await, "alice").await,
+            look_up(&mut administrator(&world).await, "alice").await,
+        ];
+        assert!(pages.iter().all(|page| verdict(page).contains(words)), "{words}: {}", verdict(&pages[0]));
+
+        let mut browser = Browser::new(world.node("n1"));
+        if browser.get("/self-service/start/forgot-password").await.status.is_success() {
+            start(&mut browser, "forgot-password", "alice").await;
+            by(&mut browser, APP, &[("code", &code(&world, &key, 1))]).await;
+            choose(&mut browser, "Tide lamp cork 7").await;
+        }
+        assert_eq!(
+            world.directory.user("alice").password == "Tide lamp cork 7",
+            words.starts_with("Can reset"),
+            "{words}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_cannot() {
+    let world = world(Preset::Standard);
+    let mut desk = hilda(&world).await;
+    let page = find(&mut desk, "alice").await;
+    assert!(verdict(&page).contains("no method is registered yet"), "{}", verdict(&page));
+    assert!(verdict(&page).contains("Assign a passcode:</strong> Verify the caller first."));
+
+    world.directory.edit("alice", |user| user.record.status.locked = true);
+    edit_policy(&world, |policy| policy.helpdesk.verification = None);
+    let page = find(&mut desk, "alice").await;
+    assert!(
+        verdict(&page).contains("Locked by the domain")
+            && verdict(&page).contains("/helpdesk/unlock-account")
+    );
+    assert_eq!(page.html.matches("/helpdesk/unlock-account").count(), 1);
+    assert!(!page.html.contains("badge good"), "{}", page.html);
+
+    edit_policy(&world, |policy| policy.helpdesk.tasks = [HelpdeskTask::AssignPasscode].into());
+    let page = find(&mut desk, "alice").await;
+    assert!(verdict(&page).contains("Unlock the account:</strong> The policy of this user does not allow"));
+    assert!(between(&page, "id=\"not-allowed\"", "</section>").contains("<li>Reset the password</li>"));
+}
+
+#[tokio::test]
+async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_the_audit_see_methods_and_events()
+ {
+    let world = world(Preset::Standard);
+    add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
+    let expires = world.clock.now().plus(Span::days(12));
+    world.directory.edit("alice", |user| user.password_expires = Some(expires));
+    give(&world, "bob", AdminRole::ReadOnly);
+    for (mut browser, sees_all) in
+        [(administrator(&world).await, true), (signed_in(&world, "bob").await, false)]
+    {
+        let page = look_up(&mut browser, "alice").await.html;
+        assert!(page.contains(&format!("Password expires</dt><dd>{}", text::utc(expires))), "{page}");
+        assert_eq!(
+            [page.contains("Not used yet"), page.contains("registered a method")],
+            [sees_all; 2],
+            "{page}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_typed_password_is_never_replaced_by_a_generated_one() {
+    let world = world(Preset::Standard);
+    edit_policy(&world, |policy| policy.helpdesk.verification = None);
+    let typed = [("how", "made"), ("new", "Tide lamp cork 7"), ("confirm", "Tide lamp cork 7")];
+    let page = act(&mut hilda(&world).await, "/helpdesk/reset", &named(&world, "alice", "1"), &typed).await;
+    assert!(page.html.contains("You typed a password but chose to generate one"), "{}", page.html);
+    assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
+}
