@@ -67,6 +67,11 @@ impl Consensus for Witness {
                 self.unseal(*id, content);
                 when_done = Some(Fact::Queued(*id));
             }
+            Action::ChangeCredential { mails, .. } => {
+                for mail in mails {
+                    self.unseal(mail.id, &mail.content);
+                }
+            }
             Action::SendMailCode(new) => {
                 let mail = new.mail.as_ref();
                 let written = mail.and_then(|mail| self.unseal(mail.id, &mail.content));
