@@ -184,7 +184,7 @@ impl FieldLabel {
             _ if !is_text && value == "false" => NO.to_owned(),
             _ => value.to_owned(),
         };
-        let label = self.parts.join(" › ");
+        let label = if self.parts.is_empty() { in_words(&self.member) } else { self.parts.join(" › ") };
         if self.is_item { (format!("{label}: {shown}"), YES.to_owned()) } else { (label, shown) }
     }
 }
