@@ -8,8 +8,10 @@ use axum::Router;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use http::{HeaderValue, header};
-use passquorum_domain::config::{Accent, Colour, ColourScheme, Logo, Picture, RealmConfig};
+use passquorum_domain::config::{Accent, Colour, ColourScheme, Logo, Looks, Picture, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
@@ -23,6 +25,7 @@ const KEPT: &str = "public, max-age=31536000, immutable";
 /// The branding that the shell of a page shows.
 pub(crate) struct Branding {
     pub(crate) logo: String,
+    pub(crate) dark_logo: Option<String>,
     /// Whether the logo is the organisation's own.
     pub(crate) own_logo: bool,
     /// The style sheet with the colours.
@@ -36,19 +39,41 @@ pub(crate) struct Branding {
 impl Branding {
     pub(crate) fn of(config: Option<&RealmConfig>) -> Self {
         let looks = config.map(|config| &config.general.looks);
-        let set = |text: fn(&passquorum_domain::config::Looks) -> &String| {
-            looks.map(text).filter(|text| !text.is_empty()).cloned()
-        };
+        let set = |text: fn(&Looks) -> &String| looks.map(text).filter(|text| !text.is_empty()).cloned();
         let logo = looks.and_then(|looks| looks.logo.as_ref());
+        let dark_logo = looks.and_then(|looks| looks.dark_logo.as_ref());
+        let served_at = |logo: &Logo| format!("/static/logo/{}", logo.hash());
         Self {
-            logo: logo.map_or_else(|| LOGO.to_owned(), |logo| format!("/static/logo/{}", logo.hash())),
-            own_logo: logo.is_some(),
+            logo: logo.map_or_else(|| LOGO.to_owned(), served_at),
+            dark_logo: dark_logo.map(served_at),
+            own_logo: logo.or(dark_logo).is_some(),
             colours: looks.and_then(|looks| address(looks.accent)),
             product: set(|looks| &looks.product).unwrap_or_else(|| "passquorum".to_owned()),
             help: set(|looks| &looks.help),
             phone: set(|looks| &looks.phone),
             footer: set(|looks| &looks.footer),
         }
+    }
+}
+
+/// A logo on the background of one colour scheme. It is part of its page, since it may not be saved yet.
+pub(crate) struct LogoPreview {
+    pub(crate) scheme: ColourScheme,
+    /// A `data:` URL.
+    pub(crate) address: String,
+}
+
+impl LogoPreview {
+    pub(crate) fn of(looks: &Looks) -> Vec<Self> {
+        let preview = |(scheme, logo): (ColourScheme, Option<&Logo>)| {
+            let (kind, bytes) = (logo?.kind().ok()?.media_type(), logo?.as_bytes());
+            Some(Self { scheme, address: format!("data:{kind};base64,{}", STANDARD.encode(bytes)) })
+        };
+        let (light, dark) = (looks.logo.as_ref(), looks.dark_logo.as_ref());
+        [(ColourScheme::Light, light), (ColourScheme::Dark, dark.or(light))]
+            .into_iter()
+            .filter_map(preview)
+            .collect()
     }
 }
 
@@ -70,7 +95,9 @@ pub(crate) fn routes() -> Router<App> {
 async fn logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Response, PageError> {
     let not_there = || Failure::new(ErrorCode::NotFound);
     let config = app.ports.local_config().ok_or_else(not_there)?;
-    let logo = config.general.looks.logo.as_ref().ok_or_else(not_there)?;
+    let Looks { logo, dark_logo, .. } = &config.general.looks;
+    let logo =
+        dark_logo.as_ref().filter(|dark| dark.hash() == hash).or(logo.as_ref()).ok_or_else(not_there)?;
     let kind = logo.kind().map_err(|_| not_there())?;
     Ok(picture(logo, kind, if logo.hash() == hash { KEPT } else { "no-store" }))
 }
@@ -126,6 +153,15 @@ mod tests {
             for (token, colour) in grounds.chain(["text", "soft"].into_iter().zip(mode.inks())) {
                 assert!(part.contains(&format!("--{token}: {colour};")), "{mode:?} {token} {colour}");
             }
+        }
+    }
+
+    #[test]
+    fn style_sheets_take_every_colour_from_the_tokens() {
+        let (_, shared) = include_str!("../../static/passquorum.css").split_once("*::before").unwrap();
+        let others = [include_str!("../../static/admin.css"), include_str!("../../static/reports.css")];
+        for line in [shared].iter().chain(&others).flat_map(|sheet| sheet.lines()) {
+            assert!(!line.contains("rgb(") && !line.contains(": #") && !line.contains("solid #"), "{line}");
         }
     }
 

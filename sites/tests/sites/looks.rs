@@ -6,7 +6,7 @@ use crate::browser::{Browser, Page, encode};
 use crate::fakes::World;
 use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, look, send, set, upload};
-use http::StatusCode;
+use http::{StatusCode, header};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, Logo, Looks};
 
 const SVG: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\"><path d=\"M0 0h9v9z\"/></svg>";
@@ -78,7 +78,7 @@ async fn what_cannot_be_read_or_would_run_is_refused_and_the_rest_is_kept() {
         "#ffdd00 has a contrast of 1.18 to 1 with the ground #e6f4ea, and text needs 4.5 to 1",
         "On dark pages: write a colour as # and six digits",
         "this SVG picture has `onload` in it",
-        "Address for help: use an address",
+        "Help URL: use an address",
         "value=\"Call 1234\"",
     ] {
         assert!(page.html.contains(told), "{told}: {}", page.html);
@@ -86,7 +86,7 @@ async fn what_cannot_be_read_or_would_run_is_refused_and_the_rest_is_kept() {
     let fields = fields_of(&browser.get(PATH).await);
     let page = choose(&mut browser, &fields, ("huge.png", &vec![0; 1_100_000])).await;
     assert_eq!(page.status, StatusCode::PAYLOAD_TOO_LARGE);
-    assert!(page.html.contains("A logo may have at most 24 KiB"), "{}", page.html);
+    assert!(page.html.contains("A logo may have at most 200 KiB"), "{}", page.html);
     assert_eq!(present(&world), Looks::default());
 }
 
@@ -106,6 +106,7 @@ async fn every_page_of_every_node_wears_them() {
     let looks = Looks {
         product: "Key <Desk>".into(),
         logo: Some(Logo::from(SVG.as_bytes().to_vec())),
+        dark_logo: None,
         accent: serde_json::from_str("{\"light\": \"#7a1f5c\"}").unwrap(),
         help: "https://help.corp.example/?a=1&b=2".into(),
         phone: "+49 30 1234".into(),
@@ -145,4 +146,40 @@ async fn every_page_of_every_node_wears_them() {
             small.html
         );
     }
+}
+
+#[tokio::test]
+async fn large_logos_are_previewed_before_they_are_saved_and_dark_pages_get_their_own() {
+    let photo = |shade: u8| [b"\xff\xd8\xff".as_slice(), &vec![shade; Logo::MAX_BYTES - 3]].concat();
+    let world = World::new();
+    let mut browser = administrator(&world).await;
+    let fields = fields_of(&browser.get(PATH).await);
+    let early = choose(&mut browser, &fields, ("logo.jpg", &photo(1))).await;
+    assert!(early.html.contains("upgrade") && !early.html.contains("Save these changes"), "{}", early.html);
+
+    world.raise();
+    for (key, shade) in [("logo", 1), ("dark_logo", 2)] {
+        let fields = fields_of(&browser.get(PATH).await);
+        let name = format!("general.looks.{key}");
+        let review = upload(&mut browser, PATH, &fields, (&name, "logo.jpg", &photo(shade))).await;
+        assert_eq!(review.html.matches("src=\"data:image/jpeg;base64,").count(), 2);
+        assert!(
+            review.headers[header::CONTENT_SECURITY_POLICY]
+                .to_str()
+                .unwrap()
+                .contains("img-src 'self' data:")
+        );
+        let mut carried = fields_of(&review);
+        set(&mut carried, "stage", "confirmed");
+        send(&mut browser, PATH, &carried).await;
+    }
+    let home = browser.get("/self-service/").await;
+    let dark = format!("/static/logo/{}", Logo::from(photo(2)).hash());
+    assert!(
+        home.html.contains(&format!("(prefers-color-scheme: dark)\" srcset=\"{dark}\"")),
+        "{}",
+        home.html
+    );
+    assert!(!home.headers[header::CONTENT_SECURITY_POLICY].to_str().unwrap().contains("data:"));
+    assert_eq!(present(&world).logo, Some(Logo::from(photo(1))));
 }

@@ -20,6 +20,9 @@ pub struct Looks {
     /// The picture at the head of each page.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub logo: Option<Logo>,
+    /// The logo on dark pages, from feature level 8 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dark_logo: Option<Logo>,
     /// The colour of links, buttons and marks.
     #[serde(default, skip_serializing_if = "Accent::is_usual")]
     pub accent: Accent,
@@ -45,10 +48,15 @@ impl Looks {
 
     /// The lowest feature level that allows this branding.
     pub(super) fn needs(&self) -> FeatureLevel {
-        if self.phone.is_empty() { FeatureLevel::START } else { FeatureLevel::SEVENTH }
+        let phone = (!self.phone.is_empty()).then_some(FeatureLevel::SEVENTH);
+        let dark_logo = self.dark_logo.as_ref().map(|_| FeatureLevel::EIGHTH);
+        [phone, self.logo.as_ref().map(Logo::needs), dark_logo]
+            .into_iter()
+            .flatten()
+            .fold(FeatureLevel::START, Ord::max)
     }
 
-    pub(super) fn problems(&self) -> Vec<InvalidField> {
+    pub(super) fn problems(&self, level: FeatureLevel) -> Vec<InvalidField> {
         let mut problems = Vec::new();
         let mut add = |field: &str, fault| {
             problems.push(InvalidField { field: format!("general.looks.{field}"), fault });
@@ -60,8 +68,10 @@ impl Looks {
                 add(field, Fault::OptionalLine { most });
             }
         }
-        if let Some(fault) = self.logo.as_ref().and_then(|logo| logo.kind().err()) {
-            add("logo", Fault::Logo(fault));
+        for (field, logo) in [("logo", &self.logo), ("dark_logo", &self.dark_logo)] {
+            if let Some(fault) = logo.as_ref().and_then(|logo| logo.fault(level)) {
+                add(field, Fault::Logo(fault));
+            }
         }
         for (mode, colour) in self.accent.colours() {
             if let Err(fault) = mode.check(colour) {
@@ -89,20 +99,24 @@ mod tests {
         let looks = Looks {
             product: "x".repeat(61),
             logo: Some(Logo::from(b"GIF89a".to_vec())),
+            dark_logo: Some(Logo::from(Vec::new())),
             accent: Accent { light: Some("#ffdd00".parse().unwrap()), dark: None },
             help: "javascript:alert(1)".into(),
             phone: "1".repeat(41),
             footer: "two\nlines".into(),
         };
-        let fields: Vec<_> = looks.problems().into_iter().map(|problem| problem.field).collect();
-        let named = ["product", "phone", "footer", "logo", "accent.light", "help"];
+        let fields: Vec<_> =
+            looks.problems(FeatureLevel::CURRENT).into_iter().map(|problem| problem.field).collect();
+        let named = ["product", "phone", "footer", "logo", "dark_logo", "accent.light", "help"];
         assert_eq!(fields, named.map(|name| format!("general.looks.{name}")));
-        assert_eq!(Looks::default().problems(), []);
+        assert_eq!(Looks::default().problems(FeatureLevel::CURRENT), []);
     }
 
     #[test]
     fn help_is_a_page_or_a_mail_address() {
-        let is_taken = |help: &str| Looks { help: help.into(), ..Looks::default() }.problems().is_empty();
+        let is_taken = |help: &str| {
+            Looks { help: help.into(), ..Looks::default() }.problems(FeatureLevel::CURRENT).is_empty()
+        };
         for good in ["https://help.corp.example/reset?a=1", "http://intranet/", "mailto:help@corp.example"] {
             assert!(is_taken(good), "{good}");
         }

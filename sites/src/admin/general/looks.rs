@@ -1,13 +1,14 @@
 //! How the pages look: logo, colours, names and help, as one form.
 
+use crate::admin::LOOKS;
 use crate::admin::context::AdminContext;
 use crate::admin::form::described;
 use crate::admin::form::edit::{Edit, Editor, Notice};
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Control, Input, Section};
 use crate::admin::form::upload::Upload;
-use crate::admin::{LOOKS, general};
 use crate::page_error::PageError;
+use crate::view::branding::LogoPreview;
 use axum::response::Response;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -16,23 +17,30 @@ use passquorum_sites_engine::configuration::settings::general as settings;
 
 const AT: &str = "general.looks";
 const ACCENT: &str = "general.looks.accent";
-const LOGO: &str = "general.looks.logo";
-const NO_LOGO: &str = "general.looks.logo.remove";
 const PICTURES: &str = "image/png,image/jpeg,image/svg+xml";
 
-fn sections(looks: &Looks) -> Vec<Section> {
-    let chosen = Control::File { value: String::new(), kinds: PICTURES };
-    let mut logo = vec![described::own(AT, &settings::LOGO, chosen)];
-    if looks.logo.is_some() {
-        logo.push(Input::check(
-            NO_LOGO,
-            "Remove the logo",
-            "Pages then show the logo of the product.",
-            false,
-        ));
+fn logo_section(looks: &Looks) -> Section {
+    let mut inputs = Vec::new();
+    let mut removals = Vec::new();
+    for (setting, present, removal) in [
+        (&settings::LOGO, &looks.logo, "Remove the logo"),
+        (&settings::DARK_LOGO, &looks.dark_logo, "Remove the logo for dark pages"),
+    ] {
+        let input = described::own(AT, setting, Control::File { value: String::new(), kinds: PICTURES });
+        removals.extend(
+            present.as_ref().map(|_| Input::check(format!("{}.remove", input.name), removal, "", false)),
+        );
+        inputs.push(input);
     }
+    inputs.extend(removals);
+    let mut section = Section::new("Logo", "Shown on every page of every site.", inputs);
+    section.logos = LogoPreview::of(looks);
+    section
+}
+
+fn sections(looks: &Looks) -> Vec<Section> {
     vec![
-        Section::new("Logo", "Shown on every page of every site.", logo),
+        logo_section(looks),
         Section::new(
             "Colours",
             "Colour of links, buttons and marks, such as #0f5c63. Leave empty for the colour of the product. Matching shades are chosen automatically. Colours with too little contrast are refused.",
@@ -42,9 +50,16 @@ fn sections(looks: &Looks) -> Vec<Section> {
     ]
 }
 
-fn read_logo(fields: &mut Fields, present: Option<&Logo>) -> Option<Logo> {
-    let chosen = fields.text(LOGO);
-    if fields.is_checked(NO_LOGO) {
+fn read_logo(fields: &mut Fields, key: &str, present: Option<&Logo>) -> Option<Logo> {
+    let name = format!("{AT}.{key}");
+    let chosen = fields.text(&name);
+    if fields.is_checked(&format!("{name}.remove")) {
+        if !chosen.is_empty() {
+            fields.refuse(
+                &name,
+                "you chose a file and also selected the option to remove the logo; clear that checkbox",
+            );
+        }
         return None;
     }
     if chosen.is_empty() {
@@ -52,7 +67,7 @@ fn read_logo(fields: &mut Fields, present: Option<&Logo>) -> Option<Logo> {
     }
     let picture = STANDARD.decode(chosen);
     if picture.is_err() {
-        fields.refuse(LOGO, "choose the file again: the upload was incomplete");
+        fields.refuse(&name, "choose the file again: the upload was incomplete");
     }
     picture.ok().map(|picture| Logo::from(without_document_type(picture)))
 }
@@ -72,7 +87,8 @@ fn without_document_type(picture: Vec<u8>) -> Vec<u8> {
 
 fn read(fields: &mut Fields, present: &Looks) -> Looks {
     Looks {
-        logo: read_logo(fields, present.logo.as_ref()),
+        logo: read_logo(fields, "logo", present.logo.as_ref()),
+        dark_logo: read_logo(fields, "dark_logo", present.dark_logo.as_ref()),
         accent: described::read(fields, ACCENT, settings::ACCENT, &present.accent),
         ..described::read(fields, AT, settings::FOOTER, present)
     }
@@ -80,8 +96,8 @@ fn read(fields: &mut Fields, present: &Looks) -> Looks {
 
 pub(crate) fn editor(config: &RealmConfig) -> Editor {
     Editor {
-        title: "Appearance of the pages".to_owned(),
-        part: general::PART,
+        title: "Appearance".to_owned(),
+        part: LOOKS,
         action: LOOKS.to_owned(),
         sections: sections(&config.general.looks),
         related: Vec::new(),

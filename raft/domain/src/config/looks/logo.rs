@@ -1,6 +1,7 @@
 //! The logo: a small picture without active content. Its format is detected from its bytes, and its hash is its name.
 
 use crate::types::blob::Blob;
+use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::fmt::Write as _;
@@ -24,8 +25,8 @@ pub enum Picture {
 /// Why a picture is not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
 pub enum LogoFault {
-    /// It is larger than [`Logo::MOST_BYTES`].
-    #[error("use a picture of at most {most} bytes; this one has {0}", most = Logo::MOST_BYTES)]
+    /// It is too large for a realm below feature level 8.
+    #[error("use a picture of at most {most} bytes; this one has {0}", most = Logo::MAX_BYTES_BEFORE_EIGHTH)]
     TooLarge(usize),
     /// It is of no known kind.
     #[error("use a PNG, a JPEG or an SVG picture; this is none, whatever its name says")]
@@ -33,14 +34,32 @@ pub enum LogoFault {
     /// An SVG with active content, such as a script.
     #[error("this SVG picture has `{0}` in it; save it without scripts, foreign parts and a document type")]
     Active(String),
+    /// It is larger than [`Logo::MAX_BYTES`].
+    #[error("use an image of at most {} KiB; this one has {} KiB", Logo::MAX_BYTES / 1024, .0.div_ceil(1024))]
+    OverMaximum(usize),
 }
 
 /// Elements of SVG that do more than draw.
 const ACTIVE: [&str; 7] = ["script", "foreignobject", "iframe", "embed", "object", "handler", "listener"];
 
 impl Logo {
-    /// Each stored revision of the configuration includes the logo, and a hundred revisions share 8 MiB.
-    pub const MOST_BYTES: usize = 24 * 1024;
+    /// Each stored revision of the configuration includes the logos, and the revisions share 8 MiB.
+    pub const MAX_BYTES: usize = 200 * 1024;
+    const MAX_BYTES_BEFORE_EIGHTH: usize = 24 * 1024;
+
+    pub(super) fn needs(&self) -> FeatureLevel {
+        let is_large = self.as_bytes().len() > Self::MAX_BYTES_BEFORE_EIGHTH;
+        if is_large { FeatureLevel::EIGHTH } else { FeatureLevel::START }
+    }
+
+    /// Why a realm at this level refuses it.
+    pub(super) fn fault(&self, level: FeatureLevel) -> Option<LogoFault> {
+        if self.needs() > level {
+            Some(LogoFault::TooLarge(self.as_bytes().len()))
+        } else {
+            self.kind().err()
+        }
+    }
 
     #[must_use]
     pub fn as_bytes(&self) -> &[u8] {
@@ -59,8 +78,8 @@ impl Logo {
     /// The picture is too large, has an unknown format, or has active content.
     pub fn kind(&self) -> Result<Picture, LogoFault> {
         let bytes = self.as_bytes();
-        if bytes.len() > Self::MOST_BYTES {
-            Err(LogoFault::TooLarge(bytes.len()))
+        if bytes.len() > Self::MAX_BYTES {
+            Err(LogoFault::OverMaximum(bytes.len()))
         } else if bytes.starts_with(b"\x89PNG\r\n\x1a\n") {
             Ok(Picture::Png)
         } else if bytes.starts_with(b"\xff\xd8\xff") {
@@ -186,8 +205,12 @@ mod tests {
 
     #[test]
     fn a_large_one_is_refused_and_the_hash_names_the_content() {
-        let large = vec![0; Logo::MOST_BYTES + 1];
-        assert_eq!(kind(large.clone()), Err(LogoFault::TooLarge(large.len())));
+        let large = vec![0; Logo::MAX_BYTES + 1];
+        assert_eq!(kind(large.clone()), Err(LogoFault::OverMaximum(large.len())));
+        let photo = Logo::from([b"\xff\xd8\xff".as_slice(), &[0; 30_000]].concat());
+        assert_eq!(photo.fault(FeatureLevel::EIGHTH), None);
+        let as_released = "use a picture of at most 24576 bytes; this one has 30003";
+        assert_eq!(photo.fault(FeatureLevel::SEVENTH).unwrap().to_string(), as_released);
         let logo = Logo::from(b"abc".to_vec());
         assert_eq!(logo.hash(), "ba7816bf8f01cfea414140de5dae2223");
         let json = serde_json::to_string(&logo).unwrap();
