@@ -113,6 +113,19 @@ impl Connection {
         if result.rc != 0 {
             return Err(ConnectFault::BindRefused(result));
         }
+        Self::over(ldap).await
+    }
+
+    /// Connects without a bind, and returns the DN of the controller's domain.
+    pub(crate) async fn domain_at(
+        address: &Address,
+        names: &Names,
+        tls: &Arc<ClientConfig>,
+    ) -> Result<String, ConnectFault> {
+        Ok(Self::over(connect(address, names, tls).await?).await?.domain().to_owned())
+    }
+
+    async fn over(ldap: Ldap) -> Result<Self, ConnectFault> {
         let mut connection = Self { ldap, root: Arc::default(), until: None };
         let root = connection
             .read("", filter::ANY, &["defaultNamingContext", "supportedControl", "supportedCapabilities"])

@@ -9,7 +9,8 @@
 //! and what is known when it fails), `connection/guard` (which answers are let through), `connection/filter` (the only
 //! builder of search filters), then `users`, with one file for each task.
 //!
-//! Invariants: every connection is TLS, verified against the configured authorities only; users are addressed by
+//! Invariants: every connection is TLS, verified against the configured certificates only, except that of [`discovery`],
+//! which sends no credentials; users are addressed by
 //! `objectGUID`, never by a name or DN that may have changed; a change that may have happened is never repeated.
 //!
 //! Rights of the access account on the users whom it serves: read; the extended right *Reset Password*; write
@@ -25,6 +26,7 @@ pub mod conformance;
 mod connection;
 pub mod container;
 pub mod demo;
+pub mod discovery;
 mod error;
 #[cfg(any(test, fuzzing))]
 #[doc(hidden)]

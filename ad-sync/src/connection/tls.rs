@@ -1,14 +1,18 @@
-//! The TLS client configuration of a domain connection. Only the authorities of the connection may sign a controller's
-//! certificate; the machine's trust store is not used.
+//! The TLS client configuration of a domain connection. A controller's certificate must be one of the connection's, or be
+//! signed by one; the machine's trust store is not used.
 
 mod p521;
 
 use passquorum_domain::ports::DirectoryReason;
 use passquorum_text::{Certificates, NoCertificate};
-use rustls::pki_types::CertificateDer;
-use rustls::{CertificateError, ClientConfig, RootCertStore};
+use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
+use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
+use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme};
 use std::io;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// Why the authorities cannot be used.
 #[derive(Debug, thiserror::Error)]
@@ -30,15 +34,104 @@ pub(crate) fn client_config(authorities: &str) -> Result<Arc<ClientConfig>, Auth
         Err(NoCertificate::None) => return Err(AuthoritiesError::Empty),
         read => read.map_err(|_| AuthoritiesError::NotCertificates)?,
     };
-    for certificate in read.der {
-        roots.add(CertificateDer::from(certificate)).map_err(|_| AuthoritiesError::NotCertificates)?;
+    for certificate in &read.der {
+        roots
+            .add(CertificateDer::from(certificate.as_slice()))
+            .map_err(|_| AuthoritiesError::NotCertificates)?;
     }
-    let config = ClientConfig::builder_with_provider(Arc::new(p521::provider()))
-        .with_safe_default_protocol_versions()
-        .map_err(AuthoritiesError::Setup)?
-        .with_root_certificates(roots)
-        .with_no_client_auth();
-    Ok(Arc::new(config))
+    config_with(Trust::Configured { roots, certificates: read.der }).map_err(AuthoritiesError::Setup)
+}
+
+/// The certificates that a server has presented, in DER.
+pub(crate) type PresentedChain = Arc<OnceLock<Vec<Vec<u8>>>>;
+
+/// Accepts any certificate and notes it. No credentials may go over such a connection.
+pub(crate) fn unverified_config(presented: PresentedChain) -> Result<Arc<ClientConfig>, rustls::Error> {
+    config_with(Trust::Anyone(presented))
+}
+
+pub(crate) fn is_certified_for(certificate: &[u8], name: &str) -> bool {
+    let certificate = CertificateDer::from(certificate);
+    let both = ParsedCertificate::try_from(&certificate).ok().zip(ServerName::try_from(name).ok());
+    both.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
+}
+
+fn config_with(trust: Trust) -> Result<Arc<ClientConfig>, rustls::Error> {
+    let provider = Arc::new(p521::provider());
+    let verifier = ControllerVerifier { trust, algorithms: provider.signature_verification_algorithms };
+    let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
+    Ok(Arc::new(
+        config.dangerous().with_custom_certificate_verifier(Arc::new(verifier)).with_no_client_auth(),
+    ))
+}
+
+#[derive(Debug)]
+enum Trust {
+    Configured { roots: RootCertStore, certificates: Vec<Vec<u8>> },
+    Anyone(PresentedChain),
+}
+
+#[derive(Debug)]
+struct ControllerVerifier {
+    trust: Trust,
+    algorithms: WebPkiSupportedAlgorithms,
+}
+
+impl ServerCertVerifier for ControllerVerifier {
+    fn verify_server_cert(
+        &self,
+        own: &CertificateDer<'_>,
+        others: &[CertificateDer<'_>],
+        name: &ServerName<'_>,
+        _: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, rustls::Error> {
+        match &self.trust {
+            Trust::Anyone(presented) => {
+                presented
+                    .get_or_init(|| std::iter::once(own).chain(others).map(|der| der.to_vec()).collect());
+            }
+            Trust::Configured { roots, certificates } => {
+                let parsed = ParsedCertificate::try_from(own)?;
+                match verify_server_cert_signed_by_trust_anchor(
+                    &parsed,
+                    roots,
+                    others,
+                    now,
+                    self.algorithms.all,
+                ) {
+                    // The dates and the purpose are checked before the issuer. A certificate that is configured itself identifies
+                    // its holder under any name.
+                    Err(rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer))
+                        if certificates.iter().any(|known| known == own.as_ref()) => {}
+                    signed => signed.and_then(|()| verify_server_name(&parsed, name))?,
+                }
+            }
+        }
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        verify_tls12_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        verify_tls13_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.algorithms.supported_schemes()
+    }
 }
 
 /// Why a handshake failed.
@@ -75,6 +168,31 @@ impl HandshakeFault {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_controllers_own_certificate_trusts_only_that_one_and_only_while_it_is_valid() {
+        let mut authority = rcgen::CertificateParams::new(Vec::new()).unwrap();
+        authority.distinguished_name.push(rcgen::DnType::CommonName, "CA");
+        let authority = rcgen::Issuer::new(authority, rcgen::KeyPair::generate().unwrap());
+        let issue = || {
+            let mut own = rcgen::CertificateParams::new(vec!["dc1.corp.example".to_owned()]).unwrap();
+            own.not_after = rcgen::date_time_ymd(2030, 1, 1);
+            own.signed_by(&rcgen::KeyPair::generate().unwrap(), &authority).unwrap().der().clone()
+        };
+        let (confirmed, other) = (issue(), issue());
+        let mut roots = RootCertStore::empty();
+        roots.add(confirmed.clone()).unwrap();
+        let trust = Trust::Configured { roots, certificates: vec![confirmed.to_vec()] };
+        let verifier =
+            ControllerVerifier { trust, algorithms: p521::provider().signature_verification_algorithms };
+        let is_trusted = |certificate, seconds| {
+            let now = UnixTime::since_unix_epoch(std::time::Duration::from_secs(seconds));
+            verifier.verify_server_cert(certificate, &[], &"192.0.2.1".try_into().unwrap(), &[], now).is_ok()
+        };
+        assert!(is_trusted(&confirmed, 1_800_000_000));
+        assert!(!is_trusted(&other, 1_800_000_000), "the same name and issuer are not enough");
+        assert!(!is_trusted(&confirmed, 1_900_000_000), "it has expired");
+    }
 
     #[test]
     fn authorities_must_be_pem_certificates() {

@@ -3,9 +3,9 @@
 
 use crate::domain_controller::{BASE, DOMAIN, DomainController, SERVICE_ACCOUNT, SERVICE_PASSWORD};
 use crate::people::{CONNECTION, Layout, dn, fixture, one, password};
-use passquorum_ad_sync::{Names, ProfileAttributes, conformance, ldaps};
+use passquorum_ad_sync::{Names, ProfileAttributes, conformance, discovery, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{LoginName, RulesSource, UserRef};
+use passquorum_domain::directory::{Address, LoginName, RulesSource, UserRef};
 use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
 use passquorum_domain::ports::{
     BarredReason, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, PasswordCheck,
@@ -258,4 +258,13 @@ async fn a_pso_that_the_account_may_not_read_is_reported(samba: &DomainControlle
     let pso = dn(&format!("CN=Strict,CN=Password Settings Container,CN=System,{BASE}"));
     assert_eq!(rules.source, RulesSource::UnreadablePso(pso));
     assert_eq!((rules.min_length, rules.complexity, rules.history), (8, true, 5));
+}
+
+#[tokio::test]
+async fn a_controller_tells_its_domain_and_certificate_without_a_bind() {
+    let samba = DomainController::start(Ipv4Addr::new(127, 0, 0, 78)).await;
+    let address = Address::parse(&samba.url()).unwrap();
+    let found = discovery::discover(&names(), &address).await.unwrap();
+    assert_eq!((found.base, found.is_in_dns), (dn(BASE), false));
+    assert_eq!((&found.controllers[0].address, found.controllers[0].chain.len()), (&address, 1));
 }

@@ -9,9 +9,9 @@ use crate::people::{CONNECTION, dn, one};
 use crate::relay::Relay;
 use crate::samba::settings;
 use calls::{Call, Visit, undo};
-use passquorum_ad_sync::{Names, ProfileAttributes, container, ldaps};
+use passquorum_ad_sync::{Names, ProfileAttributes, container, discovery, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::LoginName;
+use passquorum_domain::directory::{Address, LoginName};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Retry};
 use passquorum_domain::types::ids::RealmId;
 use pinned::{Duty, Leader};
@@ -118,12 +118,23 @@ impl CallOutcome {
 #[tokio::test]
 async fn each_call_ends_well_although_its_controller_is_killed_before_it_or_at_it() {
     let domain = Domain::start().await;
+    both_controllers_are_discovered_from_the_domain_or_from_one_of_them(&domain).await;
     for dies in [0, 1] {
         a_controller_is_killed_before_each_call(&domain, dies).await;
     }
     a_controller_is_killed_while_it_works_on_each_call(&domain).await;
     a_container_is_kept_on_the_primary_controller(&domain).await;
     a_controller_serves_again_after_its_return(&domain).await;
+}
+
+async fn both_controllers_are_discovered_from_the_domain_or_from_one_of_them(domain: &Domain) {
+    for name in ["ldaps://corp.example.test", "ldaps://dc1.corp.example.test"] {
+        let found = discovery::discover(&domain.names, &Address::parse(name).unwrap()).await.unwrap();
+        let mut hosts: Vec<_> = found.controllers.iter().map(|one| one.address.host()).collect();
+        hosts.sort_unstable();
+        assert_eq!(hosts, ["dc1.corp.example.test", "dc2.corp.example.test"], "{name}");
+        assert_eq!((found.base, found.is_in_dns), (dn(BASE), true), "{name}");
+    }
 }
 
 async fn a_controller_is_killed_before_each_call(domain: &Domain, dies: usize) {

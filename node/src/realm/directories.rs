@@ -12,7 +12,8 @@ use passquorum_ad_sync::{Names, ProfileAttributes, container, ldaps, points};
 use passquorum_domain::config::{
     DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig,
 };
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{Address, DistinguishedName};
+use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
     ConnectionPoints, Consensus, Container, ContainerError, Directories, Directory, DirectoryError,
     DirectoryReason, PointsError, Retry, Vault,
@@ -243,6 +244,10 @@ impl Directories for RealmDirectories {
 
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.connect(connection)?.check().await
+    }
+
+    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+        passquorum_ad_sync::discovery::discover(&self.names, name).await
     }
 
     async fn points(&self, id: ConnectionId) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use passquorum_domain::authentication::lockout::AttemptVerdict;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::{AccountUse, DomainLockout};
+use passquorum_domain::directory::{AccountUse, Address, DomainLockout};
 use passquorum_domain::directory::{
     ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
     LoginName, PersonQuery, UserRecord, UserRef,
@@ -15,6 +15,7 @@ use passquorum_domain::directory::{
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::policy::workflow::UserAttribute;
+use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
     Candidate, ClusterStatus, ConnectionPoints, Consensus, Consistency, Container, ContainerError,
     ControllerCheck, Directories, Directory, DirectoryError, Found, Listing, ObjectQuery, PasswordCheck,
@@ -143,6 +144,10 @@ impl Directories for ObservedDirectories {
 
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         self.inner.try_out(connection).await
+    }
+
+    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+        self.inner.discover(name).await
     }
 
     async fn points(

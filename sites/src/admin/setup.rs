@@ -2,14 +2,17 @@
 //! the set-up has come, so any node can continue it.
 
 mod changes;
+mod discovery;
 mod findings;
 pub(super) mod finish;
 mod forms;
 
+use super::form::confirm;
 use super::form::fields::{Fields, refill};
 use super::form::inputs::{Control, Section, element_id, mark};
 use super::form::lookup;
 use super::form::lookup::Suggestion;
+use super::form::upload::Upload;
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
 use crate::view::{Page, go_to, render_as};
@@ -94,6 +97,10 @@ struct SetupPage {
     sections: Vec<Section>,
     /// Problems with the ids of their inputs.
     problems: Vec<(String, String)>,
+    /// Whether it asks only for the name of the domain.
+    discovers: bool,
+    /// The value of [`discovery::PRESENTED`].
+    presented: String,
 }
 
 /// A request that may set the realm up.
@@ -104,6 +111,8 @@ struct Admitted {
     config: Arc<RealmConfig>,
     step: Step,
     key: Option<String>,
+    /// Whether the step *Domain* is in its first half.
+    discovers: bool,
 }
 
 impl Admitted {
@@ -112,28 +121,46 @@ impl Admitted {
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
         let held = cookies::value(&visit.cookies, SealedCookie::Setup.name());
         if held.is_some_and(|held| setup::continues(&app.ports, &state, visit.browser, held)) {
-            return Ok(Self { step: Step::wanted(form, &config), key: None, app, visit, state, config });
+            let step = Step::wanted(form, &config);
+            let discovers =
+                step == Step::Domain && config.connections.is_empty() && form.text("servers").is_none();
+            return Ok(Self { step, key: None, discovers, app, visit, state, config });
         }
         let Some(key) = form.text("key").filter(|key| setup::admits(&app.ports, &state, key)) else {
             let why = if setup::is_open(&config) {
-                "The set-up needs the newest link, not used yet and at most a day old. On a node's host, passquorum access link prints one."
+                "Set-up needs the latest link, which must be unused and less than a day old. On a node's host, passquorum access link prints one."
             } else {
                 "The set-up is over. Administrators sign in on the Admin site."
             };
             return Err(Failure::new(ErrorCode::NotFound).saying(why));
         };
-        Ok(Self { step: Step::Organisation, key: Some(key.to_owned()), app, visit, state, config })
+        Ok(Self {
+            step: Step::Organisation,
+            key: Some(key.to_owned()),
+            discovers: false,
+            app,
+            visit,
+            state,
+            config,
+        })
     }
 
     async fn page(self, sent: Option<(&Fields, Vec<Problem>)>) -> Result<Response, PageError> {
-        let Self { app, visit, config, step, key, .. } = self;
-        let mut sections = forms::sections(step, &config);
+        let Self { app, visit, config, step, key, discovers, .. } = self;
+        let mut sections = if discovers { discovery::sections() } else { forms::sections(step, &config) };
+        let presented =
+            sent.as_ref().map(|(fields, _)| fields.text(discovery::PRESENTED)).unwrap_or_default();
         let (status, problems) = match sent {
             None => (StatusCode::OK, Vec::new()),
             Some((fields, problems)) => {
+                discovery::ask_for_confirmation(&mut sections, fields);
                 refill(&mut sections, fields);
+                confirm::seal(&app.ports, visit.browser, &mut sections, fields)?;
                 mark(&mut sections, &problems);
-                (StatusCode::UNPROCESSABLE_ENTITY, problems)
+                (
+                    if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY },
+                    problems,
+                )
             }
         };
         let inputs = || sections.iter().flat_map(|section| &section.inputs);
@@ -146,7 +173,7 @@ impl Admitted {
             Page::new(&app, &visit, Site::Admin, "Set up")?,
             findings::before(step, &app.ports, &config).await,
         );
-        render_as(status, &SetupPage { page, step, key, found, sections, problems })
+        render_as(status, &SetupPage { page, step, key, found, sections, problems, discovers, presented })
     }
 }
 
@@ -163,11 +190,16 @@ pub(super) async fn show(
 pub(super) async fn submit(
     State(app): State<App>,
     visit: Visit,
-    Checked(form): Checked,
+    Upload(form): Upload,
 ) -> Result<Response, PageError> {
     let admitted = Admitted::of(app, visit, &form).await?;
-    let Admitted { app, visit, state, config, step, key } = &admitted;
-    let mut fields = Fields::new(form);
+    let Admitted { app, visit, state, config, step, key, discovers } = &admitted;
+    let mut fields = confirm::opened(&app.ports, visit.browser, form);
+    if *discovers {
+        discovery::fill(&app.ports, &mut fields).await;
+        return form_again(Admitted { discovers: !fields.is_readable(), ..admitted }, fields, Vec::new())
+            .await;
+    }
     if *step == Step::Rights {
         return match changes::script(config, &mut fields) {
             Some((name, script)) => {
@@ -181,13 +213,13 @@ pub(super) async fn submit(
                 )
                     .into_response())
             }
-            None => refused(admitted, fields, Vec::new()).await,
+            None => form_again(admitted, fields, Vec::new()).await,
         };
     }
     lookup::resolve(&app.ports, config, &forms::sections(*step, config), &mut fields).await;
     let change = changes::of(*step, &app.ports, config, &mut fields).await?;
     let Some(change) = change.filter(|_| fields.is_readable()) else {
-        return refused(admitted, fields, Vec::new()).await;
+        return form_again(admitted, fields, Vec::new()).await;
     };
     let first = changes::first_administrator(&app.ports, config, &fields).await?;
     let note = format!("Set-up, {}, from {}", step.name(), visit.source);
@@ -212,7 +244,7 @@ pub(super) async fn submit(
                 session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),
             ))
         }
-        Err(EditRefusal::Invalid(problems)) => refused(admitted, fields, forms::located(problems)).await,
+        Err(EditRefusal::Invalid(problems)) => form_again(admitted, fields, forms::located(problems)).await,
         Err(EditRefusal::Stale(_)) => Err(Failure::new(ErrorCode::StaleRevision).again(PATH).into()),
         Err(EditRefusal::Level { .. }) => Err(Failure::new(ErrorCode::UpgradeUnfinished).into()),
         Err(EditRefusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
@@ -230,7 +262,12 @@ pub(super) async fn suggest(
     lookup::suggest_among(&admitted.app.ports, &["group", "OU"], &form).await
 }
 
-async fn refused(admitted: Admitted, mut fields: Fields, more: Vec<Problem>) -> Result<Response, PageError> {
+/// The form with what was entered, and with its problems if it has any.
+async fn form_again(
+    admitted: Admitted,
+    mut fields: Fields,
+    more: Vec<Problem>,
+) -> Result<Response, PageError> {
     let problems = [fields.take_problems(), more].concat();
     admitted.page(Some((&fields, problems))).await
 }

@@ -22,19 +22,25 @@ async fn send(browser: &Browser, entries: &[(&str, &str)], then: &str) {
 }
 
 async fn connect(browser: &Browser, domain: &Samba) {
-    let (url, authority) = (domain.url(), std::fs::read_to_string(domain.authority()).unwrap());
+    look(browser, "setup-find-domain").await;
+    send(browser, &[("Domain or domain controller", &domain.url())], "These SHA-256 fingerprints match")
+        .await;
+    let own = domain.authority().with_file_name("dc.crt");
+    let mut openssl = std::process::Command::new("openssl");
+    let printed =
+        openssl.args(["x509", "-noout", "-fingerprint", "-sha256", "-in"]).arg(own).output().unwrap().stdout;
+    let shown = browser.texts(".fingerprints li").await.unwrap().concat().replace(' ', "");
+    assert!(
+        String::from_utf8(printed).unwrap().replace(':', "").ends_with(&format!("={shown}\n")),
+        "{shown}"
+    );
     let account = format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN);
-    let entries = [
-        ("Alias", "CORP"),
-        ("Servers", &url),
-        ("Search base", BASE),
-        ("Trusted CAs", &authority),
-        ("Name", &account),
-        ("Password", "not-the-password-1"),
-    ];
-    send(browser, &entries, "it does not accept the access account").await;
+    send(browser, &[("Name", &account), ("Password", "not-the-password-1")], "No password was sent").await;
     look(browser, "setup-domain").await;
-    send(browser, &[("Password", samba::SERVICE_PASSWORD)], "answers and accepts the access account").await;
+    browser.click("#f-fingerprints-match").await.unwrap();
+    send(browser, &[], "it does not accept the access account").await;
+    send(browser, &[("Password", samba::SERVICE_PASSWORD)], "is reachable and accepts the access account")
+        .await;
 }
 
 async fn register_and_reset(browser: &Browser, site: &str) {
@@ -68,7 +74,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     browser.wait_for_text("This service is not set up yet").await.unwrap();
     look(&browser, "setup-not-yet").await;
     browser.open(&realm.setup_link).await.unwrap();
-    send(&browser, &[("Name of your organisation", "Corp")], "Domain controllers").await;
+    send(&browser, &[("Name of your organisation", "Corp")], "Find your domain").await;
     connect(&browser, &domain).await;
 
     let leader = wait::until("a leader is known", TIMEOUT, || realm.leader(1)).await.unwrap();
@@ -87,12 +93,8 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("Users in these OUs", "People")], "has every right that it needs").await;
     browser.press("Continue").await.unwrap();
     browser.wait_for_text("Who administers the service?").await.unwrap();
-    send(
-        &browser,
-        &[("Group of the administrators", "SSPR-Admins"), ("Your own logon name", "ada")],
-        "User name",
-    )
-    .await;
+    send(&browser, &[("Administrators group", "SSPR-Admins"), ("Your own logon name", "ada")], "User name")
+        .await;
     send(&browser, &[("User name", "ada"), ("Password", &seeded_password("ada"))], "Scan this QR code").await;
     look(&browser, "setup-enrolment").await;
     let key = browser.texts("#key").await.unwrap().remove(0);
@@ -109,6 +111,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     send(&browser, &[("Logon name of the test user", "alice")], "the service works").await;
     look(&browser, "setup-finish").await;
     browser.open(&format!("{site}/admin/")).await.unwrap();
+    browser.press("Shortcuts").await.unwrap();
     browser.press("Choose how users prove who they are").await.unwrap();
     browser.wait_for_text("What a reset needs").await.unwrap();
     look(&browser, "policy-methods").await;
@@ -132,9 +135,10 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     assert_eq!(axe::violations(&browser, Rules::Colours).await.unwrap(), Vec::<String>::new());
     browser.screenshot("dashboard-dark").await.unwrap();
     browser.prefer(Colours::Light).await.unwrap();
-    browser.press("See what a user did").await.unwrap();
+    browser.press("Shortcuts").await.unwrap();
+    browser.press("What a user did").await.unwrap();
     browser.wait_for_text("One user or operator").await.unwrap();
-    send(&browser, &[("One user or operator", "alice")], "Only the user chosen before").await;
+    send(&browser, &[("One user or operator", "alice")], "Only the selected user").await;
     let rows = browser.texts("table.report tbody tr").await.unwrap();
     assert!(rows[0].contains("CORP\\alice") && rows[0].contains("Password reset: Done"), "{rows:?}");
     look(&browser, "report").await;

@@ -52,6 +52,7 @@ async fn domain(ports: &Ports, config: &RealmConfig, fields: &mut Fields) -> Res
         // A stored password must not go to a server that this form names.
         fields.refuse("bind_password", "enter the password of the access account again");
     }
+    super::discovery::require_confirmation(fields);
     let connection = connection_form::read(ports, fields, id, present)?;
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
     if let Err(problems) = config.with(change.clone()) {
@@ -73,7 +74,7 @@ async fn existing(
 ) -> Result<Vec<DistinguishedName>, Failure> {
     let names = fields.distinguished_names(field);
     if names.len() > 100 {
-        fields.refuse(field, "name at most 100");
+        fields.refuse(field, "enter at most 100");
     } else if let Some(gone) = directory.missing(&names).await?.first() {
         fields.refuse(field, &format!("the domain has no {gone}"));
     }
@@ -90,7 +91,7 @@ async fn users(
     let allowed_ous = existing(&*directory, fields, OUS).await?;
     let allowed_groups = existing(&*directory, fields, GROUPS).await?;
     if allowed_ous.is_empty() && allowed_groups.is_empty() && fields.is_readable() {
-        fields.refuse(OUS, "name an OU or a group");
+        fields.refuse(OUS, "enter an OU or a group");
     }
     let scope = UserScope {
         connection,
@@ -128,7 +129,7 @@ async fn administrators(
     let groups = existing(&*directory, fields, ADMINISTRATORS).await?;
     let helpers = existing(&*directory, fields, HELPDESK).await?;
     if groups.is_empty() && fields.is_readable() {
-        fields.refuse(ADMINISTRATORS, "name a group");
+        fields.refuse(ADMINISTRATORS, "enter a group");
     }
     if !fields.is_readable() {
         return Ok(None);
@@ -140,7 +141,7 @@ async fn administrators(
     match you {
         Found::One(you) if !directory.belonging(&you, &groups, &[]).await?.to.is_empty() => {}
         Found::One(_) => {
-            fields.refuse(YOU, "this user is not in the group of the administrators, and could not sign in")
+            fields.refuse(YOU, "this user is not in the administrators' group, and could not sign in")
         }
         Found::Nobody | Found::Several => {
             fields.refuse(YOU, "no single user below the search base of the domain has this name")

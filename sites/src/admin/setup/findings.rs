@@ -27,7 +27,7 @@ impl Found {
 
     pub(super) fn failure(failure: Failure) -> Vec<Self> {
         let why = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
-        vec![Self::bad(format!("The directory could not be asked: {why}"))]
+        vec![Self::bad(format!("The directory could not be queried: {why}"))]
     }
 }
 
@@ -44,7 +44,9 @@ pub(super) async fn before(step: Step, ports: &Ports, config: &RealmConfig) -> V
 async fn controllers(ports: &Ports, connection: &DomainConnection) -> Result<Vec<Found>, Failure> {
     let checks = ports.directories.open(connection.id).await?.check_each().await;
     let found = |ControllerCheck { dc, outcome }| match outcome {
-        CheckOutcome::Serves => Some(Found::good(format!("{dc} answers and accepts the access account."))),
+        CheckOutcome::Serves => {
+            Some(Found::good(format!("{dc} is reachable and accepts the access account.")))
+        }
         CheckOutcome::Fails(error) => Some(Found::bad(format!("{dc}: {}.", error.reason))),
         CheckOutcome::NotAsked => None,
     };

@@ -61,7 +61,7 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return unknown() };
     let Some((policy, user)) = users::serving(config, &matches).await? else {
         return Ok(vec![Found::bad(
-            "No policy serves this user. Choose one in its scope who is no administrator or operator.",
+            "No policy serves this user. Choose one in its scope who is not an administrator or operator.",
         )]);
     };
     let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
@@ -74,11 +74,11 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     };
     found.push(match has_done("profile.write") || user_methods::are_enough(policy, &state, subject, false) {
         true => Found::good("The user has registered."),
-        false => Found::bad("The user has not registered lately."),
+        false => Found::bad("The user has not registered yet."),
     });
     found.push(match has_done("password.reset") {
         true => Found::good("The user has reset their password: the service works."),
-        false => Found::bad("The user has not reset their password lately."),
+        false => Found::bad("The user has not reset their password yet."),
     });
     Ok(found)
 }

@@ -28,7 +28,7 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
     match step {
         Step::Organisation => one(
             "Welcome",
-            "You need an ordinary user of the domain as the access account, a group for the administrators, and the certificate of the CA that signs the domain controllers' certificates. After this page the link is used up, and only this browser can continue.",
+            "You need an ordinary domain user as the access account, and a group for the administrators. After this page the link is used up, and only this browser can continue.",
             vec![Input::line(
                 ORGANISATION,
                 "Name of your organisation",
@@ -63,11 +63,11 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
         }
         Step::Rights => one(
             "Give the access account its rights",
-            "The script grants what the service needs, and no more. An administrator of the domain runs it once.",
+            "The script grants what the service needs, and no more. A domain administrator runs it once.",
             vec![Input::line(
                 ACCOUNT,
                 "Access account",
-                "As DOMAIN\\name, with the short name of the domain.",
+                "As DOMAIN\\name, with the NetBIOS name of the domain.",
                 &connection.map(account).unwrap_or_default(),
             )],
         ),
@@ -81,13 +81,13 @@ pub(super) fn sections(step: Step, config: &RealmConfig) -> Vec<Section> {
             vec![
                 Input::line(
                     ADMINISTRATORS,
-                    "Group of the administrators",
+                    "Administrators group",
                     &format!("Such as SSPR-Admins or CN=SSPR-Admins,CN=Users,{base}."),
                     "",
                 )
                 .looking_up(groups),
                 Input::line(YOU, "Your own logon name", "The service checks that you are in that group.", ""),
-                Input::line(HELPDESK, "Group of the helpdesk", "Optional.", "").looking_up(groups),
+                Input::line(HELPDESK, "Helpdesk group", "Optional.", "").looking_up(groups),
             ],
         ),
     }
@@ -110,7 +110,9 @@ fn domain(connection: Option<&DomainConnection>) -> Vec<Section> {
     };
     let mut sections = connection_form::sections(connection);
     sections.iter_mut().for_each(|section| section.inputs.retain(|input| !is_needless(input)));
-    sections
+    let is_rare =
+        |input: &Input| ["profile_attribute", connection_form::AUTHORITIES].contains(&input.name.as_str());
+    sections.into_iter().map(|section| section.with_rare(is_rare)).collect()
 }
 
 /// A guess at the access account's name in the form that the scripts need.

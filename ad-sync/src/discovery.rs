@@ -1,0 +1,76 @@
+//! Finds a domain's controllers, search base and certificates from one name, for the set-up.
+//!
+//! Invariant: it never binds. Certificates are not verified here, so an administrator has to confirm what it finds.
+
+use crate::connection::names::Names;
+use crate::connection::tls::{self, PresentedChain};
+use crate::connection::{ConnectFault, Connection};
+use crate::error;
+use futures::future::join_all;
+use passquorum_domain::directory::{Address, DistinguishedName};
+use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
+use passquorum_domain::ports::{DirectoryError, DirectoryReason};
+use std::net::IpAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+const DNS_TIMEOUT: Duration = Duration::from_secs(4);
+
+/// `name` is the DNS name of a domain, or one controller. An IP address leads to that controller alone.
+///
+/// # Errors
+/// No controller answers.
+pub async fn discover(names: &Names, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+    let listed = async |domain: &str| match name.host().parse::<IpAddr>() {
+        Ok(_) => Vec::new(),
+        Err(_) => {
+            let found = tokio::time::timeout(DNS_TIMEOUT, names.controllers(domain, None)).await;
+            found.ok().and_then(Result::ok).unwrap_or_default()
+        }
+    };
+    let mut in_dns = listed(name.host()).await;
+    let mut answers = Vec::new();
+    if in_dns.is_empty() {
+        let (base, controller) = ask(names, name).await?;
+        if let Some(domain) = base.dns_domain() {
+            in_dns = listed(&domain).await;
+        }
+        answers.push(Ok((base, controller)));
+    }
+    answers.extend(
+        join_all(in_dns.iter().filter(|other| !other.is_at(name)).map(|other| ask(names, other))).await,
+    );
+    let mut found = answers.iter().flatten().peekable();
+    let Some((base, _)) = found.peek().copied() else {
+        let first = answers.iter().find_map(|answer| answer.as_ref().err()).cloned();
+        return Err(first.unwrap_or_else(|| failed(name, DirectoryReason::Unreachable)));
+    };
+    let controllers =
+        found.filter(|(own, _)| own == base).map(|(_, controller)| controller.clone()).collect();
+    Ok(DiscoveredDomain { base: base.clone(), controllers, is_in_dns: !in_dns.is_empty() })
+}
+
+async fn ask(
+    names: &Names,
+    address: &Address,
+) -> Result<(DistinguishedName, DiscoveredController), DirectoryError> {
+    let presented = PresentedChain::default();
+    let config = tls::unverified_config(Arc::clone(&presented))
+        .map_err(|_| failed(address, DirectoryReason::NoTls))?;
+    let base = Connection::domain_at(address, names, &config).await.map_err(|fault| match fault {
+        ConnectFault::NoTls(_) => failed(address, DirectoryReason::NoTls),
+        ConnectFault::Untrusted(reason, _) => failed(address, reason),
+        ConnectFault::Unreachable(_) | ConnectFault::BindRefused(_) => {
+            failed(address, DirectoryReason::Unreachable)
+        }
+    })?;
+    let base = DistinguishedName::parse(&base).map_err(|_| failed(address, DirectoryReason::Refused))?;
+    let chain = presented.get().cloned().unwrap_or_default();
+    let own = chain.first().zip(base.dns_domain());
+    let is_certified_for_domain = own.is_some_and(|(own, domain)| tls::is_certified_for(own, &domain));
+    Ok((base, DiscoveredController { address: address.clone(), chain, is_certified_for_domain }))
+}
+
+fn failed(address: &Address, reason: DirectoryReason) -> DirectoryError {
+    error::because(&address.to_string(), "discover", reason)
+}

@@ -1,0 +1,129 @@
+//! The first half of the step *Domain*: from one name to a filled-in form. Without a CA file the form proposes the certificates that the
+//! controllers present, and no password is sent until the administrator has confirmed their fingerprints.
+
+use crate::admin::directory::connection_form::{self, AUTHORITIES, CA_FILE};
+use crate::admin::form::fields::Fields;
+use crate::admin::form::inputs::{Input, Section};
+use passquorum_domain::directory::Address;
+use passquorum_domain::ports::discovery::{DiscoveredDomain, certificate_fingerprint};
+use passquorum_sites_engine::ports::Ports;
+use passquorum_text::Certificates;
+
+const NAME: &str = "domain";
+/// A hidden field. It says that the trusted CAs of the form came from the network: `ca`, or `own` for a controller's own certificate.
+pub(super) const PRESENTED: &str = "presented";
+const CONFIRMED: &str = "fingerprints_match";
+
+pub(super) fn sections() -> Vec<Section> {
+    let inputs = vec![
+        Input::line(NAME, "Domain or domain controller", "Such as corp.example or dc1.corp.example.", ""),
+        connection_form::ca_file(
+            "Recommended. On a member of the domain, certutil -ca.cert ca.cer saves it. Without it, the next page asks you to compare a fingerprint.",
+        ),
+    ];
+    vec![Section::new(
+        "Find your domain",
+        "The service looks up the domain controllers and the search base. It sends no password yet.",
+        inputs,
+    )]
+}
+
+/// Fills in the form of the domain, or records why it cannot.
+pub(super) async fn fill(ports: &Ports, fields: &mut Fields) {
+    let typed = fields.text(NAME).to_lowercase();
+    let host = typed.rsplit("://").next().unwrap_or_default().trim_end_matches(['/', '.']);
+    let Ok(name) = Address::parse(&format!("ldaps://{host}")) else {
+        return fields.refuse(
+            NAME,
+            "enter a DNS name such as corp.example, or the IPv4 address of a domain controller",
+        );
+    };
+    let found = match ports.directories.discover(&name).await {
+        Ok(found) => found,
+        Err(error) => {
+            let why = format!(
+                "{}: {}. Check the name, this node's DNS servers, and that port 636 is open",
+                error.dc, error.reason
+            );
+            return fields.refuse(NAME, &why);
+        }
+    };
+    connection_form::take_ca_file(fields);
+    let has_ca = !fields.raw(AUTHORITIES).is_empty();
+    let all_present_a_ca = found.controllers.iter().all(|controller| controller.chain.len() > 1);
+    if !has_ca {
+        let mut der: Vec<_> =
+            found.controllers.iter().filter_map(|controller| controller.chain.last()).cloned().collect();
+        der.sort();
+        der.dedup();
+        fields.set(AUTHORITIES, Certificates { der, had_key: false }.to_pem());
+        fields.set(PRESENTED, if all_present_a_ca { "ca" } else { "own" }.to_owned());
+    }
+    let domain = found.base.dns_domain().unwrap_or_default();
+    fields.set("servers", servers(&found, &domain, has_ca || all_present_a_ca));
+    fields.set("alias", domain.split('.').next().unwrap_or_default().to_uppercase());
+    fields.set("base", found.base.to_string());
+    fields.set("profile_attribute", "comment".to_owned());
+}
+
+/// A `dns://` entry also finds later controllers. It needs a CA, and certificates with the domain's name.
+fn servers(found: &DiscoveredDomain, domain: &str, trusts_a_ca: bool) -> String {
+    if trusts_a_ca
+        && found.is_in_dns
+        && found.controllers.iter().all(|controller| controller.is_certified_for_domain)
+    {
+        return format!("dns://{domain}");
+    }
+    found
+        .controllers
+        .iter()
+        .map(|controller| format!("ldaps://{}", controller.address))
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
+/// Refuses certificates from the network unless they are confirmed. A CA file takes their place.
+pub(super) fn require_confirmation(fields: &mut Fields) {
+    if fields.raw(PRESENTED).is_empty() {
+        return;
+    }
+    if !fields.raw(CA_FILE).is_empty() {
+        let presented = fields.text(AUTHORITIES);
+        fields.set(AUTHORITIES, String::new());
+        connection_form::take_ca_file(fields);
+        if fields.raw(AUTHORITIES).is_empty() {
+            fields.set(AUTHORITIES, presented);
+        } else {
+            fields.set(PRESENTED, String::new());
+        }
+    } else if !fields.is_checked(CONFIRMED) {
+        fields.refuse(
+            CONFIRMED,
+            "compare the fingerprints and select this checkbox, or upload the CA certificate. No password was sent",
+        );
+    }
+}
+
+/// Asks for that confirmation in the section about trust.
+pub(super) fn ask_for_confirmation(sections: &mut [Section], fields: &Fields) {
+    let is_trust = |section: &&mut Section| section.inputs.iter().any(|input| input.name == AUTHORITIES);
+    let Some(trust) = sections.iter_mut().find(is_trust).filter(|_| !fields.raw(PRESENTED).is_empty()) else {
+        return;
+    };
+    let certificates = Certificates::read(fields.raw(AUTHORITIES).as_bytes()).unwrap_or_default();
+    trust.fingerprints = certificates.der.iter().map(|der| certificate_fingerprint(der)).collect();
+    trust.note = if fields.raw(PRESENTED) == "own" {
+        "The domain controllers present these certificates. Once a controller renews its certificate, the service stops trusting it. To avoid that, upload the CA certificate, now or later under Domains."
+    } else {
+        "The domain controllers present these CA certificates."
+    }
+    .to_owned();
+    trust.inputs.retain(|input| input.name != CA_FILE);
+    trust.inputs.splice(
+        0..0,
+        [
+            Input::check(CONFIRMED, "These SHA-256 fingerprints match", "", false),
+            connection_form::ca_file("Or upload the CA certificate instead."),
+        ],
+    );
+}
