@@ -1,6 +1,7 @@
 //! Reports with one row for each thing that happened, latest first.
 
-use crate::scan::scan;
+use crate::action_filter::ActionFilter;
+use crate::scan::{scan, scan_all};
 use crate::table::{Cell, Table};
 use crate::user_list::UserList;
 use passquorum_domain::ports::history::{Entry, History, HistoryError};
@@ -10,16 +11,53 @@ use std::ops::ControlFlow;
 type Done = Result<(), HistoryError>;
 
 pub(crate) async fn registrations(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    let events = ["profile.write", "profile.address", "profile.remove", "method.add", "method.remove"];
-    list(history, roster, table, &events, |entry| entry.outcome == EventOutcome::Success).await
+    list(history, roster, table, ActionFilter::REGISTRATION.events, |entry| {
+        entry.outcome == EventOutcome::Success
+    })
+    .await
 }
 
 pub(crate) async fn of_users(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    list(history, roster, table, &[], |_| true).await
+    list(history, roster, table, selected(roster), |_| true).await
 }
 
 pub(crate) async fn of_operators(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    list(history, roster, table, &[], |entry| matches!(entry.actor, Actor::Helpdesk(_))).await
+    list(history, roster, table, selected(roster), |entry| matches!(entry.actor, Actor::Helpdesk(_))).await
+}
+
+pub(crate) async fn resets(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
+    list(history, roster, table, ActionFilter::RESET.events, |_| true).await
+}
+
+/// Every record, also those about no user. The hashes let a reader check a file against the chain.
+pub(crate) async fn audit(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
+    table.name_columns(&["Number"]);
+    table.name_time_column("Time");
+    table.name_columns(&["Event", "Result", "Action", "By", "User", "Detail", "Hash"]);
+    let visit = |entry: &Entry| {
+        if roster.query.selects_users() && roster.subject_of(entry).is_none() {
+            return ControlFlow::Continue(());
+        }
+        table.offer(|| {
+            vec![
+                Cell::Number(entry.seq),
+                Cell::Time(entry.at),
+                Cell::text(&entry.event),
+                Cell::text(entry.outcome.name()),
+                Cell::text(&entry.text),
+                by(roster, entry),
+                entry.subject.map_or_else(|| Cell::text(""), |subject| roster.name(subject)),
+                roster.note(entry),
+                Cell::Text(entry.hash.map(|byte| format!("{byte:02x}")).concat()),
+            ]
+        })
+    };
+    scan_all(history, &roster.selection(selected(roster)), visit).await
+}
+
+/// The events of the selected action; none for all of them.
+fn selected(roster: &UserList<'_>) -> &'static [&'static str] {
+    roster.query.action.map(|action| action.events).unwrap_or_default()
 }
 
 async fn list(

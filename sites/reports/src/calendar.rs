@@ -13,7 +13,7 @@ const DAY: u64 = Span::days(1).0;
 pub struct Day(u64);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("write a date as year, month and day, such as 2026-03-31")]
+#[error("enter the date as YYYY-MM-DD, such as 2026-03-31")]
 pub struct NotADay;
 
 impl Day {

@@ -3,6 +3,7 @@
 //! Invariant: a report holds the census and one page of the history in memory, besides its own rows. This crate reads no clock and
 //! knows neither pages nor the directory.
 
+mod action_filter;
 mod actions;
 mod calendar;
 mod csv;
@@ -15,6 +16,7 @@ mod user_list;
 mod users;
 mod xlsx;
 
+pub use action_filter::ActionFilter;
 pub use calendar::{Calendar, Day, NotADay, Period};
 pub use daily::{DayCount, by_day, last_backup};
 pub use query::Query;
@@ -23,15 +25,27 @@ pub use xlsx::XlsxError;
 
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{History, HistoryError};
+use passquorum_domain::state::State;
 use passquorum_domain::types::ids::KeyedHash;
+use std::collections::HashSet;
 use user_list::UserList;
 
 /// Returns the keys under which the sign-ins of a user at the staff's sites are counted.
 pub type SignInKeys<'a> = &'a (dyn Fn(KeyedHash) -> Vec<KeyedHash> + Sync);
 
+/// What reports are made from.
+pub struct ReportSources<'a> {
+    pub history: &'a dyn History,
+    pub sign_in_keys: SignInKeys<'a>,
+    /// It has the users' credentials.
+    pub state: &'a State,
+    /// The users who have security questions, if that is known. Only [`ReportKind::UserMethods`] needs them.
+    pub with_questions: Option<HashSet<KeyedHash>>,
+}
+
 /// Makes some rows of a report.
 pub async fn report(
-    (history, sign_in_keys): (&dyn History, SignInKeys<'_>),
+    ReportSources { history, sign_in_keys, state, with_questions }: ReportSources<'_>,
     config: &RealmConfig,
     query: &Query,
     rows: Rows,
@@ -44,6 +58,9 @@ pub async fn report(
         ReportKind::ServedUsers => users::served(&roster, &mut table),
         ReportKind::MustRegister => users::must_register(&roster, &mut table),
         ReportKind::ExpiringPasswords => users::expiring(&roster, &mut table),
+        ReportKind::UserMethods => users::methods(&roster, state, with_questions.as_ref(), &mut table),
+        ReportKind::Resets => actions::resets(history, &roster, &mut table).await?,
+        ReportKind::Audit => actions::audit(history, &roster, &mut table).await?,
         ReportKind::Registrations => actions::registrations(history, &roster, &mut table).await?,
         ReportKind::UserActions => actions::of_users(history, &roster, &mut table).await?,
         ReportKind::HelpdeskActions => actions::of_operators(history, &roster, &mut table).await?,

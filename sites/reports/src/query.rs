@@ -1,5 +1,6 @@
 //! What a reader asks for: a report, its period, and the users that it covers.
 
+use crate::action_filter::ActionFilter;
 use crate::calendar::{Day, Period};
 use passquorum_domain::config::{PeriodDirection, ReportKind};
 use passquorum_domain::directory::DistinguishedName;
@@ -17,12 +18,14 @@ pub struct Query {
     pub unit: Option<DistinguishedName>,
     /// Only this user, as the one whom an action concerns or as its operator.
     pub person: Option<KeyedHash>,
+    pub action: Option<ActionFilter>,
 }
 
 /// The report's title, with its period if it has one.
 impl fmt::Display for Query {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.kind.title())?;
+        self.action.map_or(Ok(()), |action| write!(f, " ({})", action.label))?;
         self.kind.direction().map_or(Ok(()), |_| write!(f, ", {} to {}", self.period.first, self.period.last))
     }
 }
@@ -35,7 +38,7 @@ impl Query {
             Some(PeriodDirection::Future) => Period::beginning(day, days),
             Some(PeriodDirection::Past) | None => Period::ending(day, days),
         };
-        Self { kind, period, policy: None, connection: None, unit: None, person: None }
+        Self { kind, period, policy: None, connection: None, unit: None, person: None, action: None }
     }
 
     pub(crate) fn selects_users(&self) -> bool {

@@ -12,12 +12,22 @@ pub(crate) async fn scan(
     selection: &Selection,
     mut visit: impl FnMut(&Entry) -> ControlFlow<()>,
 ) -> Result<(), HistoryError> {
+    let ended = |entry: &Entry| {
+        if entry.outcome == EventOutcome::Begun { ControlFlow::Continue(()) } else { visit(entry) }
+    };
+    scan_all(history, selection, ended).await
+}
+
+/// The same with the entries that only begin something.
+pub(crate) async fn scan_all(
+    history: &dyn History,
+    selection: &Selection,
+    mut visit: impl FnMut(&Entry) -> ControlFlow<()>,
+) -> Result<(), HistoryError> {
     let mut before = None;
     loop {
         let page = history.read(selection, before, PAGE).await?;
-        let mut ended =
-            page.iter().map(|(_, entry)| entry).filter(|entry| entry.outcome != EventOutcome::Begun);
-        if ended.try_for_each(&mut visit).is_break() || page.len() < PAGE {
+        if page.iter().map(|(_, entry)| entry).try_for_each(&mut visit).is_break() || page.len() < PAGE {
             return Ok(());
         }
         before = page.last().map(|(place, _)| *place);

@@ -98,7 +98,7 @@ impl Table {
     pub fn warning(&self) -> Option<String> {
         let domains = Some(self.missed.join(", ")).filter(|domains| !domains.is_empty())?;
         Some(format!(
-            "The last reading of the directory found no user of {domains}. Users there may be missing or outdated."
+            "The last directory scan found no users in {domains}. Users there may be missing or outdated."
         ))
     }
 

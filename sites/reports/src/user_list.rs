@@ -109,7 +109,7 @@ impl<'a> UserList<'a> {
             let keys =
                 |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
             let users = self.signing_in.get_or_init(|| self.users.keys().flat_map(keys).collect());
-            Some(Cell::Text(format!("{} (sign-in of staff)", name(users.get(&subject)?)?)))
+            Some(Cell::Text(format!("{} (staff sign-in)", name(users.get(&subject)?)?)))
         };
         let known = name(&subject).map(Cell::text).or_else(of_staff);
         known.unwrap_or_else(|| Cell::Text(format!("Unknown user {subject}")))

@@ -1,11 +1,14 @@
-//! Reports about the present, from the census alone.
+//! Reports about the present, from the census and what users have registered.
 
 use crate::table::{Cell, Table};
 use crate::user_list::UserList;
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::history::{CountedUser, Registration};
+use passquorum_domain::state::State;
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 const COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
 
@@ -60,4 +63,40 @@ pub(crate) fn expiring(roster: &UserList<'_>, table: &mut Table) {
     due.sort_by_key(|(expires, _)| *expires);
     table
         .fill(due, |(expires, user)| std::iter::once(Cell::Time(expires)).chain(row(roster, user)).collect());
+}
+
+pub(crate) fn methods(
+    roster: &UserList<'_>,
+    state: &State,
+    with_questions: Option<&HashSet<KeyedHash>>,
+    table: &mut Table,
+) {
+    table.name_columns(&[
+        "User",
+        "Policy",
+        "Passkeys",
+        "Authenticator apps",
+        "Phone numbers",
+        "Recovery codes left",
+        "Security questions",
+    ]);
+    table.name_time_column("Last used");
+    table.name_columns(&["OU"]);
+    table.fill(roster.present(), |user| {
+        let credentials = || state.credentials(user.subject);
+        let count = |kind| Cell::Number(credentials().filter(|one| one.kind == kind).count() as u64);
+        let questions = with_questions
+            .map_or("Unknown", |users| if users.contains(&user.subject) { "Yes" } else { "No" });
+        vec![
+            roster.name(user.subject),
+            roster.policy(user.subject),
+            count(CredentialKind::Passkey),
+            count(CredentialKind::App),
+            count(CredentialKind::Phone),
+            Cell::Number(credentials().map(|one| one.codes.len() as u64).sum()),
+            Cell::text(questions),
+            credentials().filter_map(|one| one.last_used).max().map_or_else(|| Cell::text(""), Cell::Time),
+            roster.unit(user.subject),
+        ]
+    });
 }

@@ -12,15 +12,15 @@ use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
-use passquorum_domain::config::{RealmConfig, ReportKind};
-use passquorum_domain::state::audit::AuditEvent;
+use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::types::time::Span;
-use passquorum_reports::{Cell, Query, Rows, Table};
+use passquorum_reports::{ActionFilter, Cell, Query, Rows, Table};
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::profiles::census::{self, Census};
-use passquorum_sites_engine::staff::sign_in;
+use passquorum_sites_engine::reports::filters::FilterError;
+use passquorum_sites_engine::reports::{self, FileFormat};
 use passquorum_sites_engine::visitor::Form;
-use query::{Mistake, ReportQuery};
+use query::ReportQuery;
 use std::sync::Arc;
 
 pub(super) const PART: &str = "/admin/reports";
@@ -33,8 +33,7 @@ const MAX_ROWS: usize = 200;
 struct ListPage {
     page: Page,
     part: &'static str,
-    /// Each report with what it answers.
-    reports: [(ReportKind, &'static str); ReportKind::ALL.len()],
+    groups: Vec<(&'static str, Vec<ReportKind>)>,
 }
 
 #[derive(Template)]
@@ -47,7 +46,7 @@ struct ReportPage {
     config: Arc<RealmConfig>,
     /// None if the form has a mistake.
     result: Option<(Query, Table)>,
-    mistake: Option<Mistake>,
+    mistake: Option<FilterError>,
 }
 
 impl ReportPage {
@@ -75,8 +74,13 @@ impl ReportPage {
 }
 
 pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
-    let reports = ReportKind::ALL.map(|kind| (kind, kind.about()));
-    render(&ListPage { page: context.page("Reports")?, part: PART, reports })
+    let group =
+        |title, is_in: fn(&ReportKind) -> bool| (title, ReportKind::ALL.into_iter().filter(is_in).collect());
+    let groups = vec![
+        group("What happened", |kind| kind.direction() == Some(PeriodDirection::Past)),
+        group("Users today", |kind| kind.direction() != Some(PeriodDirection::Past)),
+    ];
+    render(&ListPage { page: context.page("Reports")?, part: PART, groups })
 }
 
 pub(super) async fn show(
@@ -122,8 +126,8 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
         Err(mistake) => return refuse(&context, config, asked, mistake),
     };
     let form = match form.text("as") {
-        Some("csv") => FileForm::Csv,
-        Some("xlsx") => FileForm::Xlsx,
+        Some("csv") => FileFormat::Csv,
+        Some("xlsx") => FileFormat::Xlsx,
         button => {
             if button == Some("fresh") {
                 census::soon(&context.app, Span(0)).await;
@@ -131,7 +135,7 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
             return Ok(Redirect::to(&asked.address(0)).into_response());
         }
     };
-    let unfit = |message: String| Mistake { field: "report", message };
+    let unfit = |message: String| FilterError { field: "report", message };
     match census::soon(&context.app, census::FRESH).await {
         Census::Fresh => {}
         Census::UnderWay => {
@@ -147,15 +151,10 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
     }
     let table = read(&context, &config, &query, Rows::FILE, form.extension()).await?;
     if table.has_more {
-        let message = format!(
-            "A file may have {} rows, and this report has more. Choose a shorter period, a policy or an OU.",
-            Rows::FILE.most
-        );
-        return refuse(&context, config, asked, unfit(message));
+        return refuse(&context, config, asked, unfit(reports::too_long()));
     }
-    let name =
-        format!("attachment; filename=\"{}-{}.{}\"", query.kind.name(), query.period.last, form.extension());
-    let file = tokio::task::spawn_blocking(move || form.write(&table)).await.map_err(Failure::internal)??;
+    let name = format!("attachment; filename=\"{}\"", form.file_name(&query));
+    let file = form.write(table).await?;
     Ok(([(header::CONTENT_TYPE, form.media_type()), (header::CONTENT_DISPOSITION, &name)], file)
         .into_response())
 }
@@ -168,11 +167,9 @@ async fn read(
     form: &str,
 ) -> Result<Table, Failure> {
     let ports = &context.app.ports;
-    let keys = |user| sign_in::counters(ports, user);
-    let table = passquorum_reports::report((&*ports.history, &keys), config, query, rows).await?;
-    let of = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
-    let note = format!("{query}{of}, as {form}, by {}", context.staff.display_name);
-    ports.record(context.staff.actor(), AuditEvent::ReportRead, None, &note).await?;
+    let table = reports::table(ports, config, query, rows).await?;
+    let how = format!("as {form}, by {}", context.staff.display_name);
+    reports::record(ports, context.staff.actor(), query, &how).await?;
     Ok(table)
 }
 
@@ -180,38 +177,9 @@ fn refuse(
     context: &AdminContext,
     config: Arc<RealmConfig>,
     asked: ReportQuery,
-    mistake: Mistake,
+    mistake: FilterError,
 ) -> Result<Response, PageError> {
     let (page, notice) = (context.page(asked.kind.title())?, Notice::Bad(mistake.message.clone()));
     let page = ReportPage { page, part: PART, notice, asked, config, result: None, mistake: Some(mistake) };
     render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
-}
-
-#[derive(Clone, Copy)]
-enum FileForm {
-    Csv,
-    Xlsx,
-}
-
-impl FileForm {
-    fn extension(self) -> &'static str {
-        match self {
-            Self::Csv => "csv",
-            Self::Xlsx => "xlsx",
-        }
-    }
-
-    fn media_type(self) -> &'static str {
-        match self {
-            Self::Csv => "text/csv; charset=utf-8",
-            Self::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-        }
-    }
-
-    fn write(self, table: &Table) -> Result<Vec<u8>, Failure> {
-        match self {
-            Self::Csv => Ok(table.to_csv()),
-            Self::Xlsx => table.to_xlsx().map_err(Failure::internal),
-        }
-    }
 }

@@ -123,7 +123,7 @@ async fn wrong_passwords_at_the_sign_in_of_staff_have_the_name_of_their_account(
     }
     let mut names = column(&mut administrator(&world).await, "most-locked", 0).await;
     names.sort();
-    assert_eq!((names.len(), names[0].as_str()), (2, "EXAMPLE\\hilda (sign-in of staff)"));
+    assert_eq!((names.len(), names[0].as_str()), (2, "EXAMPLE\\hilda (staff sign-in)"));
     assert!(names[1].starts_with("Unknown user"));
 }
 
@@ -134,7 +134,7 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
     let in_sales = format!("registrations&unit={}", encode("ou=sales, dc=example, dc=com"));
     assert_eq!(column(&mut root, &in_sales, 1).await, ["EXAMPLE\\bob"]);
     assert_eq!(column(&mut root, &format!("served-users&policy={POLICY}"), 0).await.len(), 3);
-    assert!(column(&mut root, &format!("registrations&domain={POLICY}"), 0).await.is_empty());
+    assert_eq!(root.get(&format!("{SHOW}?report=registrations&domain={POLICY}")).await.status, 422);
     let by_short_name = root.submit(SHOW, &[("report", "registrations"), ("unit", "sales")]).await;
     assert_eq!(rows(&root.get(location(&by_short_name)).await)[0][1], "EXAMPLE\\bob");
     let sent = root.submit(SHOW, &[("report", "user-actions"), ("name", "Alice@example.com")]).await;
@@ -143,10 +143,10 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
     assert!(hers.len() > 2 && hers.iter().all(|row| row[1] == "EXAMPLE\\alice"), "{hers:?}");
     for (field, value, says) in [
         ("name", "nobody", "No user has this name"),
-        ("from", "31.03.2026", "From: write a date as year, month and day"),
+        ("from", "31.03.2026", "From: enter the date as YYYY-MM-DD"),
         ("to", "2001-01-01", "The period ends before it begins"),
         ("unit", "Sale", "OU: no OU has the name Sale"),
-        ("person", "é0", "the address names no user"),
+        ("person", "é0", "the URL does not refer to a user"),
     ] {
         let page = root.submit(SHOW, &[("report", "user-actions"), (field, value)]).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{field}");
@@ -201,7 +201,7 @@ async fn a_domain_that_no_policy_names_any_more_has_no_users_and_one_that_was_mi
     let scope = UserScope { connection: SECOND, ..config.policies[0].scope[0].clone() };
     config.policies[0].scope.push(scope);
     world.consensus.configure(ConfigChange::Replace(Box::new(config.clone())));
-    assert!(root.get(&format!("{SHOW}?report=served-users")).await.html.contains("found no user of AWAY."));
+    assert!(root.get(&format!("{SHOW}?report=served-users")).await.html.contains("found no users in AWAY."));
     config.policies[0].scope.remove(0);
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(config.policies[0].clone())));
     assert!(column(&mut root, "served-users", 0).await.is_empty());
@@ -227,4 +227,27 @@ async fn a_history_that_fails_is_named_and_shows_no_empty_report() {
         "{}",
         page.html
     );
+}
+
+#[tokio::test]
+async fn auditors_get_resets_alone_one_action_each_users_methods_and_the_whole_audit() {
+    let world = busy_day().await;
+    crate::helpdesk_tasks::by_method::take_methods(&world, 1);
+    crate::helpdesk_tasks::by_method::add_app(&world, "root").await;
+    let mut root = administrator(&world).await;
+    assert_eq!(column(&mut root, "resets", 1).await, ["EXAMPLE\\alice"]);
+    assert_eq!(column(&mut root, "user-actions&action=unlock", 2).await, ["Self-service unlocked"]);
+    let methods = rows(&root.get(&format!("{SHOW}?report=user-methods")).await);
+    let of = |name: &str| methods.iter().find(|row| row[0].ends_with(name)).unwrap()[2..7].to_vec();
+    assert_eq!(of("alice"), ["0", "0", "0", "0", "Yes"]);
+    assert_eq!(of("root"), ["0", "1", "0", "0", "No"]);
+    let last = world.consensus.state().totals().audit_seq;
+    let numbers: Vec<_> = (1..=last).rev().map(|number| number.to_string()).collect();
+    assert_eq!(column(&mut root, "audit", 0).await, numbers, "no record is left out");
+    for query in ["resets&action=unlock", "audit&action=dance"] {
+        assert_eq!(
+            root.get(&format!("{SHOW}?report={query}")).await.status,
+            StatusCode::UNPROCESSABLE_ENTITY
+        );
+    }
 }

@@ -18,6 +18,9 @@ pub enum ReportKind {
     MostLocked,
     MostHelped,
     ExpiringPasswords,
+    Resets,
+    UserMethods,
+    Audit,
 }
 
 /// Where a report's period lies.
@@ -28,7 +31,7 @@ pub enum PeriodDirection {
 }
 
 impl ReportKind {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 13] = [
         Self::Policies,
         Self::ServedUsers,
         Self::MustRegister,
@@ -39,6 +42,9 @@ impl ReportKind {
         Self::MostLocked,
         Self::MostHelped,
         Self::ExpiringPasswords,
+        Self::Resets,
+        Self::UserMethods,
+        Self::Audit,
     ];
 
     /// Its name in addresses and in the configuration.
@@ -55,6 +61,9 @@ impl ReportKind {
             Self::MostLocked => "most-locked",
             Self::MostHelped => "most-helped",
             Self::ExpiringPasswords => "expiring-passwords",
+            Self::Resets => "resets",
+            Self::UserMethods => "user-methods",
+            Self::Audit => "audit",
         }
     }
 
@@ -69,13 +78,18 @@ impl ReportKind {
             }
             Self::Registrations => "Who saved a profile, and who added or removed a method.",
             Self::UserActions => {
-                "Everything that happened to users or to one user: attempts, resets, mails, help."
+                "Everything that happened to users or to one user: attempts, resets, emails and helpdesk tasks."
             }
             Self::HelpdeskActions => "What operators did, and for whom.",
-            Self::Operators => "How many resets, unlocks and passcodes each operator made.",
+            Self::Operators => "How many resets, unlocks and passcodes each operator handled.",
             Self::MostLocked => "The users with the most locks and wrong attempts. Many can mean an attack.",
             Self::MostHelped => "The users who needed the helpdesk most.",
-            Self::ExpiringPasswords => "Whose password the domain will soon refuse, earliest first.",
+            Self::ExpiringPasswords => "Whose password expires soon, earliest first.",
+            Self::Resets => "One row for each password reset, by the user or by the helpdesk.",
+            Self::UserMethods => "The passkeys, apps and other methods that each user has registered.",
+            Self::Audit => {
+                "Every audit record with its number and hash, including changes to the configuration."
+            }
         }
     }
 
@@ -83,14 +97,16 @@ impl ReportKind {
     #[must_use]
     pub const fn direction(self) -> Option<PeriodDirection> {
         match self {
-            Self::Policies | Self::ServedUsers | Self::MustRegister => None,
+            Self::Policies | Self::ServedUsers | Self::MustRegister | Self::UserMethods => None,
             Self::ExpiringPasswords => Some(PeriodDirection::Future),
             Self::Registrations
             | Self::UserActions
             | Self::HelpdeskActions
             | Self::Operators
             | Self::MostLocked
-            | Self::MostHelped => Some(PeriodDirection::Past),
+            | Self::MostHelped
+            | Self::Resets
+            | Self::Audit => Some(PeriodDirection::Past),
         }
     }
 
@@ -103,11 +119,20 @@ impl ReportKind {
             Self::Registrations => "Registrations",
             Self::UserActions => "User action history",
             Self::HelpdeskActions => "Helpdesk actions",
-            Self::Operators => "Work of each operator",
+            Self::Operators => "Operator activity",
             Self::MostLocked => "Users locked most often",
             Self::MostHelped => "Users helped most often",
             Self::ExpiringPasswords => "Expiring passwords",
+            Self::Resets => "Password resets",
+            Self::UserMethods => "Methods of each user",
+            Self::Audit => "Audit log",
         }
+    }
+
+    /// Whether its rows are different actions, so that a reader can select one.
+    #[must_use]
+    pub const fn has_actions(self) -> bool {
+        matches!(self, Self::UserActions | Self::HelpdeskActions | Self::Audit)
     }
 }
 
@@ -133,12 +158,18 @@ impl Default for ReportSettings {
 }
 
 impl ReportSettings {
-    /// With every report mailed, this many recipients fill a twentieth of the outbox.
+    /// With every report mailed, this many recipients fill a small part of the outbox.
     const MOST_RECIPIENTS: usize = 10;
 
     #[must_use]
     pub fn is_usual(&self) -> bool {
         *self == Self::default()
+    }
+
+    pub(super) fn mails_report_of_eighth(&self) -> bool {
+        [ReportKind::Resets, ReportKind::UserMethods, ReportKind::Audit]
+            .iter()
+            .any(|kind| self.mailed.contains(kind))
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::failure::Failure;
 use crate::ports::Ports;
 use crate::profiles::census;
-use crate::staff::sign_in;
+use crate::reports;
 use passquorum_domain::config::{PeriodDirection, RealmConfig};
 use passquorum_domain::mail::{Mail, MailAddress, MailSettings, escaped};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
@@ -32,8 +32,7 @@ pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Fail
     for kind in &wanted.mailed {
         let day = if kind.direction() == Some(PeriodDirection::Past) { today.plus(-1) } else { today };
         let query = Query::around(*kind, day, wanted.days);
-        let keys = |user| sign_in::counters(ports, user);
-        let table = passquorum_reports::report((&*ports.history, &keys), &config, &query, ROWS).await?;
+        let table = reports::table(ports, &config, &query, ROWS).await?;
         for to in &wanted.recipients {
             let of =
                 ports.vault.keyed_hash(Purpose::History, format!("mail {} {to}", kind.name()).as_bytes())?;

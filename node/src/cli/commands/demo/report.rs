@@ -15,6 +15,9 @@ pub(super) struct DemoReport {
     api_token: String,
     /// The certificate of the realm authority, for clients that verify the nodes.
     authority: PathBuf,
+    /// The address of the tour.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tour: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -46,7 +49,13 @@ impl DemoReport {
         };
         let nodes = fleet.nodes().into_iter().map(node).collect::<Result<Vec<_>, Failure>>()?;
         let authority = fleet.first().config.data.keys().join("authority.crt");
-        Ok(Self { nodes, accounts: accounts(), api_token, authority })
+        Ok(Self { nodes, accounts: accounts(), api_token, authority, tour: None })
+    }
+
+    /// The tour's policy has no security questions.
+    pub(super) fn of_tour(mut self, address: String) -> Self {
+        self.accounts.iter_mut().for_each(|account| account.answers.clear());
+        Self { tour: Some(address), ..self }
     }
 
     pub(super) fn json(&self) -> String {
@@ -55,6 +64,14 @@ impl DemoReport {
     }
 
     pub(super) fn text(&self) -> String {
+        let dir = self.authority.ancestors().nth(3).unwrap_or(&self.authority).display();
+        let end =
+            format!("Ctrl-C stops everything. To start it again with its data: passquorum demo --dir {dir}");
+        if let Some(address) = &self.tour {
+            return format!(
+                "The tour is ready. Open this address in a browser on this computer:\n\n  {address}\n\n{end} --tour"
+            );
+        }
         let mut out = String::from("The realm is ready. Any node serves every page.\n\n");
         let mut line = |text: String| {
             let _ = writeln!(out, "{text}");
@@ -62,7 +79,7 @@ impl DemoReport {
         for NodeReport { id, pid, self_service, admin, helpdesk, .. } in &self.nodes {
             line(format!("  node {id}  {self_service}   (process {pid})\n          {admin}   {helpdesk}"));
         }
-        line("\nPeople (user / first password):".to_owned());
+        line("\nUsers (name / first password):".to_owned());
         for DemoAccount { user, password, display_name, groups, .. } in &self.accounts {
             line(format!("  {user:<6} {password:<24} {display_name:<13} {}", groups.join(", ")));
         }
@@ -72,22 +89,21 @@ impl DemoReport {
             }
         }
         line(format!("\nOperators' API token: {}", self.api_token));
-        line(format!("Realm authority: {}", self.authority.display()));
+        line(format!("Realm CA: {}", self.authority.display()));
         line("\nTo try:\n  - Forgot My Password as alice, with the answers above.".to_owned());
         line("  - Register as bob, then forget bob's password too.".to_owned());
         if let (Some(first), Some(second)) = (self.nodes.first(), self.nodes.get(1)) {
             line(
-                "  - Kill a node between two steps and go on in the same browser at another node:".to_owned(),
+                "  - Kill a node between two steps and continue in the same browser at another node:"
+                    .to_owned(),
             );
             line(format!("      kill -9 {}    then the same path at {}", first.pid, second.health));
             line(format!("    Start it again:  {}", first.restart.join(" ")));
         }
         line("  - The Admin site as ada: the cluster's members, policies, questions, lockout.".to_owned());
         line("  - The Helpdesk site as hugo: look alice up, and see what can be done for her.".to_owned());
-        let dir = self.authority.ancestors().nth(3).unwrap_or(&self.authority).display();
-        line(format!(
-            "\nCtrl-C stops everything. To start it again with its data: passquorum demo --dir {dir}"
-        ));
+        line("\nFor a guided tour with passkeys and sample data: passquorum demo --tour".to_owned());
+        line(format!("\n{end}"));
         out.trim_end().to_owned()
     }
 }

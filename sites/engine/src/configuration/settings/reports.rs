@@ -28,7 +28,7 @@ pub const MAILED: &[Setting] = &[
     ),
     setting(
         "days",
-        "Days that a mailed report covers",
+        "Days that an emailed report covers",
         "The days before the day of the email. For expiring passwords, the days from that day on.",
         Entry::Number,
     ),

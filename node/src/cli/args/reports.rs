@@ -1,0 +1,51 @@
+//! The grammar of `reports`.
+
+use super::Output;
+use clap::builder::PossibleValuesParser;
+use clap::{Args, Subcommand};
+use passquorum_domain::config::ReportKind;
+use std::path::PathBuf;
+
+/// `reports`.
+#[derive(Debug, Subcommand)]
+pub enum ReportsCommand {
+    /// List the reports, and the actions that some of them can select.
+    List(Output),
+    /// Print a report, or save it as a file. The audit records that it was read.
+    Show(Box<ReportArgs>),
+}
+
+/// `reports show`.
+#[derive(Debug, Clone, Args)]
+pub struct ReportArgs {
+    /// Which node to ask, and the form of the answer.
+    #[command(flatten)]
+    pub output: Output,
+    /// Which report.
+    #[arg(value_parser = PossibleValuesParser::new(ReportKind::ALL.map(ReportKind::name)))]
+    pub report: String,
+    /// The first day, such as 2027-03-01 [default: a period of 30 days]
+    #[arg(long, value_name = "DAY")]
+    pub from: Option<String>,
+    /// The last day.
+    #[arg(long, value_name = "DAY")]
+    pub to: Option<String>,
+    /// Only the users of the policy with this name.
+    #[arg(long)]
+    pub policy: Option<String>,
+    /// Only the users of the domain with this alias.
+    #[arg(long)]
+    pub domain: Option<String>,
+    /// Only the users in this OU or below it.
+    #[arg(long, value_name = "DN")]
+    pub ou: Option<String>,
+    /// Only this user or operator.
+    #[arg(long)]
+    pub user: Option<String>,
+    /// Only this action, such as reset or unlock.
+    #[arg(long)]
+    pub action: Option<String>,
+    /// Save the report in this file, whose name ends with .csv or .xlsx.
+    #[arg(long, conflicts_with = "json")]
+    pub file: Option<PathBuf>,
+}

@@ -1,0 +1,97 @@
+//! Makes reports for the Admin site, the API and emails, and writes them as files.
+
+pub mod filters;
+
+use crate::failure::Failure;
+use crate::ports::Ports;
+use crate::staff::sign_in;
+use crate::users;
+use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::ports::{HavingProfile, Listing};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_reports::{Query, ReportSources, Rows, Table};
+use serde::Deserialize;
+use std::collections::{BTreeSet, HashSet};
+use std::time::Duration;
+
+/// How long a report waits for the directory's list of users with security questions.
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// Makes some rows of a report. The caller records who gets them.
+pub async fn table(ports: &Ports, config: &RealmConfig, query: &Query, rows: Rows) -> Result<Table, Failure> {
+    let with_questions = match query.kind {
+        ReportKind::UserMethods => {
+            tokio::time::timeout(LIST_TIMEOUT, with_questions(ports, config)).await.ok().and_then(Result::ok)
+        }
+        _ => None,
+    };
+    let (state, keys) = (ports.consensus.local(), |user| sign_in::counters(ports, user));
+    let sources =
+        ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, with_questions };
+    Ok(passquorum_reports::report(sources, config, query, rows).await?)
+}
+
+/// Records in the audit that a report was read. `how` is its form and its reader, such as `as csv, by NAME`.
+pub async fn record(ports: &Ports, actor: Actor, query: &Query, how: &str) -> Result<(), Failure> {
+    let of = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
+    ports.record(actor, AuditEvent::ReportRead, None, &format!("{query}{of}, {how}")).await.map(drop)
+}
+
+/// The text for a report that does not fit into a file.
+pub fn too_long() -> String {
+    format!(
+        "A file may have {} rows, and this report has more. Choose a shorter period, a policy or an OU.",
+        Rows::FILE.most
+    )
+}
+
+async fn with_questions(ports: &Ports, config: &RealmConfig) -> Result<HashSet<KeyedHash>, Failure> {
+    let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
+    let mut found = HashSet::new();
+    for connection in scopes.map(|scope| scope.connection).collect::<BTreeSet<_>>() {
+        let having = Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
+        let mut pages = ports.directories.open(connection).await?.list(&having).await?;
+        while let Some(page) = pages.next().await? {
+            for listed in page {
+                found.insert(users::subject(ports, listed.user.guid)?);
+            }
+        }
+    }
+    Ok(found)
+}
+
+#[derive(Clone, Copy, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum FileFormat {
+    Csv,
+    Xlsx,
+}
+
+impl FileFormat {
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Csv => "csv",
+            Self::Xlsx => "xlsx",
+        }
+    }
+
+    pub fn media_type(self) -> &'static str {
+        match self {
+            Self::Csv => "text/csv; charset=utf-8",
+            Self::Xlsx => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        }
+    }
+
+    pub fn file_name(self, query: &Query) -> String {
+        format!("{}-{}.{}", query.kind.name(), query.period.last, self.extension())
+    }
+
+    pub async fn write(self, table: Table) -> Result<Vec<u8>, Failure> {
+        let write = move || match self {
+            Self::Csv => Ok(table.to_csv()),
+            Self::Xlsx => table.to_xlsx().map_err(Failure::internal),
+        };
+        tokio::task::spawn_blocking(write).await.map_err(Failure::internal)?
+    }
+}

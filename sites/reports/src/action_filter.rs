@@ -1,0 +1,44 @@
+//! The actions that a reader can select in a report.
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ActionFilter {
+    /// Its name in URLs, the API and the command line.
+    pub name: &'static str,
+    pub label: &'static str,
+    pub(crate) events: &'static [&'static str],
+}
+
+impl ActionFilter {
+    pub(crate) const RESET: Self =
+        Self { name: "reset", label: "Password resets", events: &["password.reset"] };
+    pub(crate) const REGISTRATION: Self = Self {
+        name: "registration",
+        label: "Registrations",
+        events: &["profile.write", "profile.address", "profile.remove", "method.add", "method.remove"],
+    };
+
+    pub const ALL: [Self; 10] = [
+        Self::RESET,
+        Self { name: "change", label: "Password changes", events: &["password.change"] },
+        Self { name: "unlock", label: "Unlocks", events: &["account.unlock", "attempt.unlock"] },
+        Self {
+            name: "attempt",
+            label: "Attempts and lockouts",
+            events: &["attempt.check", "attempt.last", "attempt.locked", "attempt.lock"],
+        },
+        Self::REGISTRATION,
+        Self {
+            name: "passcode",
+            label: "Passcodes",
+            events: &["passcode.assign", "passcode.use", "passcode.withdraw"],
+        },
+        Self {
+            name: "verification",
+            label: "Caller verifications",
+            events: &["caller.verify", "caller.vouch"],
+        },
+        Self { name: "sign-in", label: "Sign-ins", events: &["session.sign-in", "session.end"] },
+        Self { name: "email", label: "Emails", events: &["mail.send", "mail-code.send"] },
+        Self { name: "configuration", label: "Configuration changes", events: &["config.change"] },
+    ];
+}

@@ -1,0 +1,107 @@
+//! `/api/v1/reports`: the reports of the Admin site, as JSON or as files. Filters are in the body, so that no name gets into logs of URLs.
+
+use super::auth::Caller;
+use super::problem::ApiProblem;
+use super::request::Body;
+use axum::response::{IntoResponse, Response};
+use axum::{Extension, Json};
+use http::{HeaderName, HeaderValue, header};
+use passquorum_domain::config::ReportKind;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_reports::{ActionFilter, Cell, Query, Rows, Table};
+use passquorum_sites_engine::app::App;
+use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::profiles::census::{self, Census};
+use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
+use passquorum_sites_engine::reports::{self, FileFormat};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+/// A file has no place for a warning.
+const OUTDATED: HeaderName = HeaderName::from_static("passquorum-names-outdated");
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct ReportRequest {
+    report: ReportKind,
+    from: Option<String>,
+    to: Option<String>,
+    policy: Option<String>,
+    domain: Option<String>,
+    unit: Option<String>,
+    action: Option<String>,
+    name: Option<String>,
+    file: Option<FileFormat>,
+}
+
+pub(super) async fn list() -> Json<Value> {
+    let report = |kind: ReportKind| {
+        let (has_period, has_actions) = (kind.direction().is_some(), kind.has_actions());
+        json!({ "name": kind, "title": kind.title(), "about": kind.about(), "has_period": has_period, "has_actions": has_actions })
+    };
+    Json(
+        json!({ "reports": ReportKind::ALL.map(report), "actions": ActionFilter::ALL.map(|action| action.name) }),
+    )
+}
+
+pub(super) async fn run(
+    Extension(app): Extension<App>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<Response, ApiProblem> {
+    let ReportRequest { report, from, to, policy, domain, unit, action, name, file } = body.json()?;
+    let (ports, config) = (&app.ports, app.ports.current_config().await?);
+    let refused = |error: FilterError| ApiProblem::bad_input(error.field, error.message);
+    if report.direction().is_none() && from.as_ref().or(to.as_ref()).is_some() {
+        return Err(ApiProblem::bad_input("from", "this report shows the present and has no period"));
+    }
+    let [from, to, policy, domain, unit, action] =
+        [from, to, policy, domain, unit, action].map(Option::unwrap_or_default);
+    let filters = ReportFilters { from, to, policy, domain, unit, action };
+    let mut query = filters.query(report, &config, ports.now()).map_err(refused)?;
+    let unread = match census::soon(&app, census::FRESH).await {
+        Census::Fresh => None,
+        Census::UnderWay => {
+            return Err(ApiProblem::new(
+                ErrorCode::Busy,
+                "the directory is being read; try again in a minute",
+            ));
+        }
+        Census::Failed(why) => {
+            Some(format!("The directory could not be read, so users may be missing or outdated. {why}"))
+        }
+    };
+    if let Some(name) = name {
+        query.person = Some(filters::user_named(ports, &config, name.trim()).await?.map_err(refused)?);
+    }
+    let table = reports::table(ports, &config, &query, Rows::FILE).await?;
+    if table.has_more {
+        return Err(ApiProblem::bad_input("report", reports::too_long()));
+    }
+    reports::record(
+        ports,
+        caller.actor,
+        &query,
+        &format!("as {}", file.map_or("json", FileFormat::extension)),
+    )
+    .await?;
+    let warnings: Vec<_> = unread.into_iter().chain(table.warning()).collect();
+    let Some(file) = file else {
+        let json =
+            tokio::task::spawn_blocking(move || Json(as_json(&query, &table, &warnings)).into_response());
+        return Ok(json.await.map_err(Failure::internal)?);
+    };
+    let name = format!("attachment; filename=\"{}\"", file.file_name(&query));
+    let headers = [(header::CONTENT_TYPE, file.media_type()), (header::CONTENT_DISPOSITION, &name)];
+    let outdated = (!warnings.is_empty()).then_some([(OUTDATED, HeaderValue::from_static("yes"))]);
+    Ok((headers, outdated, file.write(table).await?).into_response())
+}
+
+fn as_json(query: &Query, table: &Table, warnings: &[String]) -> Value {
+    let cell = |cell: &Cell| match cell {
+        Cell::Number(number) => Value::from(*number),
+        Cell::Text(_) | Cell::Time(_) => table.shown(cell).into(),
+    };
+    let rows: Value = table.rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect();
+    json!({ "report": query.kind, "title": query.to_string(), "columns": table.columns, "rows": rows, "warnings": warnings })
+}

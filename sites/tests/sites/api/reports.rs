@@ -1,0 +1,42 @@
+//! Reports through the API: as JSON and as files, with the filters of the Admin site.
+
+use super::Api;
+use crate::browser::register;
+use passquorum_domain::config::ReportKind;
+use passquorum_domain::state::audit::AuditEvent;
+use serde_json::{Value, json};
+
+#[tokio::test]
+async fn every_report_can_be_read_filtered_by_names_and_saved_and_each_reading_is_audited() {
+    let api = Api::new();
+    api.world.raise();
+    register(&api.world.node("n1"), "alice", "Alice-0ld-Secret").await;
+    let run = async |body: Value| api.call("POST", "/api/v1/reports/run", &[], body.to_string()).await;
+    let table = async |body| serde_json::from_slice::<Value>(&run(body).await.body).unwrap();
+    for kind in ReportKind::ALL {
+        assert_eq!(table(json!({ "report": kind })).await["report"], kind.name());
+    }
+    let read =
+        || api.consensus.state().audit().filter(|record| record.event == AuditEvent::ReportRead).count();
+    assert_eq!(read(), ReportKind::ALL.len());
+
+    let one = json!({ "report": "user-actions", "policy": " everyone", "domain": "example", "name": "ALICE", "action": "Registration" });
+    let one = table(one).await;
+    assert_eq!(
+        (one["rows"].as_array().unwrap().len(), &one["rows"][0][1]),
+        (1, &json!("EXAMPLE\\alice")),
+        "{one}"
+    );
+    let file = run(json!({ "report": "policies", "file": "csv" })).await;
+    assert!(str::from_utf8(&file.body).unwrap().contains("\"Everyone\",\"3\",\"1\""));
+    for (field, value) in
+        [("policy", "Nobody"), ("from", "1.2.2026"), ("action", "dance"), ("name", "nobody-at-all")]
+    {
+        let refused = table(json!({ "report": "audit", field: value })).await;
+        assert_eq!(
+            (&refused["code"], &refused["problems"][0]["field"]),
+            (&json!("PQ-BAD-INPUT"), &json!(field)),
+            "{refused}"
+        );
+    }
+}
