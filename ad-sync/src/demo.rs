@@ -232,9 +232,9 @@ impl Directory for DemoDirectory {
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
         let new = new.clone();
-        self.on_user("reset password", user.guid, move |user, rules, _| {
+        self.on_user("reset password", user.guid, move |user, rules, now| {
             user.must_be_served()?;
-            user.set_password(&new, rules)?;
+            user.set_password(&new, rules, now)?;
             if options.unlock {
                 user.unlock();
             }
@@ -256,7 +256,7 @@ impl Directory for DemoDirectory {
                 // The outer result is a success even when the old password is wrong, so that the domain's file keeps
                 // the count of wrong passwords.
                 Ok(match user.try_password(&old, rules, now) {
-                    Verdict::Right => user.set_password(&new, rules).map(|()| user.must_change = false),
+                    Verdict::Right => user.set_password(&new, rules, now).map(|()| user.must_change = false),
                     Verdict::Wrong => Err(DirectoryReason::WrongPassword),
                     Verdict::Locked => Err(DirectoryReason::AccountLocked),
                 })

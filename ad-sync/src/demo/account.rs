@@ -50,7 +50,7 @@ impl User {
                 expired: self.has_expired(now),
                 must_change_password: self.must_change,
             },
-            password_set: None,
+            password_set: self.password_set.filter(|_| !self.must_change),
         }
     }
 
@@ -113,7 +113,12 @@ impl User {
     }
 
     /// Sets a new password, or refuses one that breaks the rules.
-    pub(super) fn set_password(&mut self, new: &Password, rules: &Rules) -> Result<(), DirectoryReason> {
+    pub(super) fn set_password(
+        &mut self,
+        new: &Password,
+        rules: &Rules,
+        now: Timestamp,
+    ) -> Result<(), DirectoryReason> {
         let own = self.password_rules(rules);
         let is_long = new.expose().encode_utf16().count() >= own.min_length as usize;
         let is_complex = !own.complexity || is_complex(new.expose(), &self.account, &self.display_name);
@@ -126,6 +131,7 @@ impl User {
             return Err(DirectoryReason::PasswordPolicy);
         }
         let old = std::mem::replace(&mut self.password, PasswordHash::of(new)?);
+        self.password_set = self.password_set.and(Some(now));
         self.earlier.insert(0, old);
         self.earlier.truncate(history.saturating_sub(1));
         Ok(())

@@ -55,6 +55,9 @@ pub(super) struct User {
     pub(super) telephone: Option<String>,
     pub(super) primary_group: DistinguishedName,
     pub(super) password: PasswordHash,
+    /// Only users who were seeded with this date have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) password_set: Option<Timestamp>,
     /// Earlier passwords, the latest first.
     pub(super) earlier: Vec<PasswordHash>,
     pub(super) must_change: bool,

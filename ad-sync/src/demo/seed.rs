@@ -5,7 +5,7 @@ use super::password::PasswordHash;
 use super::store::{Store, StoreError};
 use passquorum_domain::authentication::secret::{Password, SecretError};
 use passquorum_domain::directory::{DistinguishedName, NameError};
-use passquorum_domain::types::time::Span;
+use passquorum_domain::types::time::{Span, Timestamp};
 use secrecy::{ExposeSecret as _, SecretString};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -39,6 +39,7 @@ pub struct Person {
     pub telephone: Option<String>,
     /// The initial password. It need not obey the password rules.
     pub password: SecretString,
+    pub password_set: Option<Timestamp>,
     /// The names of the user's groups in [`GROUPS`]. Missing groups are created.
     pub groups: Vec<String>,
     pub disabled: bool,
@@ -58,6 +59,7 @@ impl Person {
             department: None,
             telephone: None,
             password: SecretString::from(password),
+            password_set: None,
             groups: groups.iter().map(|&group| group.to_owned()).collect(),
             disabled: false,
             protected: false,
@@ -181,6 +183,7 @@ fn user(person: &Person) -> Result<User, SeedError> {
         upn,
         primary_group: DistinguishedName::parse(USERS)?,
         password: PasswordHash::of(&password).map_err(|_| SeedError::Hash)?,
+        password_set: person.password_set,
         earlier: Vec::new(),
         must_change: false,
         disabled: person.disabled,

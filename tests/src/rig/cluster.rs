@@ -29,6 +29,8 @@ pub struct Demo {
     pub accounts: Vec<Account>,
     /// A bearer token for the operators' API.
     pub api_token: String,
+    /// The address of the tour, if it is one.
+    pub tour: Option<String>,
 }
 
 /// A node of the cluster.
@@ -137,10 +139,23 @@ impl Cluster {
     /// # Errors
     /// As [`Cluster::demo`].
     pub async fn demo_of(program: &Path, dir: &Path, base_port: u16) -> Result<Self, RigError> {
+        Self::demo_with(program, dir, base_port, &[]).await
+    }
+
+    /// As [`Cluster::demo`], with `--tour`.
+    ///
+    /// # Errors
+    /// As [`Cluster::demo`].
+    pub async fn tour(dir: &Path, base_port: u16) -> Result<Self, RigError> {
+        Self::demo_with(&binary()?, dir, base_port, &["--tour"]).await
+    }
+
+    async fn demo_with(program: &Path, dir: &Path, base_port: u16, flags: &[&str]) -> Result<Self, RigError> {
         let mut command = Command::new(program);
         command
             .args(["demo", "--json", "--base-port", &base_port.to_string(), "--dir"])
-            .arg(dir.join("demo"));
+            .arg(dir.join("demo"))
+            .args(flags);
         let mut group = Group::start(command, &dir.join("demo.log"), Output::Piped)?;
         let line = first_line(&mut group).await?;
         let demo = parse(&line)?;

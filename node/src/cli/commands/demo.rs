@@ -6,6 +6,10 @@
 
 mod realm;
 mod report;
+mod tour;
+
+#[cfg(any(test, fuzzing))]
+pub(crate) use tour::mailbox::Mailbox;
 
 use super::fleet::{self, DIRECTORY, DemoNode, Fleet};
 use super::{Failure, answer, init, log};
@@ -17,12 +21,14 @@ use crate::server::supervise;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, fresh_uuid};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::token::ApiScope;
-use passquorum_domain::types::feature_level::FeatureLevel;
 use report::DemoReport;
 use serde_json::{Value, json};
 use std::fs::DirEntry;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
+use tokio::sync::Mutex;
+use tour::Tour;
 
 /// The time limit from the start of the last node until all nodes vote and are ready.
 const START: Duration = Duration::from_secs(60);
@@ -34,13 +40,15 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
     tokio::pin!(signal);
     let dir = directory(args.dir.as_deref())?;
     let _claim = claim(&dir)?;
-    let mut fleet = Fleet::plan(&dir, args.nodes, args.base_port)?;
+    let fleet = Fleet::plan(&dir, args.nodes, args.base_port)?;
     refuse_running(&dir, &fleet)?;
+    let fleet = Arc::new(Mutex::new(fleet));
+    let tour = if args.tour { Some(Tour::open(&dir, Arc::clone(&fleet)).await?) } else { None };
     if !args.json {
         log(&format!("Starting {} nodes in {} …", args.nodes, dir.display()));
     }
     let started = tokio::select! {
-        started = start(&mut fleet) => Some(started),
+        started = start(&fleet, tour.as_ref()) => Some(started),
         _ = signal.as_mut() => None,
     };
     let done = match started {
@@ -55,7 +63,8 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
     if !args.json {
         log("Stopping the nodes …");
     }
-    fleet.stop().await;
+    drop(tour);
+    fleet.lock().await.stop().await;
     done
 }
 
@@ -72,7 +81,8 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
     // A directory of a node may be the mount point of a disk.
     let is_of_a_demo = |file: &DirEntry| {
         let name = file.file_name();
-        [DIRECTORY, CLAIM].iter().any(|own| name == *own) || name.to_string_lossy().starts_with("node-")
+        [DIRECTORY, CLAIM, tour::MARK].iter().any(|own| name == *own)
+            || name.to_string_lossy().starts_with("node-")
     };
     if !files.is_empty() && !files.iter().any(is_of_a_demo) {
         return Err(Failure::usage(format!(
@@ -112,9 +122,16 @@ fn refuse_running(dir: &Path, fleet: &Fleet) -> Result<(), Failure> {
     )))
 }
 
-async fn start(fleet: &mut Fleet) -> Result<DemoReport, Failure> {
+async fn start(fleet: &Mutex<Fleet>, tour: Option<&Tour>) -> Result<DemoReport, Failure> {
+    let fleet = &mut *fleet.lock().await;
+    let Some(tour) = tour else {
+        let api_token = bring_up(fleet).await?;
+        return DemoReport::new(fleet, api_token);
+    };
+    tour.create_realm(fleet).await?;
     let api_token = bring_up(fleet).await?;
-    DemoReport::new(fleet, api_token)
+    tour.begin(fleet).await?;
+    Ok(DemoReport::new(fleet, api_token)?.of_tour(tour.address()))
 }
 
 /// Starts every node. New nodes create the realm and join it. Returns an API token for all that the demo can do.
@@ -145,8 +162,7 @@ pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
     wait_until_all_vote(&operator, voters).await?;
     // The demo of an earlier release has not been upgraded.
     let level = operator.get::<ClusterStatus>("/api/v1/status").await?.level;
-    let is_known = |scope: &ApiScope| *scope != ApiScope::FirstPassword || level >= FeatureLevel::EIGHTH;
-    let scopes: Vec<_> = ApiScope::ALL.into_iter().filter(is_known).collect();
+    let scopes: Vec<_> = ApiScope::ALL.into_iter().filter(|scope| scope.needs() <= level).collect();
     let scopes = json!({ "name": "demo", "scopes": scopes });
     token(operator.post("/api/v1/api-tokens", &scopes).await?)
 }

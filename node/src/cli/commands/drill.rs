@@ -4,7 +4,6 @@
 //!
 //! The nodes of the cluster are processes on loopback. Nothing else on the host is touched.
 
-mod balancer;
 mod breakdowns;
 mod claim;
 mod cluster;
@@ -18,7 +17,6 @@ mod relay;
 mod report;
 mod restore_check;
 mod rotation;
-mod site;
 mod upgrade;
 
 use super::{Exit, Failure, answer, log};

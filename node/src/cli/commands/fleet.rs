@@ -1,6 +1,9 @@
 //! The node processes of a demo or a drill. They are started here, and stopped by process id even if the user started
 //! them.
 
+pub(super) mod balancer;
+pub(super) mod site;
+
 use crate::cli::client::Client;
 use crate::cli::commands::Failure;
 use crate::config::{NodeConfig, file};
@@ -140,6 +143,16 @@ impl Fleet {
         Ok(())
     }
 
+    /// Starts a node and waits until it has written its process id, so that a second call finds it running.
+    pub(super) async fn start_unless_running(&mut self, node: &DemoNode) -> Result<(), Failure> {
+        if node.pid().is_none() {
+            self.spawn(node)?;
+        }
+        let failed =
+            || Failure::not_now(format!("node {} did not start; its log is {}", node.id, node.log.display()));
+        until(END, || async { node.pid().map(drop) }).await.ok_or_else(failed)
+    }
+
     pub(super) async fn wait_until_ready(&self, node: &DemoNode, deadline: Duration) -> Result<(), Failure> {
         let client = Client::of(node.config.data.clone());
         let child = self.children.get(&node.id);
@@ -177,10 +190,9 @@ impl Fleet {
     }
 
     /// Stops every node, including those that another process started, and waits until all are gone.
-    pub(super) async fn stop(self) {
-        let Self { nodes, mut children, .. } = self;
-        let stops = nodes.into_iter().map(|node| {
-            let child = children.remove(&node.id);
+    pub(super) async fn stop(&mut self) {
+        let stops = self.nodes().into_iter().map(|node| {
+            let child = self.children.remove(&node.id);
             tokio::spawn(stop(node, child))
         });
         for stopped in stops.collect::<Vec<_>>() {

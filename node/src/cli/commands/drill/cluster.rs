@@ -1,14 +1,14 @@
 //! The temporary cluster of a drill, and the steps that drills take on it. What an operator would do is done with the
 //! program's own commands.
 
-use super::balancer::Balancer;
 use super::journal::Journal;
 use super::load::{Destination, Load, Outcome, Pace, finds};
 use super::report::DrillReport;
-use super::site::Site;
 use super::{STEP, own_command};
 use crate::cli::args::DrillName;
 use crate::cli::client::Client;
+use crate::cli::commands::fleet::balancer::Balancer;
+use crate::cli::commands::fleet::site::Site;
 use crate::cli::commands::fleet::{DemoNode, Fleet, until};
 use crate::cli::commands::{Failure, demo};
 use crate::config::file;
@@ -75,8 +75,9 @@ impl DrillCluster {
     /// Starts writing as clients behind a load balancer do. None of them may see a failure.
     pub(super) async fn put_clients_to_work(&mut self) -> Result<(), Failure> {
         let sites = self.voters().iter().map(|node| Site::of(&node.config)).collect::<Result<_, _>>()?;
-        let balancer = Balancer::begin(sites, self.token.clone());
-        self.load = Some(Load::begin(vec![Destination::Balancer(balancer)], Pace::full()));
+        let balancer = Balancer::begin(sites);
+        self.load =
+            Some(Load::begin(vec![Destination::Balancer(balancer, self.token.clone())], Pace::full()));
         self.spotless = true;
         self.more_load().await
     }
@@ -256,7 +257,7 @@ impl DrillCluster {
         Ok(journal.report(drill, false, self.size(), past, lost.len()))
     }
 
-    pub(super) async fn stop(self) {
+    pub(super) async fn stop(mut self) {
         drop(self.load);
         self.fleet.stop().await;
     }

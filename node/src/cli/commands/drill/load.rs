@@ -1,12 +1,15 @@
 //! The load of a drill: writers that do not stop at failures. Each write has a label of its own, and the outcome of
 //! each write is kept.
 
-use super::balancer::Balancer;
 use super::{STEP, first_line};
+use crate::cli::client::ApiProblem;
 use crate::cli::client::{Client, ClientError};
 use crate::cli::commands::Failure;
+use crate::cli::commands::fleet::balancer::Balancer;
+use crate::cli::commands::fleet::site::ANSWER_TIMEOUT;
 use crate::cli::commands::fleet::until;
 use http::{Method, StatusCode};
+use http::{Request, header};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -16,8 +19,8 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 pub(super) enum Destination {
     /// To one node, over its local socket.
     Node(Client),
-    /// To any node that is ready, over the network.
-    Balancer(Balancer),
+    /// To any node that is ready, over the network and with this API token.
+    Balancer(Balancer, String),
 }
 
 impl Destination {
@@ -29,7 +32,14 @@ impl Destination {
                 let put = client.send(Method::PUT, path, &[], value).await;
                 put.map(drop).map_err(|error| first_line(&error))
             }
-            Self::Balancer(balancer) => balancer.put(path, value).await,
+            Self::Balancer(balancer, token) => {
+                let request = Request::put(path).header(header::AUTHORIZATION, format!("Bearer {token}"));
+                let request = request.body(value.into()).map_err(|error| first_line(&error))?;
+                let answer =
+                    balancer.send(&request, ANSWER_TIMEOUT).await.map_err(|error| first_line(&error))?;
+                let refusal = || first_line(&ApiProblem::read(answer.status(), answer.body()));
+                answer.status().is_success().then_some(()).ok_or_else(refusal)
+            }
         }
     }
 }

@@ -1,13 +1,13 @@
-//! The drill that cuts a node in the perimeter off from the voters. The voters must not be affected. The node must
+//! The drill that cuts a DMZ node off from the voters. The voters must not be affected. The node must
 //! report what it cannot do, and catch up afterwards.
 
 use super::STEP;
 use super::cluster::DrillCluster;
 use super::relay::Relay;
-use super::site::Site;
 use crate::cli::commands::Failure;
+use crate::cli::commands::fleet::site::Site;
 use crate::cli::commands::fleet::until;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -65,7 +65,7 @@ impl Visitor {
             locked(&self.visits).iter().find(|visit| visit.begun >= after && visit.saw == saw).copied()
         });
         let wanted = if saw == Saw::Page { "does not serve" } else { "does not report that it cannot serve" };
-        seen.await.ok_or_else(|| Failure::not_now(format!("the site in the perimeter {wanted}")))
+        seen.await.ok_or_else(|| Failure::not_now(format!("the DMZ site {wanted}")))
     }
 
     fn count(&self, saw: Saw) -> u64 {
@@ -74,7 +74,7 @@ impl Visitor {
 }
 
 async fn inspect(site: &Site) -> Saw {
-    let Ok(answer) = site.ask(Method::GET, PAGE, None, Vec::new()).await else { return Saw::Nothing };
+    let Ok(answer) = site.get(PAGE).await else { return Saw::Nothing };
     let says = |code: ErrorCode| String::from_utf8_lossy(answer.body()).contains(&code.to_string());
     match answer.status() {
         StatusCode::OK => Saw::Page,
@@ -98,7 +98,7 @@ pub(super) async fn partition(cluster: &mut DrillCluster) -> Result<(), Failure>
 
     relay.cut();
     let cut = Instant::now();
-    cluster.journal.note(format!("node {place}, in the perimeter, is cut off from all voters"));
+    cluster.journal.note(format!("node {place}, in the DMZ, is cut off from all voters"));
     let told = visitor.sees(Saw::NoVoter, cut).await?;
     cluster.journal.note("its site reports that it cannot serve");
     cluster.more_load().await?;

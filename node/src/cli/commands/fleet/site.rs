@@ -4,7 +4,7 @@ use crate::cli::commands::Failure;
 use crate::config::{NodeConfig, SiteUrl};
 use crate::http::connection::{AskError, ask};
 use bytes::Bytes;
-use http::{Method, Request, Response, header};
+use http::{HeaderValue, Request, Response, header};
 use http_body_util::Full;
 use rustls::RootCertStore;
 use rustls::crypto::ring;
@@ -17,10 +17,10 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
-const DEADLINE: Duration = Duration::from_secs(10);
+pub(in crate::cli::commands) const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Debug, thiserror::Error)]
-pub(super) enum SiteError {
+pub(in crate::cli::commands) enum SiteError {
     #[error("no connection: {0}")]
     Connect(#[from] io::Error),
     /// The connection broke.
@@ -29,19 +29,19 @@ pub(super) enum SiteError {
     /// The request is not valid HTTP.
     #[error(transparent)]
     Request(#[from] http::Error),
-    #[error("no answer within {} seconds", DEADLINE.as_secs())]
-    Late,
+    #[error("no answer within {} seconds", .0.as_secs())]
+    Late(Duration),
 }
 
 #[derive(Clone)]
-pub(super) struct Site {
+pub(in crate::cli::commands) struct Site {
     address: String,
     name: ServerName<'static>,
     tls: TlsConnector,
 }
 
 impl Site {
-    pub(super) fn of(node: &NodeConfig) -> Result<Self, Failure> {
+    pub(in crate::cli::commands) fn of(node: &NodeConfig) -> Result<Self, Failure> {
         Self::at(&node.site_url, &node.data.keys().join("authority.crt"))
     }
 
@@ -61,25 +61,24 @@ impl Site {
         Ok(Self { address, name, tls: TlsConnector::from(Arc::new(tls)) })
     }
 
-    /// Asks over a new connection, like a first-time visitor.
-    pub(super) async fn ask(
+    pub(in crate::cli::commands) async fn get(&self, path: &str) -> Result<Response<Bytes>, SiteError> {
+        self.send(Request::get(path).body(Bytes::new())?, ANSWER_TIMEOUT).await
+    }
+
+    /// Sends a request over a new connection, like a first-time visitor.
+    pub(super) async fn send(
         &self,
-        method: Method,
-        path: &str,
-        token: Option<&str>,
-        body: Vec<u8>,
+        mut request: Request<Bytes>,
+        limit: Duration,
     ) -> Result<Response<Bytes>, SiteError> {
-        let mut request = Request::builder().method(method).uri(path).header(header::HOST, &self.address);
-        if let Some(token) = token {
-            request = request.header(header::AUTHORIZATION, format!("Bearer {token}"));
-        }
-        let request = request.body(Full::new(Bytes::from(body)))?;
+        let host = HeaderValue::try_from(&self.address).map_err(http::Error::from)?;
+        request.headers_mut().entry(header::HOST).or_insert(host);
         let asked = async {
             let stream = TcpStream::connect(&self.address).await?;
             stream.set_nodelay(true)?;
             let stream = self.tls.connect(self.name.clone(), stream).await?;
-            Ok(ask(stream, request).await?)
+            Ok(ask(stream, request.map(Full::new)).await?)
         };
-        tokio::time::timeout(DEADLINE, asked).await.unwrap_or(Err(SiteError::Late))
+        tokio::time::timeout(limit, asked).await.unwrap_or(Err(SiteError::Late(limit)))
     }
 }

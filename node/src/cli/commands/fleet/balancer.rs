@@ -3,10 +3,10 @@
 //! positive ones. While no node is ready, all of them get requests. A refused connection is tried at the next node. A
 //! failed request is not tried again, so what a drill counts as failed would have failed for a real client.
 
-use super::first_line;
 use super::site::{Site, SiteError};
-use crate::cli::client::ApiProblem;
-use http::Method;
+use bytes::Bytes;
+use http::{Request, Response};
+use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
@@ -25,16 +25,15 @@ struct Backend {
     ready: AtomicBool,
 }
 
-pub(super) struct Balancer {
+pub(in crate::cli::commands) struct Balancer {
     backends: Arc<Vec<Backend>>,
-    token: String,
     turn: AtomicUsize,
     _checks: JoinSet<()>,
 }
 
 impl Balancer {
     /// Starts the checks. Nodes count as ready until a check says otherwise.
-    pub(super) fn begin(sites: Vec<Site>, token: String) -> Self {
+    pub(in crate::cli::commands) fn begin(sites: Vec<Site>) -> Self {
         let backends = sites.into_iter().map(|site| Backend { site, ready: AtomicBool::new(true) });
         let backends: Arc<Vec<Backend>> = Arc::new(backends.collect());
         let mut checks = JoinSet::new();
@@ -45,7 +44,7 @@ impl Balancer {
                 let mut against = 0_u32;
                 while let Some(backend) = backends.get(place) {
                     ticks.tick().await;
-                    let said = backend.site.ask(Method::GET, "/ready", None, Vec::new()).await;
+                    let said = backend.site.get("/ready").await;
                     let ready = said.is_ok_and(|said| said.status().is_success());
                     let differs = ready != backend.ready.load(Ordering::Relaxed);
                     against = if differs { against.saturating_add(1) } else { 0 };
@@ -56,24 +55,26 @@ impl Balancer {
                 }
             });
         }
-        Self { backends, token, turn: AtomicUsize::new(0), _checks: checks }
+        Self { backends, turn: AtomicUsize::new(0), _checks: checks }
     }
 
-    /// Writes through the next node that accepts the connection, or returns why the write failed.
-    pub(super) async fn put(&self, path: &str, value: Vec<u8>) -> Result<(), String> {
+    /// Sends a request to the next node that accepts the connection.
+    pub(in crate::cli::commands) async fn send(
+        &self,
+        request: &Request<Bytes>,
+        limit: Duration,
+    ) -> Result<Response<Bytes>, SiteError> {
         let turn = self.turn.fetch_add(1, Ordering::Relaxed) % self.backends.len().max(1);
         let round = || self.backends.iter().cycle().skip(turn).take(self.backends.len());
         let ready: Vec<_> = round().filter(|backend| backend.ready.load(Ordering::Relaxed)).collect();
         let asked = if ready.is_empty() { round().collect() } else { ready };
-        let mut refused = "there is no node".to_owned();
+        let mut refused = io::Error::other("there is no node");
         for Backend { site, .. } in asked {
-            match site.ask(Method::PUT, path, Some(&self.token), value.clone()).await {
-                Ok(answer) if answer.status().is_success() => return Ok(()),
-                Ok(answer) => return Err(first_line(&ApiProblem::read(answer.status(), answer.body()))),
-                Err(error @ SiteError::Connect(_)) => refused = first_line(&error),
-                Err(error) => return Err(first_line(&error)),
+            match site.send(request.clone(), limit).await {
+                Err(SiteError::Connect(error)) => refused = error,
+                answered => return answered,
             }
         }
-        Err(refused)
+        Err(refused.into())
     }
 }

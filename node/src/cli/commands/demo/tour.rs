@@ -1,0 +1,133 @@
+//! `demo --tour`: a guide, a mailbox and a load balancer at one `http://localhost` address, in front of the demo's nodes.
+//!
+//! Invariant: all of it runs in the process of the demo and listens on loopback only. No node has a route of the tour.
+
+mod front;
+mod guide;
+pub(crate) mod mailbox;
+mod sample_history;
+mod sample_realm;
+
+use crate::cli::client::Client;
+use crate::cli::commands::Failure;
+use crate::cli::commands::fleet::balancer::Balancer;
+use crate::cli::commands::fleet::site::Site;
+use crate::cli::commands::fleet::{self, Fleet};
+use crate::host::stop::{self, Stopper};
+use crate::http::connection;
+use front::Front;
+use guide::Guide;
+use mailbox::Mailbox;
+use serde_json::{Value, json};
+use std::io;
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::Mutex;
+use tokio::task::JoinSet;
+
+/// The file that marks the directory of a tour.
+pub(super) const MARK: &str = "tour";
+/// The distance of the tour's port from that of the first node. The mailbox has the next one.
+const PORT_OFFSET: u16 = 10;
+const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// It stops listening when it is dropped.
+pub(super) struct Tour {
+    port: u16,
+    front: Arc<Front>,
+    _listeners: JoinSet<()>,
+    _connections: Stopper,
+}
+
+impl Tour {
+    /// Takes the ports, before any node starts.
+    pub(super) async fn open(dir: &Path, fleet: Arc<Mutex<Fleet>>) -> Result<Self, Failure> {
+        let (first, nodes) = {
+            let fleet = fleet.lock().await;
+            (fleet.first().clone(), fleet.nodes())
+        };
+        if first.exists() && !dir.join(MARK).exists() {
+            let why = "has a demo without the tour's sample data; choose an empty or new directory, or leave out --tour";
+            return Err(Failure::usage(format!("{} {why}", dir.display())));
+        }
+        let port =
+            first.config.site_address.as_str().parse::<SocketAddr>()?.port().saturating_add(PORT_OFFSET);
+        let (pages, emails) = (listen(port).await?, listen(mail_port(port)).await?);
+        std::fs::write(dir.join(MARK), "")?;
+
+        let (mailbox, front) = (Mailbox::default(), Arc::new(Front::new(port)));
+        let guide = Guide { fleet, nodes, mailbox: mailbox.clone(), origin: front.origin() };
+        let router = front::router(Arc::clone(&front), guide::routes(guide));
+        let ((connections, stop), mut listeners) = (stop::channel(), JoinSet::new());
+        for listener in pages {
+            let (router, stop) = (router.clone(), stop.clone());
+            listeners.spawn(accept(listener, move |stream| {
+                connection::serve(stream, router.clone(), (), stop.clone())
+            }));
+        }
+        for listener in emails {
+            let mailbox = mailbox.clone();
+            listeners.spawn(accept(listener, move |stream| mailbox.clone().receive(stream)));
+        }
+        Ok(Self { port, front, _listeners: listeners, _connections: connections })
+    }
+
+    pub(super) fn address(&self) -> String {
+        format!("{}/", self.front.origin())
+    }
+
+    /// Creates the realm with its sample data, unless it exists.
+    pub(super) async fn create_realm(&self, fleet: &Fleet) -> Result<(), Failure> {
+        if fleet.first().exists() {
+            return Ok(());
+        }
+        sample_realm::create(fleet, self.port, mail_port(self.port)).await
+    }
+
+    /// Passes requests to the running nodes from now on, and has the users counted for the dashboard.
+    pub(super) async fn begin(&self, fleet: &Fleet) -> Result<(), Failure> {
+        let sites = fleet.nodes().iter().map(|node| Site::of(&node.config)).collect::<Result<_, _>>()?;
+        self.front.forward_to(Balancer::begin(sites));
+        let operator = Client::of(fleet.first().config.data.clone());
+        operator.post::<Value>("/api/v1/tasks/run", &json!({ "task": "statistics" })).await?;
+        let counted = fleet::until(COUNT_TIMEOUT, || async {
+            operator.get::<Value>("/api/v1/tasks").await.ok()?.get("statistics")?.is_object().then_some(())
+        });
+        counted.await.ok_or_else(|| Failure::not_now("the sample users were not counted in time"))
+    }
+}
+
+fn mail_port(port: u16) -> u16 {
+    port.saturating_add(1)
+}
+
+/// Listens at both addresses of `localhost`, so that no other program answers at the second. A host may lack IPv6.
+async fn listen(port: u16) -> Result<Vec<TcpListener>, Failure> {
+    let taken = |error: io::Error| {
+        Failure::not_now(format!(
+            "the tour cannot listen on port {port}: {error}; choose other ports with --base-port"
+        ))
+    };
+    let first = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await.map_err(taken)?;
+    match TcpListener::bind((Ipv6Addr::LOCALHOST, port)).await {
+        Err(error) if error.kind() == io::ErrorKind::AddrInUse => Err(taken(error)),
+        second => Ok(std::iter::once(first).chain(second.ok()).collect()),
+    }
+}
+
+async fn accept<F: Future<Output = ()> + Send + 'static>(
+    listener: TcpListener,
+    serve: impl Fn(TcpStream) -> F,
+) {
+    let mut connections = JoinSet::new();
+    loop {
+        while connections.try_join_next().is_some() {}
+        match listener.accept().await {
+            Ok((stream, _)) => drop(connections.spawn(serve(stream))),
+            Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
+        }
+    }
+}

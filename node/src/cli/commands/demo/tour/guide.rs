@@ -1,0 +1,152 @@
+//! The guide page, its parts that refresh, and its buttons that kill and start nodes. It works while no node runs.
+
+use super::super::realm::accounts;
+use super::mailbox::{Mailbox, ReceivedEmail};
+use super::sample_history;
+use crate::cli::client::Client;
+use crate::cli::commands::fleet::{DemoNode, Fleet};
+use crate::host::env::SystemClock;
+use crate::telemetry::health::NodeStatus;
+use askama::Template;
+use axum::Router;
+use axum::extract::{Path, State};
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::{get, post};
+use futures::future::join_all;
+use http::StatusCode;
+use passquorum_domain::ports::Clock as _;
+use passquorum_factors::totp;
+use passquorum_sites_engine::locale::text;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::sync::Mutex;
+
+const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
+
+pub(super) struct Guide {
+    pub(super) fleet: Arc<Mutex<Fleet>>,
+    pub(super) nodes: Vec<DemoNode>,
+    pub(super) mailbox: Mailbox,
+    pub(super) origin: String,
+}
+
+type Shared = State<Arc<Guide>>;
+
+#[derive(Template)]
+#[template(path = "tour/guide.html")]
+struct GuidePage {
+    nodes: Vec<NodeState>,
+    code: String,
+    emails: Vec<ReceivedEmail>,
+}
+
+impl GuidePage {
+    fn password(user: &str) -> String {
+        accounts()
+            .into_iter()
+            .find(|account| account.user == user)
+            .map(|account| account.password)
+            .unwrap_or_default()
+    }
+}
+
+#[derive(Template)]
+#[template(path = "tour/nodes.html")]
+struct NodesFragment {
+    nodes: Vec<NodeState>,
+}
+
+#[derive(Template)]
+#[template(path = "tour/code.html")]
+struct CodeFragment {
+    code: String,
+}
+
+#[derive(Template)]
+#[template(path = "tour/emails.html")]
+struct EmailsFragment {
+    emails: Vec<ReceivedEmail>,
+}
+
+struct NodeState {
+    id: u64,
+    is_running: bool,
+    /// The class and the label of its badge.
+    badge: (&'static str, &'static str),
+}
+
+pub(super) fn routes(guide: Guide) -> Router {
+    let page = async |State(guide): Shared| {
+        render(&GuidePage { nodes: guide.nodes().await, code: code(), emails: guide.emails() })
+    };
+    Router::new()
+        .route("/", get(page))
+        .route(
+            "/tour/nodes",
+            get(async |State(guide): Shared| render(&NodesFragment { nodes: guide.nodes().await })),
+        )
+        .route("/tour/code", get(async || render(&CodeFragment { code: code() })))
+        .route(
+            "/tour/emails",
+            get(async |State(guide): Shared| render(&EmailsFragment { emails: guide.emails() })),
+        )
+        .route("/tour/nodes/{id}/{action}", post(control))
+        .with_state(Arc::new(guide))
+        .merge(passquorum_sites::built_in_files())
+}
+
+fn render(template: &impl Template) -> Response {
+    template
+        .render()
+        .map_or_else(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response(), passquorum_sites::page_response)
+}
+
+fn code() -> String {
+    sample_history::app_key().code(totp::step_at(SystemClock.now())).to_string()
+}
+
+impl Guide {
+    async fn nodes(&self) -> Vec<NodeState> {
+        let state = async |node: &DemoNode| {
+            let (client, is_running) = (Client::of(node.config.data.clone()), node.pid().is_some());
+            let status = tokio::time::timeout(STATUS_TIMEOUT, client.get::<NodeStatus>("/status")).await;
+            let badge = match status.ok().and_then(Result::ok).map(|status| status.cluster) {
+                _ if !is_running => ("bad", "Stopped"),
+                None => ("warn", "Starting"),
+                Some(cluster) if !cluster.quorum => ("warn", "No quorum"),
+                Some(cluster) if cluster.leader == Some(cluster.node) => ("good", "Leader"),
+                Some(_) => ("", "Follower"),
+            };
+            NodeState { id: node.id, is_running, badge }
+        };
+        join_all(self.nodes.iter().map(state)).await
+    }
+
+    /// Links to a node lead to the tour instead, since browsers do not trust the node's certificate.
+    fn emails(&self) -> Vec<ReceivedEmail> {
+        let mut emails = self.mailbox.emails();
+        for email in &mut emails {
+            for node in &self.nodes {
+                email.text = email.text.replace(node.config.site_url.as_str(), &self.origin);
+            }
+        }
+        emails
+    }
+}
+
+async fn control(State(guide): Shared, Path((id, action)): Path<(u64, String)>) -> Response {
+    let Some(node) = guide.nodes.iter().find(|node| node.id == id) else {
+        return StatusCode::NOT_FOUND.into_response();
+    };
+    let mut fleet = guide.fleet.lock().await;
+    match action.as_str() {
+        "kill" => fleet.kill(node).await,
+        "start" => {
+            if let Err(failure) = fleet.start_unless_running(node).await {
+                return (StatusCode::SERVICE_UNAVAILABLE, failure.message).into_response();
+            }
+        }
+        _ => return StatusCode::NOT_FOUND.into_response(),
+    }
+    Redirect::to("/").into_response()
+}

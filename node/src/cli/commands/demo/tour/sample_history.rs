@@ -1,0 +1,214 @@
+//! A month of sample history. The new realm's clock starts a month ago and runs through the days, so the records are ordinary
+//! commands and their hash chain is whole. Each has the detail *Sample data*.
+
+use crate::cli::commands::Failure;
+use crate::host::env::{SystemClock, SystemEntropy};
+use crate::keys::bootstrap::FIRST_NODE;
+use crate::keys::keyring::Keyring;
+use passquorum_domain::authentication::credential::{Credential, CredentialKind};
+use passquorum_domain::directory::ListedUser;
+use passquorum_domain::mail::MailResult;
+use passquorum_domain::ports::{Clock, Consensus as _, Vault as _, fresh_uuid};
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::ticket::{TicketKind, TicketResult};
+use passquorum_domain::types::ids::{CredentialId, KeyedHash, MailId, RequestId, TicketId};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_factors::totp;
+use passquorum_raft::Cluster;
+use passquorum_sites_engine::methods::credentials;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom as _;
+use rand::{Rng as _, SeedableRng as _};
+use std::sync::atomic::{AtomicU64, Ordering};
+
+const DAYS: u32 = 30;
+const DAY: u64 = Span::days(1).0;
+const DETAIL: &str = "Sample data";
+/// How the logon name of a sample user begins.
+pub(super) const SAMPLE: &str = "sample";
+
+/// The key of alice's authenticator app. It is public, like the demo's passwords.
+pub(super) fn app_key() -> totp::Key {
+    totp::Key::new(b"the sample app of the tour......")
+}
+
+/// A clock that stands still between the records.
+pub(super) struct SampleClock(AtomicU64);
+
+impl SampleClock {
+    pub(super) fn a_month_ago() -> Self {
+        Self(AtomicU64::new(SystemClock.now().minus(Span::days(DAYS)).0 / DAY * DAY))
+    }
+
+    /// It never goes back, and never passes the real time.
+    fn advance_to(&self, at: Timestamp) {
+        self.0.fetch_max(at.min(SystemClock.now()).0, Ordering::Relaxed);
+    }
+}
+
+impl Clock for SampleClock {
+    fn now(&self) -> Timestamp {
+        Timestamp(self.0.load(Ordering::Relaxed))
+    }
+}
+
+pub(super) struct SampleHistory<'a> {
+    cluster: &'a Cluster,
+    keyring: &'a Keyring,
+    clock: &'a SampleClock,
+    random: SmallRng,
+}
+
+impl<'a> SampleHistory<'a> {
+    pub(super) fn new(cluster: &'a Cluster, keyring: &'a Keyring, clock: &'a SampleClock) -> Self {
+        Self { cluster, keyring, clock, random: SmallRng::seed_from_u64(1) }
+    }
+
+    pub(super) async fn write(mut self, users: &[ListedUser]) -> Result<(), Failure> {
+        let subjects = |name: &str| {
+            let named = users.iter().filter(|user| user.account.starts_with(name));
+            named
+                .map(|user| self.keyring.keyed_hash(Purpose::Subject, &user.user.guid.0))
+                .collect::<Result<Vec<_>, _>>()
+        };
+        let (samples, operators) = (subjects(SAMPLE)?, subjects("hugo")?);
+        for alice in subjects("alice")? {
+            self.register(alice, CredentialKind::App, app_key()).await?;
+        }
+        let mut registered = Vec::new();
+        for user in samples {
+            self.clock.advance_to(self.clock.now().plus(Span::minutes(4)));
+            registered.extend(self.register_sample(user).await?.map(|kind| (user, kind)));
+        }
+        for day in (self.clock.now().0 / DAY + 1)..=SystemClock.now().0 / DAY {
+            self.write_day(day, &registered, &operators).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the method that the user resets with, if they register at all. Nobody holds their secrets.
+    async fn register_sample(&mut self, user: KeyedHash) -> Result<Option<CredentialKind>, Failure> {
+        let kinds: &[_] = match self.random.gen_range(0..100) {
+            0..14 => &[],
+            14..45 => &[CredentialKind::Passkey],
+            45..60 => &[CredentialKind::Passkey, CredentialKind::App],
+            60..80 => &[CredentialKind::App],
+            _ => &[CredentialKind::App, CredentialKind::RecoveryCodes],
+        };
+        for kind in kinds {
+            self.register(user, *kind, ()).await?;
+        }
+        Ok(kinds.first().copied())
+    }
+
+    /// `day` counts from 1970, which began on a Thursday.
+    async fn write_day(
+        &mut self,
+        day: u64,
+        users: &[(KeyedHash, CredentialKind)],
+        operators: &[KeyedHash],
+    ) -> Result<(), Failure> {
+        let start = Timestamp(day * DAY);
+        self.clock.advance_to(start);
+        self.record(Actor::LocalOperator(FIRST_NODE), AuditEvent::BackupBegun, None).await?;
+        let visits = match day % 7 {
+            2 | 3 => self.random.gen_range(1..4),
+            4 => self.random.gen_range(15..21),
+            _ => self.random.gen_range(7..14),
+        };
+        for visit in 0..visits {
+            let at = start.plus(Span::minutes(7 * 60 + visit * 600 / visits + self.random.gen_range(0..20)));
+            let Some(&(user, kind)) = users.choose(&mut self.random).filter(|_| at < SystemClock.now())
+            else {
+                break;
+            };
+            self.clock.advance_to(at);
+            let operator = operators.first().filter(|_| self.random.gen_ratio(1, 6));
+            self.write_visit(
+                user,
+                kind,
+                operator.map_or(Actor::User(user), |operator| Actor::Helpdesk(*operator)),
+            )
+            .await?;
+            if visit == 0 && day.is_multiple_of(6) {
+                let (mail, result) = (MailId(fresh_uuid(&SystemEntropy)), MailResult::Refused { code: 550 });
+                self.record(Actor::Realm, AuditEvent::MailClosed(mail, result), Some(user)).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn write_visit(
+        &mut self,
+        user: KeyedHash,
+        method: CredentialKind,
+        actor: Actor,
+    ) -> Result<(), Failure> {
+        let task = match self.random.gen_range(0..10) {
+            0..3 => TicketKind::Unlock,
+            3..5 if actor == Actor::User(user) => TicketKind::Change,
+            _ => TicketKind::Reset,
+        };
+        if self.random.gen_ratio(1, 5) {
+            self.record(Actor::Anonymous, AuditEvent::AttemptFailed, Some(user)).await?;
+        }
+        let proof = match (&actor, task) {
+            (Actor::Helpdesk(_), _) => {
+                AuditEvent::CallerVerified { until: self.clock.now().plus(Span::minutes(10)) }
+            }
+            (_, TicketKind::Change) => AuditEvent::AttemptSucceeded,
+            _ => AuditEvent::CredentialUsed(method),
+        };
+        let ticket = TicketId(fresh_uuid(&SystemEntropy));
+        for event in [
+            proof,
+            AuditEvent::TicketOpened(ticket, task),
+            AuditEvent::TicketClosed(ticket, TicketResult::Done),
+        ] {
+            self.record(actor.clone(), event, Some(user)).await?;
+        }
+        Ok(())
+    }
+
+    async fn register(
+        &mut self,
+        subject: KeyedHash,
+        kind: CredentialKind,
+        secret: impl serde::Serialize,
+    ) -> Result<(), Failure> {
+        let id = CredentialId(fresh_uuid(&SystemEntropy));
+        let content = credentials::seal(self.keyring, subject, id, (DETAIL.to_owned(), secret))?;
+        let count = if kind == CredentialKind::RecoveryCodes { Credential::CODES } else { 0 };
+        let codes = (0..count).map(|_| KeyedHash(self.random.r#gen())).collect();
+        let credential = Credential {
+            id,
+            kind,
+            content,
+            added: self.clock.now(),
+            last_used: None,
+            counter: 0,
+            drift: 0,
+            codes,
+        };
+        self.propose(Actor::User(subject), Action::AddCredential { subject, credential }).await
+    }
+
+    async fn record(
+        &self,
+        actor: Actor,
+        event: AuditEvent,
+        subject: Option<KeyedHash>,
+    ) -> Result<(), Failure> {
+        self.propose(actor, Action::Record { event, subject }).await
+    }
+
+    async fn propose(&self, actor: Actor, action: Action) -> Result<(), Failure> {
+        let (at, detail) =
+            (self.clock.now(), self.keyring.seal(Purpose::AuditDetail, &[], DETAIL.as_bytes())?);
+        let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
+        self.cluster.propose(Command { request, at, actor, detail: Some(detail), action }).await??;
+        Ok(())
+    }
+}

@@ -1,0 +1,79 @@
+//! The tour's realm: the demo's accounts and a few hundred sample users, under the preset `standard` with a full helpdesk.
+
+use super::super::realm;
+use super::sample_history::{SAMPLE, SampleClock, SampleHistory};
+use crate::cli::commands::fleet::Fleet;
+use crate::cli::commands::{Failure, init};
+use crate::host::env::{Env, SystemEntropy};
+use passquorum_ad_sync::demo::{self, DemoDirectory, Person, Seed};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::mail::{MailSecurity, MailServer, MailSettings};
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::ports::{Clock as _, Directory as _, Listing, fresh_uuid};
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::time::Timestamp;
+use std::sync::Arc;
+
+const SAMPLE_USERS: usize = 300;
+const DEPARTMENTS: [&str; 5] = ["Sales", "Finance", "Warehouse", "Engineering", "Support"];
+
+pub(super) async fn create(fleet: &Fleet, port: u16, mail_port: u16) -> Result<(), Failure> {
+    let clock = Arc::new(SampleClock::a_month_ago());
+    demo::seed(&fleet.directory, &seed(clock.now()))?;
+    let config = config(port, mail_port)?;
+    let mut users = Vec::new();
+    for connection in &config.connections {
+        let mut pages =
+            DemoDirectory::open(&fleet.directory, connection.id).list(&Listing::default()).await?;
+        while let Some(page) = pages.next().await? {
+            users.extend(page);
+        }
+    }
+    let env = Env { clock: Arc::<SampleClock>::clone(&clock), ..Env::real()? };
+    let fill =
+        async |cluster: &_, keyring: &_| SampleHistory::new(cluster, keyring, &clock).write(&users).await;
+    init::found_with(&env, &fleet.first().config, config, None, fill).await.map(drop)
+}
+
+fn seed(passwords_set: Timestamp) -> Seed {
+    let mut seed = Seed::demo();
+    for (number, department) in (1..=SAMPLE_USERS).zip(DEPARTMENTS.iter().cycle()) {
+        let (account, name) = (format!("{SAMPLE}{number:03}"), format!("Sample User {number:03}"));
+        let user = Person::new(&account, &name, &fresh_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
+        seed.people.push(user.working_in(department, &format!("+44 20 7946 0{}", 500 + number)));
+    }
+    for person in &mut seed.people {
+        person.password_set = Some(passwords_set);
+    }
+    seed
+}
+
+fn config(port: u16, mail_port: u16) -> Result<RealmConfig, Failure> {
+    let (mut config, _) = realm::config()?;
+    for policy in &mut config.policies {
+        Preset::Standard.apply(policy, true);
+        policy.helpdesk.tasks.extend([
+            HelpdeskTask::ForceChange,
+            HelpdeskTask::EnableAccount,
+            HelpdeskTask::RemoveMethod,
+        ]);
+    }
+    config.general.factors.sites = vec![format!("https://localhost:{port}").parse()?];
+    let server = |host: &str| MailServer {
+        host: host.to_owned(),
+        port: mail_port,
+        security: MailSecurity::None,
+        authorities: String::new(),
+        login: None,
+    };
+    config.general.mail = Some(Box::new(MailSettings {
+        servers: vec![server("127.0.0.1"), server("localhost")],
+        sender: "passwords@demo.example".parse()?,
+        sender_name: config.general.organisation.clone(),
+        administrators: vec!["ada@demo.example".parse()?],
+        language: Language::english(),
+        texts: Vec::new(),
+    }));
+    Ok(config)
+}
