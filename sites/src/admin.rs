@@ -28,6 +28,7 @@ mod roles;
 mod scripts;
 mod search;
 mod setup;
+mod shortcuts;
 mod tasks;
 pub(crate) mod tokens;
 mod users;
@@ -35,10 +36,10 @@ mod webhooks;
 
 use crate::extract::{Checked, Visit};
 use crate::staff::{self, Route};
-use crate::view::SiteMap;
+use crate::view::navigation::{Icon, MenuSection, SiteMap};
 use axum::extract::State;
 use axum::routing;
-use cluster::instances;
+use cluster::node_url;
 use directory::{connections, legacy};
 use factors::{passcode, trial};
 use form::lookup;
@@ -53,33 +54,54 @@ use policy::{policy_list, questions, workflows};
 
 const LOOKS: &str = "/admin/looks";
 
-/// The group, path and label of each entry in the navigation.
-const NAVIGATION: &[(&str, &str, &str)] = &[
-    ("Overview", "/admin/", "Dashboard"),
-    ("Overview", users::PART, "Users"),
-    ("Overview", reports::PART, "Reports"),
-    ("Overview", cluster::PART, "Cluster"),
-    ("Overview", "/admin/tasks", "Tasks"),
-    ("Overview", "/admin/history", "History"),
-    ("Overview", "/admin/audit", "Audit"),
-    ("Self-service", "/admin/policies", "Policies"),
-    ("Self-service", passwords::PART, "Passwords"),
-    ("Self-service", factors::PART, "Factors"),
-    ("Self-service", "/admin/scripts", "Scripts"),
-    ("Self-service", breach::PART, "After a breach"),
-    ("Connections", "/admin/connections", "Domains"),
-    ("Connections", "/admin/mail", "Email"),
-    ("Connections", "/admin/webhooks", "Webhooks"),
-    ("Connections", "/admin/directory", "Legacy clients"),
-    ("Realm", "/admin/general", "General"),
-    ("Realm", "/admin/roles", "Roles"),
-    ("Realm", tokens::PART, "Tokens"),
-    ("Realm", "/admin/instances", "Realm Instances"),
+const MENU: &[MenuSection] = &[
+    MenuSection { label: "Dashboard", icon: Icon::PANELS, pages: &[("/admin/", "Dashboard")] },
+    MenuSection {
+        label: "Users",
+        icon: Icon::PERSON,
+        pages: &[(users::PART, "Find a user"), (breach::PART, "After a breach")],
+    },
+    MenuSection {
+        label: "Self-service",
+        icon: Icon::KEY,
+        pages: &[
+            ("/admin/policies", "Policies"),
+            (passwords::PART, "Passwords"),
+            (factors::PART, "Factors"),
+            ("/admin/scripts", "Scripts"),
+        ],
+    },
+    MenuSection {
+        label: "Reporting",
+        icon: Icon::CHART,
+        pages: &[(reports::PART, "Reports"), ("/admin/audit", "Audit"), ("/admin/history", "History")],
+    },
+    MenuSection {
+        label: "Connections",
+        icon: Icon::PLUG,
+        pages: &[
+            ("/admin/connections", "Domains"),
+            ("/admin/mail", "Email"),
+            ("/admin/webhooks", "Webhooks"),
+            ("/admin/directory", "Legacy clients"),
+        ],
+    },
+    MenuSection {
+        label: "Access",
+        icon: Icon::SHIELD,
+        pages: &[("/admin/roles", "Roles"), (tokens::PART, "Tokens")],
+    },
+    MenuSection { label: "Cluster", icon: Icon::SERVERS, pages: &[(cluster::PART, "Cluster")] },
+    MenuSection {
+        label: "Settings",
+        icon: Icon::SLIDERS,
+        pages: &[("/admin/general", "General"), (LOOKS, "Appearance"), ("/admin/tasks", "Tasks")],
+    },
 ];
 
 /// The pages of the site.
 static MAP: SiteMap = SiteMap {
-    parts: NAVIGATION,
+    sections: MENU,
     is_open: |method, address, rights| staff::is_open(ROUTES, method, address, rights),
 };
 
@@ -119,8 +141,11 @@ pub const ROUTES: &[Route] = &[
         .takes(Permission::Administer),
     Route::get(cluster::PART, || routing::get(cluster::page)).takes(Permission::Enter),
     Route::get("/admin/cluster", || routing::get(cluster::fragment)).takes(Permission::Enter),
-    Route::get("/admin/instances", || routing::get(instances::list)).takes(Permission::Enter),
-    Route::post("/admin/instances/{id}", || routing::post(instances::change))
+    Route::get("/admin/instances", || routing::get(cluster::page)).takes(Permission::Enter),
+    Route::get("/admin/instances/{id}", || routing::get(node_url::show))
+        .takes(Permission::Administer)
+        .fresh(),
+    Route::post("/admin/instances/{id}", || routing::post(node_url::change))
         .takes(Permission::Administer)
         .fresh(),
     Route::get("/admin/policies", || routing::get(policy_list::list)).takes(Permission::SeePolicies),

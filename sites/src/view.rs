@@ -4,12 +4,14 @@ pub(crate) mod branding;
 pub(crate) mod flash;
 pub(crate) mod input_attributes;
 pub(crate) mod issuer_link;
+pub(crate) mod navigation;
 pub(crate) mod qr_code;
 
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::{Visit, cookies};
 use crate::page_error::{self, PageError};
 use crate::view::branding::Branding;
+use crate::view::navigation::{MenuSection, Shortcut, SiteMap};
 use askama::Template;
 use axum::Extension;
 use axum::response::{Html, IntoResponse, Response};
@@ -49,14 +51,7 @@ pub(crate) struct Page {
     pub(crate) rights: Rights,
     /// The other pages of that site.
     map: Option<&'static SiteMap>,
-}
-
-/// The pages of a site, and which of them a signed-in user may open.
-pub(crate) struct SiteMap {
-    /// The group, path and label of each entry in the navigation.
-    pub(crate) parts: &'static [(&'static str, &'static str, &'static str)],
-    /// Whether a user with these rights may request a URL of the site.
-    pub(crate) is_open: fn(&Method, &str, &Rights) -> bool,
+    shortcuts: Vec<Shortcut>,
 }
 
 /// A language that the visitor may choose.
@@ -141,6 +136,7 @@ impl Page {
             preview: None,
             rights: Rights::default(),
             map: None,
+            shortcuts: Vec::new(),
         }
     }
 
@@ -153,17 +149,22 @@ impl Page {
         Self { address: Some(address), ..self }
     }
 
-    /// The parts of the Admin site that its reader may see: each group with its paths and labels.
-    pub(crate) fn parts(&self) -> Vec<(&'static str, Vec<(&'static str, &'static str)>)> {
-        let parts = self.map.into_iter().flat_map(|map| map.parts).copied();
-        let mut groups: Vec<(&str, Vec<_>)> = Vec::new();
-        for (group, path, label) in parts.filter(|(_, path, _)| self.opens(path)) {
-            match groups.iter_mut().find(|(known, _)| *known == group) {
-                Some((_, entries)) => entries.push((path, label)),
-                None => groups.push((group, vec![(path, label)])),
-            }
-        }
-        groups
+    /// Adds those shortcuts that the user may follow.
+    pub(crate) fn with_shortcuts(mut self, shortcuts: Vec<Shortcut>) -> Self {
+        self.shortcuts = shortcuts.into_iter().filter(|shortcut| self.opens(&shortcut.address)).collect();
+        self
+    }
+
+    pub(crate) fn shortcut_groups(&self) -> Vec<&[Shortcut]> {
+        self.shortcuts.chunk_by(|one, next| one.group == next.group).collect()
+    }
+
+    /// The sections of the menu, each with the pages that the user may open.
+    pub(crate) fn menu(&self) -> Vec<(&'static MenuSection, Vec<(&'static str, &'static str)>)> {
+        let open = |section: &'static MenuSection| {
+            (section, section.pages.iter().copied().filter(|(path, _)| self.opens(path)).collect())
+        };
+        self.map.into_iter().flat_map(|map| map.sections).map(open).collect()
     }
 
     /// Whether the user may open a URL of the Admin site.
@@ -274,15 +275,22 @@ fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<LanguageChoice> {
 /// The tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
 const RULES_SCRIPT: &str = r#"<script type="module" src="/static/rules.js">"#;
 
-/// Marks the response of a page that needs WebAssembly.
-#[derive(Clone)]
-pub(crate) struct RunsRules;
+/// The same for a page that shows a logo as a `data:` URL.
+const LOGO_PREVIEW: &str = "<img data-preview ";
+
+/// Marks the response of a page that needs more than the usual Content Security Policy allows.
+#[derive(Clone, Copy)]
+pub(crate) enum PolicyException {
+    WebAssembly,
+    InlineImages,
+}
 
 /// Renders a page.
 pub(crate) fn render(template: &impl Template) -> Result<Response, PageError> {
     let html = template.render().map_err(Failure::internal)?;
-    let runs_rules = html.contains(RULES_SCRIPT).then_some(Extension(RunsRules));
-    Ok((runs_rules, Html(html)).into_response())
+    let marks = [(RULES_SCRIPT, PolicyException::WebAssembly), (LOGO_PREVIEW, PolicyException::InlineImages)];
+    let exception = marks.into_iter().find(|(mark, _)| html.contains(mark));
+    Ok((exception.map(|(_, exception)| Extension(exception)), Html(html)).into_response())
 }
 
 /// Renders a page with another status than 200: 422 for a form that has problems.

@@ -4,6 +4,7 @@
 import { labelCells } from "/static/lists.js";
 
 const PAUSE = 2000;
+const shown = new Map();
 
 async function refresh(region) {
   try {
@@ -12,8 +13,11 @@ async function refresh(region) {
       location.reload();
       return;
     }
-    if (answer.ok && !region.contains(document.activeElement)) {
-      const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const html = await answer.text();
+    // Replacing an unchanged part would clear a selection in it.
+    if (answer.ok && html !== shown.get(region) && !region.contains(document.activeElement)) {
+      shown.set(region, html);
+      const fresh = new DOMParser().parseFromString(html, "text/html");
       region.replaceChildren(...fresh.body.children);
       labelCells(region);
     }

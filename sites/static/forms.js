@@ -86,7 +86,7 @@ function guard(forms) {
 
 // Saves a click: a picture that was chosen goes straight to the check of the changes. The hint says so beforehand.
 function sendOnChoice(chooser) {
-  document.getElementById(`${chooser.id}-hint`)?.append(" When you have chosen a file, the page shows your changes for a check.");
+  document.getElementById(`${chooser.id}-hint`)?.append(" Choosing a file opens a preview.");
   chooser.addEventListener("change", () => chooser.files.length > 0 && chooser.form.requestSubmit());
 }
 
@@ -96,6 +96,10 @@ if (new Set(sections.map((section) => section.dataset.tab)).size > 1) addTabs(se
 document.querySelectorAll("[data-lookup]").forEach(addLookup);
 const forms = [...document.querySelectorAll("form[data-edit]")];
 if (forms.length > 0) guard(forms);
+
+// A shortcut to a field of the open page loads nothing, so its menu would stay open.
+const shortcuts = document.getElementById("shortcuts");
+shortcuts?.addEventListener("click", (event) => event.target.closest("a") && shortcuts.hidePopover());
 
 reveal(location.hash);
 // The browser scrolls to the field by itself when the page has loaded, and may take the focus away.

@@ -26,7 +26,11 @@ function addReveal(input, shown) {
 // Times come in UTC: a browser knows its reader's zone, and the server does not.
 function tellOwnTime(root) {
   const told = /(\d{4}-\d{2}-\d{2}) (\d{2}:\d{2}) UTC(?![+-])/;
-  const clock = new Intl.DateTimeFormat(document.documentElement.lang, { dateStyle: "medium", timeStyle: "short" });
+  const { lang } = document.documentElement;
+  const usual = new Intl.DateTimeFormat(lang, { dateStyle: "medium", timeStyle: "short" });
+  // English readers disagree about the order of day and month, so they get the format of reports and emails.
+  const iso = (at) => new Date(at - at.getTimezoneOffset() * 60000).toISOString().slice(0, 16).replace("T", " ");
+  const format = lang.split("-")[0] === "en" ? iso : usual.format;
   const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   const found = [];
   while (texts.nextNode()) {
@@ -39,7 +43,7 @@ function tellOwnTime(root) {
       const time = document.createElement("time");
       time.dateTime = `${match[1]}T${match[2]}Z`;
       time.title = match[0];
-      time.textContent = clock.format(new Date(time.dateTime));
+      time.textContent = format(new Date(time.dateTime));
       utc.replaceWith(time);
     }
   }

@@ -2,21 +2,24 @@
 //! figures. The page works without a quorum, since that is when operators need it most.
 
 pub(super) mod diagram;
-pub(super) mod instances;
+pub(super) mod node_url;
 
 use super::context::AdminContext;
+use super::form::edit::Notice;
 use crate::page_error::PageError;
 use crate::view::{Page, render};
 use askama::Template;
+use axum::extract::Query;
 use axum::response::Response;
 use diagram::Picture;
-use passquorum_domain::ports::{ClusterStatus, MemberRole};
+use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::findings::{BEHIND, Finding, Severity, findings};
 use passquorum_domain::state::State;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
+use serde::Deserialize;
 
 pub(super) const PART: &str = "/admin/nodes";
 
@@ -25,7 +28,14 @@ pub(super) const PART: &str = "/admin/nodes";
 struct ClusterPage {
     page: Page,
     part: &'static str,
+    notice: Notice,
     view: View,
+}
+
+/// The node whose URL was just changed.
+#[derive(Deserialize)]
+pub(super) struct ChangedNode {
+    changed: Option<NodeId>,
 }
 
 #[derive(Template)]
@@ -60,6 +70,7 @@ pub(super) struct Row {
     answers: &'static str,
     engine: String,
     site_url: String,
+    may_change_url: bool,
 }
 
 /// The label of a member's role, from its present Raft role and its intended role.
@@ -75,7 +86,9 @@ fn role_in_words(state: &State, id: NodeId, now: MemberRole) -> &'static str {
     }
 }
 
-fn view(status: &ClusterStatus, state: &State) -> View {
+pub(super) fn present(context: &AdminContext) -> View {
+    let consensus = &context.app.ports.consensus;
+    let (status, state) = (&consensus.status(), &*consensus.local());
     let number = |number: Option<u64>| number.map_or("unknown".to_owned(), |number| number.to_string());
     let named =
         |id| state.instance(id).map_or(format!("node {id}"), |node| format!("{} (node {id})", node.name));
@@ -92,9 +105,11 @@ fn view(status: &ClusterStatus, state: &State) -> View {
         answers: match member.answers {
             Some(true) => "Yes",
             Some(false) => "No",
-            None => "Not asked",
+            None => "Not checked",
         },
         site_url: member.site_url.clone(),
+        may_change_url: context.rights.are_full()
+            && state.instance(member.id).is_some_and(|node| node.is_active()),
     });
     let role_of = |id| {
         let member = status.members.iter().find(|member| member.id == id);
@@ -120,20 +135,21 @@ fn view(status: &ClusterStatus, state: &State) -> View {
 
 fn in_words(finding: Finding) -> (&'static str, &'static str, Finding) {
     let (look, word) = match finding.severity {
-        Severity::Bad => ("bad", "Wrong"),
+        Severity::Bad => ("bad", "Error"),
         Severity::Warning => ("warn", "Warning"),
         Severity::Note => ("", "Note"),
     };
     (look, word, finding)
 }
 
-pub(super) fn present(context: &AdminContext) -> View {
-    let consensus = &context.app.ports.consensus;
-    view(&consensus.status(), &consensus.local())
-}
-
-pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
-    render(&ClusterPage { page: context.page("Cluster")?, part: PART, view: present(&context) })
+pub(super) async fn page(
+    context: AdminContext,
+    Query(query): Query<ChangedNode>,
+) -> Result<Response, PageError> {
+    let notice = query
+        .changed
+        .map_or(Notice::None, |node| Notice::Good(format!("The URL of node {node} has been changed.")));
+    render(&ClusterPage { page: context.page("Cluster")?, part: PART, notice, view: present(&context) })
 }
 
 /// The part of the page that changes, for the script that refreshes it.

@@ -3,7 +3,6 @@
 
 mod advice;
 mod chart;
-mod jobs;
 
 use super::cluster;
 use super::context::AdminContext;
@@ -13,16 +12,16 @@ use advice::Advice;
 use askama::Template;
 use axum::response::Response;
 use chart::{Chart, Share};
-use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
-use passquorum_domain::state::State;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, Day, DayCount, Period};
+use passquorum_sites_engine::locale::Texts;
+use passquorum_sites_engine::methods::credentials;
 use passquorum_sites_engine::staff::permission::Permission;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 const DAYS: u16 = 30;
@@ -37,7 +36,6 @@ struct DashboardPage {
     /// The served users and the allowance, if there are more users than it covers.
     beyond: Option<(u64, u64)>,
     advice: Vec<Advice>,
-    jobs: Vec<(String, &'static str)>,
     view: cluster::View,
     /// None for an administrator who may see only some policies.
     numbers: Option<Numbers>,
@@ -63,6 +61,12 @@ struct Activity {
     last_backup: Option<Timestamp>,
 }
 
+impl Activity {
+    fn passwords(&self) -> u64 {
+        self.days.values().map(|day| day.passwords).sum()
+    }
+}
+
 pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
     let (ports, page) = (&context.app.ports, context.page("Dashboard")?);
     let state = ports.consensus.local();
@@ -70,28 +74,23 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
     let (mut numbers, mut advice) = (None, Vec::new());
     if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| context.rights.permit(one, None))
     {
-        let late = || HistoryError("the history does not answer in time".to_owned());
+        let late = || HistoryError("the history did not respond in time".to_owned());
         let activity = tokio::time::timeout(HISTORY_TIMEOUT, activity(&context, config))
             .await
             .unwrap_or_else(|_| Err(late()));
         let last_backup = activity.as_ref().ok().map(|activity| activity.last_backup);
         advice = advice::of(&state, config, ports.now(), last_backup);
         advice.retain(|advice| page.opens(advice.link));
-        numbers = Some(Numbers {
-            users: state.statistics().map(|counted| users(&state, config, counted)),
-            activity,
-        });
+        numbers = Some(Numbers { users: state.statistics().map(|counted| users(config, counted)), activity });
     }
     let served = state.statistics().map(UserStatistics::served);
     let beyond =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
-    let jobs = jobs::of(config, &page);
     render(&DashboardPage {
         page,
         part: "/admin/",
         beyond,
         advice,
-        jobs,
         view: cluster::present(&context),
         numbers,
     })
@@ -105,9 +104,9 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activi
         Chart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
     };
     let charts = [
-        chart("Passwords reset or changed", |count| count.passwords),
+        chart("Resets and changes", |count| count.passwords),
         chart("Unlocks", |count| count.unlocks),
-        chart("Wrong attempts and failures", |count| count.failures),
+        chart("Failed attempts", |count| count.failures),
         chart("Failed emails", |count| count.failed_mails),
     ];
     Ok(Activity {
@@ -117,18 +116,17 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activi
     })
 }
 
-fn users(state: &State, config: &RealmConfig, counted: &UserStatistics) -> Users {
+fn users(config: &RealmConfig, counted: &UserStatistics) -> Users {
     let (calendar, served) = (Calendar::of(config), counted.served());
-    let having = |kind| {
-        let usable = state.all_credentials().filter(|(_, one)| one.kind == kind && one.is_usable());
-        usable.map(|(subject, _)| subject).collect::<BTreeSet<_>>().len() as u64
-    };
     let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
     let questions = counted
         .with_questions
         .filter(|_| uses_questions)
         .map(|users| Share::new("Security questions", users, served));
-    let credentials = CredentialKind::ALL.map(|kind| Share::new(kind, having(kind), served));
+    let credentials = counted
+        .with_credentials
+        .iter()
+        .map(|(kind, users)| Share::new(Texts::english().text(credentials::title(*kind).0), *users, served));
     let allowance = config.general.reports.allowance;
     let trend: Vec<_> = counted.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
     Users {

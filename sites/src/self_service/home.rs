@@ -1,20 +1,30 @@
-//! The start page, which lists the tasks.
+//! The start page. It has three tiles: reset or unlock, change the password, and the user's methods. Workflows that administrators
+//! added get tiles too, and the other built-in ones are links below.
 
 use super::{Front, TASKS};
 use crate::extract::Visit;
 use crate::extract::computer::Computer;
 use crate::page_error::PageError;
+use crate::view::navigation::Icon;
 use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::locale::Key;
 
-struct Task {
-    slug: String,
+/// The icon of each tile, and the workflows that it can start: the first that is offered.
+const TILES: [(Icon, &[WorkflowKind]); 3] = [
+    (Icon::OPEN_LOCK, &[WorkflowKind::ForgotPassword, WorkflowKind::UnlockAccount]),
+    (Icon::KEY, &[WorkflowKind::ManagePasswords]),
+    (Icon::PHONE, &[WorkflowKind::Register, WorkflowKind::ManageProfile]),
+];
+
+struct TaskLink {
+    address: String,
     name: String,
     description: String,
 }
@@ -23,11 +33,23 @@ struct Task {
 #[template(path = "self_service/home.html")]
 struct HomePage {
     page: Page,
-    tasks: Vec<Task>,
-    /// The query string for the link of each task.
-    query: String,
-    /// Whether a link leads to the offline reset.
-    offers_offline: bool,
+    tiles: Vec<(Icon, TaskLink)>,
+    others: Vec<TaskLink>,
+}
+
+/// The title of a workflow's tile, unless an administrator has named the workflow.
+fn tile_title(workflow: &Workflow) -> Option<Key> {
+    let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
+    defaults.iter().find(|usual| {
+        (usual.kind, &usual.name, &usual.names) == (workflow.kind, &workflow.name, &workflow.names)
+    })?;
+    let unlocks = |step: &Activity| matches!(step, Activity::ResetPassword(reset) if reset.unlock);
+    match workflow.kind {
+        WorkflowKind::ForgotPassword if workflow.activities.iter().any(unlocks) => Some(Key("home-reset")),
+        WorkflowKind::ManagePasswords => Some(Key("home-change")),
+        WorkflowKind::Register | WorkflowKind::ManageProfile => Some(Key("home-methods")),
+        _ => None,
+    }
 }
 
 pub(super) async fn show(
@@ -37,21 +59,55 @@ pub(super) async fn show(
 ) -> Result<Response, PageError> {
     let config = front.app.ports.local_config();
     let policies = || config.iter().flat_map(|config| &config.policies);
-    let shown = |workflow: &Workflow, slug: String| {
-        let name = visit.said(&workflow.name, &workflow.names);
-        let description = visit.said(&workflow.description, &workflow.descriptions);
-        (!workflow.hidden).then_some(Task { slug, name, description })
-    };
-    let ready = TASKS.iter().filter(|(kind, _)| front.door.offers(*kind)).filter_map(|(kind, slug)| {
-        let workflow = policies().find_map(|policy| policy.workflow(*kind))?;
-        shown(workflow, (*slug).to_owned())
-    });
-    let own = policies().flat_map(|policy| &policy.workflows).filter(|_| front.offers_own());
-    let own = own.filter(|workflow| workflow.enabled && workflow.kind == WorkflowKind::Custom);
-    let own = own.filter_map(|workflow| shown(workflow, workflow.id.to_string()));
-    let tasks = ready.chain(own).collect();
     let page = Page::without_forms(&front.app, &visit, Site::SelfService, Key("home-title"));
+    let query = computer.at_home().query();
+    let link = |workflow: &Workflow, slug: &str| TaskLink {
+        address: format!("{}start/{slug}{query}", page.home()),
+        name: visit.said(&workflow.name, &workflow.names),
+        description: visit.said(&workflow.description, &workflow.descriptions),
+    };
+    let offered = TASKS.iter().filter(|(kind, _)| front.door.offers(*kind));
+    let offered = offered
+        .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
+    let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
+
+    let mut tiles = Vec::new();
+    for (icon, kinds) in TILES {
+        let Some(place) = built_in.iter().position(|(workflow, _)| kinds.contains(&workflow.kind)) else {
+            continue;
+        };
+        let (workflow, slug) = built_in.remove(place);
+        let mut task = link(workflow, slug);
+        // A logon screen keeps the words of the link that the user has just followed.
+        if let Some(title) = tile_title(workflow).filter(|_| !page.is_small()) {
+            task.name = page.t(title.0);
+        }
+        tiles.push((icon, task));
+    }
+    let steps = |policy: &'_ ManagementPolicy, kind| {
+        policy.workflow(kind).map(|workflow| workflow.activities.clone())
+    };
+    let is_repeated = |workflow: &Workflow| {
+        workflow.kind == WorkflowKind::ManageProfile
+            && tile_title(workflow).is_some()
+            && policies().all(|policy| steps(policy, workflow.kind) == steps(policy, WorkflowKind::Register))
+    };
+    let others = built_in.into_iter().filter(|(workflow, _)| !is_repeated(workflow));
+    let mut others: Vec<_> = others.map(|(workflow, slug)| link(workflow, slug)).collect();
+
+    let own = policies().flat_map(|policy| &policy.workflows).filter(|_| front.offers_own());
+    let own =
+        own.filter(|workflow| workflow.enabled && !workflow.hidden && workflow.kind == WorkflowKind::Custom);
+    tiles.extend(own.map(|workflow| (Icon::STEPS, link(workflow, &workflow.id.to_string()))));
+
     let is_on = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
-    let offers_offline = is_on && !page.is_small() && policies().any(ManagementPolicy::resets_offline);
-    view::render(&HomePage { page, tasks, query: computer.at_home().query(), offers_offline })
+    if is_on && !page.is_small() && policies().any(ManagementPolicy::resets_offline) {
+        let address = passquorum_offline::record::PATH.to_owned();
+        others.push(TaskLink {
+            address,
+            name: page.t("offline-task"),
+            description: page.t("offline-task-about"),
+        });
+    }
+    view::render(&HomePage { page, tiles, others })
 }

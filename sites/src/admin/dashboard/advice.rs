@@ -25,31 +25,31 @@ pub(super) fn of(
     let mut found = Vec::new();
     let mut add = |what: String, remedy, link| found.push(Advice { what, remedy, link });
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
-        add("A bulk task awaits approval.".to_owned(), "Look at the task", "/admin/breach");
+        add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
     }
     for finding in projections::factors::findings(state) {
-        add(finding.what, "Look at the factors", "/admin/factors");
+        add(finding.what, "View the factors", "/admin/factors");
     }
     if let Some(trouble) =
         state.outbox().filter(|mail| mail.content().is_some()).find_map(|mail| mail.tries.trouble)
     {
-        add(format!("Emails are waiting: {trouble}."), "Look at the queue", "/admin/mail/queue");
+        add(format!("Emails are waiting: {trouble}."), "View the queue", "/admin/mail/queue");
     }
     for status in state.webhooks() {
         if let Some(failure) = status.progress.trouble() {
             add(
-                format!("{} gets no records: {}.", status.webhook.name, failure.fault),
-                "Look at the webhooks",
+                format!("{} is not receiving records: {}.", status.webhook.name, failure.fault),
+                "View the webhooks",
                 "/admin/webhooks",
             );
         }
     }
     if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > BACKUP_AGE)) {
-        let what = "No backup was made in the last 7 days. Run passquorum backup FILE on a voter.";
+        let what = "No backup was taken in the last 7 days. Run passquorum backup FILE on a voter.";
         add(what.to_owned(), "View the cluster", "/admin/nodes");
     }
     for policy in config.idle_policies(state.statistics()) {
-        add(format!("The policy {} serves nobody.", policy.name), "Look at the policies", "/admin/policies");
+        add(format!("The policy {} serves nobody.", policy.name), "View the policies", "/admin/policies");
     }
     for policy in &config.policies {
         let Some(list) = &policy.methods else { continue };
@@ -80,7 +80,7 @@ pub(super) fn of(
             "/admin/mail",
         ),
         1 => add(
-            "Email stops when the only mail server does.".to_owned(),
+            "There is only one mail server. If it fails, no email is sent.".to_owned(),
             "Add a second mail server",
             "/admin/mail",
         ),
