@@ -210,26 +210,37 @@ impl Input {
     }
 }
 
-/// Names what was entered below a box that is not ticked, since saving would drop it. `sections` hold the values that were shown.
+/// Names what saving would drop: an entry below a checkbox that stays clear, or in a section whose key stays empty. `sections`
+/// hold the values that were shown.
 pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Problem> {
     let inputs = || sections.iter().flat_map(|section| &section.inputs);
     let is_entered = |input: &&Input| {
         let (sent, shown) = (fields.raw(&input.name), input.untouched().unwrap_or_default());
         !sent.trim().is_empty() && !sent.split_whitespace().eq(shown.split_whitespace())
     };
+    let problem = |needed: &Input, remedy: &str, entered: &Input| Problem {
+        field: needed.name.clone(),
+        message: format!(
+            "{remedy}, or undo your change of “{}”, which has no effect without it",
+            entered.label
+        ),
+    };
     let stays_off =
         |input: &&Input| matches!(input.control, Control::Check(false)) && !fields.is_checked(&input.name);
-    let problem = |switch: &Input| {
+    let below_switch = |switch: &Input| {
         let is_below =
             |input: &&Input| input.name.strip_prefix(&switch.name).is_some_and(|rest| rest.starts_with('.'));
-        let entered = inputs().filter(is_below).find(is_entered)?;
-        let message = format!(
-            "tick this box, or undo your change of “{}”, which has no effect without it",
-            entered.label
-        );
-        Some(Problem { field: switch.name.clone(), message })
+        Some(problem(switch, "select this checkbox", inputs().filter(is_below).find(is_entered)?))
     };
-    inputs().filter(stays_off).filter_map(problem).collect()
+    let stays_empty = |input: &&Input| {
+        input.untouched().unwrap_or_default().is_empty() && fields.raw(&input.name).trim().is_empty()
+    };
+    let without_key = |section: &Section| {
+        let key = section.inputs.iter().find(|input| Some(&input.name) == section.key.as_ref());
+        Some(problem(key.filter(stays_empty)?, "fill in this field", section.inputs.iter().find(is_entered)?))
+    };
+    let switches = inputs().filter(stays_off).filter_map(below_switch);
+    switches.chain(sections.iter().filter_map(without_key)).collect()
 }
 
 /// Fills the inputs with the posted values, except secrets.

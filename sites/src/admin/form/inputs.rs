@@ -1,5 +1,6 @@
 //! An edit form as data: sections of inputs, each with its value and what is wrong with it. One template shows them all.
 
+use crate::view::branding::LogoPreview;
 use passquorum_domain::config::{DomainConnection, Problem, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::ConnectionId;
@@ -15,10 +16,15 @@ pub(crate) struct Section {
     pub(crate) is_locked: bool,
     /// Whether it shows only its title until the administrator opens it.
     is_folded: bool,
+    /// The input without which the whole section is left out.
+    pub(crate) key: Option<String>,
     /// Whether it only has a note. Any other section without inputs lacks a domain.
     pub(crate) is_note: bool,
     /// The tab that shows it. Empty if it is always shown.
     pub(crate) tab: &'static str,
+    pub(crate) logos: Vec<LogoPreview>,
+    /// Fingerprints of certificates, for the administrator to compare.
+    pub(crate) fingerprints: Vec<String>,
 }
 
 pub(crate) struct Input {
@@ -73,13 +79,20 @@ impl Section {
             is_reserved: false,
             is_locked: false,
             is_folded: false,
+            key: None,
             is_note: false,
             tab: "",
+            logos: Vec::new(),
+            fingerprints: Vec::new(),
         }
     }
 
     pub(crate) fn note(title: &str, paragraphs: &[String]) -> Self {
         Self { is_note: true, ..Self::new(title, paragraphs.join("\n"), Vec::new()) }
+    }
+
+    pub(crate) fn only_with(self, key: String) -> Self {
+        Self { key: Some(key), ..self }
     }
 
     pub(crate) fn in_tab(self, tab: &'static str) -> Self {

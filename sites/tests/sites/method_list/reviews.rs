@@ -58,7 +58,7 @@ async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
     let rows = rows(&page);
     for row in [
         "Policy “Everyone”",
-        "Lockout › Lock lasts | 15m | 1h",
+        "Lockout › Lockout duration | 15m | 1h",
         "Methods › Offered methods: Authenticator app | No | Yes",
         "Methods › Offered methods: Security questions | Yes | No",
         "Password rules › Length › Minimum length | 10 | 8",
@@ -136,12 +136,34 @@ async fn an_entry_below_a_box_that_stays_empty_is_refused_and_kept() {
         ("/admin/general", "general.logon.search", "general.logon.search.most", "7"),
     ] {
         let page = review(&world, path, &[(entry, value)]).await;
-        let problem = format!("id=\"f-{}-problem\">tick this box", switch.replace('.', "-"));
+        let problem = format!("id=\"f-{}-problem\">select this checkbox", switch.replace('.', "-"));
         assert!(page.html.contains(&problem), "{entry}: {}", between(&page, "<main", "<form"));
         assert!(fields_of(&page).contains(&(entry.to_owned(), value.to_owned())), "{entry}");
         assert!(
-            !review(&world, path, &[(entry, value), (switch, "on")]).await.html.contains("tick this box"),
+            !review(&world, path, &[(entry, value), (switch, "on")])
+                .await
+                .html
+                .contains("select this checkbox"),
             "{entry}"
         );
+    }
+}
+
+#[tokio::test]
+async fn an_entry_in_a_section_whose_key_stays_empty_is_refused_and_kept() {
+    let world = world(Preset::Classic);
+    let policy = policy_path(&world);
+    for (path, entry, value) in [
+        ("/admin/mail", "general.mail.servers[0].login.user", "relay"),
+        ("/admin/factors/radius", "server.0.timeout", "9"),
+        (&policy, "helpdesk.workflows[0].description", "For new starters"),
+    ] {
+        let page = review(&world, path, &[(entry, value)]).await;
+        assert!(
+            page.html.contains("-problem\">fill in this field"),
+            "{entry}: {}",
+            between(&page, "<main", "<form")
+        );
+        assert!(fields_of(&page).contains(&(entry.to_owned(), value.to_owned())), "{entry}");
     }
 }
