@@ -14,7 +14,7 @@ use passquorum_domain::directory::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::safeguards::Safeguards;
-use passquorum_domain::policy::scope::{ScopeDecision, UserScope};
+use passquorum_domain::policy::scope::{ScopeDecision, ScopePart, UserScope};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry, VaultError};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
@@ -172,9 +172,17 @@ pub async fn serving<'c, 'w>(
     config: &'c RealmConfig,
     matches: &'w DirectoryMatches,
 ) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
+    Ok(serving_with_reason(config, matches).await?.map(|(policy, matched, _)| (policy, matched)))
+}
+
+/// As [`serving`], with the group or OU that admits the user.
+pub(crate) async fn serving_with_reason<'c, 'w>(
+    config: &'c RealmConfig,
+    matches: &'w DirectoryMatches,
+) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch, ScopePart)>, DirectoryError> {
     for (policy, matched, decision) in decisions(config, matches).await? {
         match decision {
-            ScopeDecision::Allowed(_) => return Ok(Some((policy, matched))),
+            ScopeDecision::Allowed(part) => return Ok(Some((policy, matched, part))),
             ScopeDecision::Protected(_) => return Ok(None),
             // Do not go on to a later policy: it may demand weaker proofs than this one.
             ScopeDecision::Undecided(part) => {

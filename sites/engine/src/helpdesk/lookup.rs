@@ -25,6 +25,7 @@ use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::State;
 use passquorum_domain::state::outcome::Rejection;
@@ -69,14 +70,20 @@ pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result
         UserMatch::Several if helps_all => return Ok(UserSearch::Several),
         UserMatch::Several | UserMatch::Nobody => return Ok(UserSearch::NotServed),
     };
-    let Some((policy, matched)) = users::serving(config, &matches).await? else {
+    let Some((policy, matched, admitted_by)) = users::serving_with_reason(config, &matches).await? else {
         return Ok(UserSearch::NotServed);
     };
     if !may_help(&operator, helps_all, policy).await? {
         return Ok(UserSearch::NotServed);
     }
-    let status =
-        status_of(context, &state, policy, (matched, &matches), (&operator.matches, helps_all)).await?;
+    let status = status_of(
+        context,
+        &state,
+        (policy, admitted_by),
+        (matched, &matches),
+        (&operator.matches, helps_all),
+    )
+    .await?;
     Ok(UserSearch::Served(Box::new(status)))
 }
 
@@ -93,7 +100,7 @@ pub(super) async fn may_help(
 async fn status_of(
     context: &OperatorContext,
     state: &State,
-    policy: &ManagementPolicy,
+    (policy, admitted_by): (&ManagementPolicy, ScopePart),
     (matched, matches): (&DirectoryMatch, &DirectoryMatches),
     (operator, helps_all): (&DirectoryMatches, bool),
 ) -> Result<PersonStatus, Failure> {
@@ -131,6 +138,7 @@ async fn status_of(
         password: PasswordDates::of(ports, config, matched).await?,
         config: Arc::clone(config),
         policy: policy.clone(),
+        admitted_by,
         subject,
         name: logon_name(config, record),
         guid: record.user.guid.to_string(),

@@ -8,6 +8,7 @@ use crate::passwords::age::PasswordDates;
 use crate::profiles::reset_verdict::ResetVerdict;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
+use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::policy::workflow::Factor;
 
 use crate::failure::Failure;
@@ -30,6 +31,7 @@ use std::sync::Arc;
 pub struct PersonStatus {
     pub config: Arc<RealmConfig>,
     pub policy: ManagementPolicy,
+    pub(super) admitted_by: ScopePart,
     pub subject: KeyedHash,
     /// `ALIAS\account`, which finds the same user again.
     pub name: String,
@@ -135,6 +137,14 @@ pub(super) fn logon_name(config: &RealmConfig, record: &UserRecord) -> String {
 }
 
 impl PersonStatus {
+    /// Why the policy applies: a label, and the group or OU.
+    pub fn policy_reason(&self) -> (Key, String) {
+        match &self.admitted_by {
+            ScopePart::Group(group) => (Key("fact-policy-group"), group.to_string()),
+            ScopePart::Ou(ou) => (Key("fact-policy-ou"), ou.to_string()),
+        }
+    }
+
     /// Whether the operator may do this task now, alone or within a workflow.
     pub fn may(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
         self.allows(task, within)?;
