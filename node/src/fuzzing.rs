@@ -192,6 +192,8 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// but a fuzzer still sees its panics.
 pub fn mail_answers(data: &[u8]) {
     drop(RUNTIME.block_on(contained(mail::fuzzing::answers(data))));
+    // The same bytes as the commands of a client, to the tour's mail server.
+    RUNTIME.block_on(commands::Mailbox::default().receive(tokio::io::join(data, tokio::io::sink())));
 }
 
 /// Plays a webhook or a collector that answers with these bytes. A collector's client also reads the body, which says
@@ -286,7 +288,8 @@ mod tests {
         let blanks = "220 mail.example\r\n250-mock\r\n250-  \r\n250 8BITMIME\r\n";
         let later = "220 mail.example\r\n250-mail.example\r\n250 AUTH LOGIN\r\n334 VXNlcg==\r\n334 UGFzcw==\r\n235 in\r\n250 from\r\n\
                      451-4.7.1 come\r\n451 4.7.1 back later\r\n";
-        let seeds = [("takes", takes), ("blanks", blanks), ("later", later)];
+        let sends = "EHLO n\r\nDATA\r\nSubject: s\r\n\r\n..text\r\n.\r\nQUIT\r\n";
+        let seeds = [("sends", sends), ("takes", takes), ("blanks", blanks), ("later", later)];
         let taken = RUNTIME.block_on(mail::fuzzing::answers(takes.as_bytes()));
         assert_eq!(taken, Ok(()), "the seed leads through a whole conversation");
         replay(

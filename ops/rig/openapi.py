@@ -855,6 +855,14 @@ class Recipes:
 
     def reportMethods(self): self.get("reportMethods")
 
+    def listReports(self): self.get("listReports")
+
+    def runReport(self):
+        for report in self.get("listReports").json()["reports"]:
+            self.get("runReport", body={"report": report["name"]})
+        self.get("runReport", body={"report": "audit", "action": "configuration", "file": "csv"})
+        self.get("runReport", [400], body={"report": "resets", "policy": "No such policy"})
+
     def explainUser(self):
         found = [self.get("explainUser", body={"name": name}).json()["found"] for name in ("alice", "nobody-at-all")]
         if found != ["one", "nobody"]:

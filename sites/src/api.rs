@@ -35,6 +35,7 @@ mod offline;
 mod passwords;
 mod problem;
 mod profiles;
+mod reports;
 mod request;
 mod rights;
 mod runs;
@@ -97,6 +98,7 @@ const PROFILES: ApiAccess = ApiAccess::Scope(ApiScope::Profiles);
 const BACKUP: ApiAccess = ApiAccess::Scope(ApiScope::Backup);
 const WORKFLOWS: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
 const FIRST_PASSWORD: ApiAccess = ApiAccess::Scope(ApiScope::FirstPassword);
+const REPORTS: ApiAccess = ApiAccess::Scope(ApiScope::Reports);
 const HELPDESK: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
 
 /// Every route, as `api/openapi.yaml` describes it.
@@ -219,6 +221,8 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/history/erase", CONFIGURE, SMALL, || routing::post(history_store::erase)),
     route(Method::POST, "/api/v1/history/move", CONFIGURE, CONFIG, || routing::post(history_store::move_to)),
     route(Method::GET, "/api/v1/audit", READ, SMALL, || routing::get(audit::list)),
+    route(Method::GET, "/api/v1/reports", REPORTS, SMALL, || routing::get(reports::list)),
+    route(Method::POST, "/api/v1/reports/run", REPORTS, SMALL, || routing::post(reports::run)),
 ];
 
 /// Guards each route of a router with [`ApiAccess::Monitor`].

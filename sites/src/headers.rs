@@ -11,7 +11,7 @@ use crate::view::flash::Flash;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
-use axum::response::{IntoResponse, Response};
+use axum::response::{Html, IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::rate_limit::Limit;
@@ -32,6 +32,12 @@ static PAGE: HeaderValue = HeaderValue::from_static(
 /// The same for pages that ask for a new password. Only they may run WebAssembly.
 static PASSWORD_PAGE: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; connect-src 'self'; \
+     form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
+);
+
+/// The same for pages that preview a logo. Only they may contain an image.
+static LOGO_PAGE: HeaderValue = HeaderValue::from_static(
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; \
      form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
 );
 
@@ -134,8 +140,11 @@ async fn around(State(app): State<App>, mut request: Request, next: Next) -> Res
     if for_people {
         tell_language(response.headers_mut(), &visit);
     }
-    let policy =
-        if response.extensions().get::<view::RunsRules>().is_some() { &PASSWORD_PAGE } else { &PAGE };
+    let policy = match response.extensions().get() {
+        None => &PAGE,
+        Some(view::PolicyException::WebAssembly) => &PASSWORD_PAGE,
+        Some(view::PolicyException::InlineImages) => &LOGO_PAGE,
+    };
     secure(response.headers_mut(), policy, &visit);
     response
 }
@@ -150,6 +159,13 @@ fn host_of(request: &Request) -> Option<String> {
 /// request reaches a handler.
 pub fn guard(headers: &mut HeaderMap) {
     fill(headers, &NO_PAGE);
+}
+
+/// A page that is no part of a site, with the same security headers.
+pub fn page_response(html: String) -> Response {
+    let mut response = Html(html).into_response();
+    fill(response.headers_mut(), &PAGE);
+    response
 }
 
 fn fill(headers: &mut HeaderMap, policy: &HeaderValue) {

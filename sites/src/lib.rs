@@ -26,8 +26,9 @@ mod static_files;
 mod view;
 
 pub use crate::extract::source::{LocalOperator, PeerAddress};
-pub use crate::headers::guard as guard_headers;
+pub use crate::headers::{guard as guard_headers, page_response};
 pub use crate::staff::{Access, Route};
+pub use crate::static_files::built_in as built_in_files;
 pub use passquorum_sites_engine::app::source_limits::SourceLimits;
 pub use passquorum_sites_engine::daily_tasks::DailyTasks;
 pub use passquorum_sites_engine::failure::Failure;

@@ -6,7 +6,7 @@ use axum::routing::get;
 use http::header;
 use passquorum_sites_engine::app::App;
 
-const FILES: [(&str, &str, &[u8]); 18] = [
+const FILES: [(&str, &str, &[u8]); 19] = [
     ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
     ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
     ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
@@ -32,11 +32,17 @@ const FILES: [(&str, &str, &[u8]); 18] = [
     ("/static/lookup.js", "text/javascript; charset=utf-8", include_bytes!("../static/lookup.js")),
     ("/static/designer.js", "text/javascript; charset=utf-8", include_bytes!("../static/designer.js")),
     ("/static/reports.css", "text/css; charset=utf-8", include_bytes!("../static/reports.css")),
+    ("/static/tour.css", "text/css; charset=utf-8", include_bytes!("../static/tour.css")),
     ("/static/logo.svg", "image/svg+xml", include_bytes!("../static/logo.svg")),
 ];
 
 pub(crate) fn routes() -> Router<App> {
-    FILES.into_iter().fold(branding::routes(), |router, (path, kind, content)| {
+    built_in().merge(branding::routes())
+}
+
+/// The files that need no realm.
+pub fn built_in<S: Clone + Send + Sync + 'static>() -> Router<S> {
+    FILES.into_iter().fold(Router::new(), |router, (path, kind, content)| {
         let headers = [(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, "public, max-age=300")];
         router.route(path, get(move || async move { (headers, content) }))
     })

@@ -125,7 +125,7 @@ fn judge(requirements: &str, held: Option<&[u8]>) -> Registration {
         ["pq2", digest, _] if digest == requirements => Registration::UpToDate,
         ["pq2", _, _] => Registration::MustUpdate,
         ["pq1", _] => Registration::NotKnown("the profile does not say under which requirements it was made"),
-        _ => Registration::NotKnown("the attribute holds something else than a profile"),
+        _ => Registration::NotKnown("the attribute does not contain a profile"),
     }
 }
 

@@ -105,28 +105,28 @@ texts! {
     NeverLoggedOn: "This user has never logged on to this computer. Check the user name, or connect the computer to the company network.",
         "Dieser Benutzer hat sich noch nie an diesem Computer angemeldet. Prüfen Sie den Benutzernamen, oder verbinden Sie den Computer mit dem Firmennetz.",
         "لم يسبق لهذا المستخدم تسجيل الدخول إلى هذا الكمبيوتر. تحقق من اسم المستخدم أو صِل الكمبيوتر بشبكة الشركة.";
-    Paused: "There were too many wrong tries. Wait {} min, then begin again.",
+    Paused: "Too many failed attempts. Wait {} min, then start again.",
         "Es gab zu viele Fehlversuche. Warten Sie {} Min., und beginnen Sie dann von vorn.",
         "كثرت المحاولات الخاطئة. انتظر ثم ابدأ من جديد. مدة الانتظار بالدقائق: {}.";
     WrongLength: "The response code has 12 letters and digits; you typed {}. Type it again.",
         "Der Antwortcode hat 12 Buchstaben und Ziffern; Sie haben {} eingegeben. Geben Sie ihn noch einmal ein.",
         "يتكون رمز الاستجابة من 12 حرفًا ورقمًا، وقد أدخلت {}. أدخله مرة أخرى.";
-    Mistyped: "The code has a typing error. Compare it with the site and type it again.",
+    Mistyped: "The code contains a typo. Compare it with the site and type it again.",
         "Der Code enthält einen Tippfehler. Vergleichen Sie ihn mit der Website, und geben Sie ihn noch einmal ein.",
         "في الرمز خطأ كتابي. قارنه بما يعرضه الموقع وأدخله مرة أخرى.";
-    ChallengeTyped: "That is the challenge. Enter it on the site, and type here the response code that the site shows.",
+    ChallengeTyped: "That is the challenge. Enter it on the site, then type the response code that the site shows here.",
         "Das ist der Anfragecode. Geben Sie ihn auf der Website ein und hier den Antwortcode, den die Website zeigt.",
         "هذا هو رمز التحدي. أدخله في الموقع، ثم أدخل هنا رمز الاستجابة الذي يعرضه الموقع.";
     NoPassword: "Type the new password that you set on the site.",
         "Geben Sie das neue Kennwort ein, das Sie auf der Website festgelegt haben.",
         "أدخل كلمة المرور الجديدة التي عيّنتها في الموقع.";
-    NotReplaced: "The code was right, but this computer could not store the new password. Begin again, or call the helpdesk.",
+    NotReplaced: "The code was right, but this computer could not store the new password. Start again, or call the helpdesk.",
         "Der Code war richtig, aber dieser Computer konnte das neue Kennwort nicht speichern. Beginnen Sie von vorn, oder rufen Sie den Helpdesk an.",
         "الرمز صحيح، لكن تعذّر على هذا الكمبيوتر حفظ كلمة المرور الجديدة. ابدأ من جديد أو اتصل بمكتب المساعدة.";
     Broken: "Offline reset failed on this computer. Call the helpdesk; the reason is in the client's log.",
         "Das Zurücksetzen ist auf diesem Computer fehlgeschlagen. Rufen Sie den Helpdesk an; der Grund steht im Protokoll des Clients.",
         "فشلت إعادة التعيين دون اتصال على هذا الكمبيوتر. اتصل بمكتب المساعدة؛ السبب مذكور في سجل البرنامج.";
-    Foreign: "This code is for another computer or another user, or was made with an earlier key.",
+    Foreign: "This code is for another computer or another user, or was created with an earlier key.",
         "Dieser Code gilt für einen anderen Computer oder Benutzer, oder er wurde mit einem früheren Schlüssel erstellt.",
         "هذا الرمز لكمبيوتر آخر أو لمستخدم آخر، أو أُنشئ بمفتاح سابق.";
     OtherPassword: "This is not the password that you set on the site.",
@@ -144,22 +144,22 @@ texts! {
     ClockSetBack: "The computer's clock was set back after it showed the challenge for this code.",
         "Die Uhr des Computers wurde zurückgestellt, nachdem er den Anfragecode zu diesem Code gezeigt hat.",
         "أُرجعت ساعة الكمبيوتر إلى الوراء بعد أن عرض رمز التحدي الخاص بهذا الرمز.";
-    EndedByTries: "The challenge for this code ended after three wrong tries.",
+    EndedByTries: "The challenge for this code expired after three failed attempts.",
         "Der Anfragecode zu diesem Code ist nach drei Fehlversuchen verfallen.",
         "أُلغي رمز التحدي الخاص بهذا الرمز بعد ثلاث محاولات خاطئة.";
     NewKey: "The computer renewed its key after it showed the challenge for this code.",
         "Der Computer hat seinen Schlüssel erneuert, nachdem er den Anfragecode zu diesem Code gezeigt hat.",
         "جدّد الكمبيوتر مفتاحه بعد أن عرض رمز التحدي الخاص بهذا الرمز.";
-    TryResponse: "Get a code for your user name and the challenge shown here. Tries left: {}.",
+    TryResponse: "Get a code for your user name and the challenge shown here. Attempts left: {}.",
         "Holen Sie einen Code für Ihren Benutzernamen und den hier gezeigten Anfragecode. Verbleibende Versuche: {}.",
         "احصل على رمز لاسم المستخدم الخاص بك ولرمز التحدي المعروض هنا. المحاولات المتبقية: {}.";
-    TryPassword: "Check the keyboard layout and type it again. Tries left: {}.",
+    TryPassword: "Check the keyboard layout and type it again. Attempts left: {}.",
         "Prüfen Sie das Tastaturlayout, und geben Sie es noch einmal ein. Verbleibende Versuche: {}.",
         "تحقق من تخطيط لوحة المفاتيح وأدخلها مرة أخرى. المحاولات المتبقية: {}.";
-    BeginAgain: "Begin again with a new challenge.",
+    BeginAgain: "Start again with a new challenge.",
         "Beginnen Sie mit einem neuen Anfragecode von vorn.",
         "ابدأ من جديد برمز تحدٍّ جديد.";
-    NoTriesLeft: "No tries are left. After a pause, begin again with a new challenge.",
+    NoTriesLeft: "No attempts are left. After a pause, start again with a new challenge.",
         "Es bleiben keine Versuche. Beginnen Sie nach einer Pause mit einem neuen Anfragecode von vorn.",
         "لم تتبقَّ أي محاولات. انتظر قليلًا ثم ابدأ من جديد برمز تحدٍّ جديد.";
 }

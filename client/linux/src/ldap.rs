@@ -51,7 +51,7 @@ impl Tickets {
         let principal =
             listed.partial_text()?.lines().find_map(|line| line.strip_prefix("Default principal: "));
         let none = || {
-            Failure::Offline("the user has no Kerberos ticket; log on while the domain is in reach".into())
+            Failure::Offline("the user has no Kerberos ticket; log on while the domain is reachable".into())
         };
         Ok(Self::new(principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?, cache)?)
     }
@@ -83,7 +83,7 @@ impl Tickets {
                 Ok(Err(why)) => failure = why.into(),
                 Err(why) if matches!(failure, Failure::Offline(_)) => {
                     failure = Failure::Offline(format!(
-                        "no controller of {domain} is in reach ({why}); connect to its network"
+                        "no controller of {domain} is reachable ({why}); connect to its network"
                     ));
                 }
                 Err(_) => {}

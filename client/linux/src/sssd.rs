@@ -114,7 +114,7 @@ impl Cache {
         }
         if found.len() > 1 {
             return Err(io::Error::other(format!(
-                "several cached users have the id {uid}; give each an own"
+                "several cached users have the id {uid}; give each a unique one"
             )));
         }
         Ok(found.pop())

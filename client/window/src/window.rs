@@ -158,7 +158,7 @@ fn follow_loading(view: &Object, pages: &Pages, words: &'static Words) {
     });
     let shown = pages.clone();
     view.on(c"load-failed-with-tls-errors", move |_| {
-        log("the site's certificate is not trusted; check its name and dates, and this system's authorities");
+        log("the site's certificate is not trusted; check its name and dates, and this system's trusted CAs");
         shown.report(&words.untrusted);
         true
     });

@@ -15,11 +15,12 @@ mod samples;
 use async_trait::async_trait;
 use passquorum_domain::config::{HistoryDatabase, PersonalData, RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
+use passquorum_domain::state::State;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, copy_users, verify};
-use passquorum_reports::{Calendar, Query, Rows, Table};
+use passquorum_reports::{Calendar, Query, ReportSources, Rows, Table};
 use rustls::RootCertStore;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
@@ -86,7 +87,13 @@ impl History for Reader<'_> {
 async fn make(store: &dyn Store, kind: ReportKind, days: u16, rows: Rows) -> Result<Table> {
     let config = RealmConfig::empty();
     let query = Query::around(kind, Calendar::of(&config).day(END), days);
-    Ok(passquorum_reports::report((&Reader(store), &|_| Vec::new()), &config, &query, rows).await?)
+    let sources = ReportSources {
+        history: &Reader(store),
+        sign_in_keys: &|_| Vec::new(),
+        state: &State::default(),
+        with_questions: None,
+    };
+    Ok(passquorum_reports::report(sources, &config, &query, rows).await?)
 }
 
 async fn reports(store: &dyn Store) -> Result<()> {

@@ -18,6 +18,7 @@ mod offline;
 mod passwords;
 mod policy;
 mod profiles;
+mod reports;
 mod spe;
 mod tasks;
 mod upgrade;
@@ -47,6 +48,7 @@ pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineK
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
 pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, WhoArgs};
+pub use reports::{ReportArgs, ReportsCommand};
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
 pub use upgrade::UpgradeCommand;
@@ -77,9 +79,9 @@ pub struct Cli {
 pub enum Command {
     /// Start three nodes and an embedded directory on this host, to try out everything.
     Demo(DemoArgs),
-    /// Make a new realm with this host as its first node.
+    /// Create a new realm with this host as its first node.
     Init(InitArgs),
-    /// Make this host a node of a realm, with a token from `token create`.
+    /// Join this host to a realm, with a token from `token create`.
     Join(JoinArgs),
     /// Run the node in the foreground until SIGTERM or SIGINT.
     Run(Local),
@@ -89,16 +91,16 @@ pub enum Command {
                             there is a WARNING, 2 something is WRONG or the node does not answer, 3 unknown."
     )]
     Status(StatusArgs),
-    /// Make, list and revoke tokens for nodes and for the operators' API.
+    /// Create, list and revoke tokens for nodes and for the operators' API.
     #[command(subcommand)]
     Token(TokenCommand),
     /// List, promote and remove nodes; move leadership.
     #[command(subcommand)]
     Node(NodeCommand),
-    /// Show, rotate and retire the data key that the realm's secrets are sealed under.
+    /// Show, rotate and retire the data key that the realm's secrets are encrypted with.
     #[command(subcommand)]
     Keys(KeysCommand),
-    /// Set up and test the mail servers, and show the mails that wait to be sent.
+    /// Set up and test the mail servers, and show the emails that are waiting to be sent.
     #[command(subcommand)]
     Mail(MailCommand),
     /// Enter the secrets of RADIUS servers, message providers and identity providers; print templates of providers.
@@ -107,13 +109,16 @@ pub enum Command {
     /// Show the daily tasks and how many users have registered; run a task now.
     #[command(subcommand)]
     Tasks(TasksCommand),
+    /// Show a report or the audit log, or save it as a CSV or XLSX file.
+    #[command(subcommand)]
+    Reports(ReportsCommand),
     /// Show, check and move the history that reports come from; erase a user from it.
     #[command(subcommand)]
     History(HistoryCommand),
     /// Show which release each node runs, and finish a rolling upgrade.
     #[command(subcommand)]
     Upgrade(UpgradeCommand),
-    /// Make a token for a node that replaces another one. The old node is removed once the new one votes.
+    /// Create a token for a node that replaces another one. The old node is removed once the new one votes.
     Replace(ReplaceArgs),
     /// Show, export, compare, change and roll back the realm's configuration.
     #[command(subcommand)]
@@ -152,11 +157,11 @@ pub enum Command {
     /// Set which groups may use the Admin and Helpdesk sites.
     #[command(subcommand)]
     Access(AccessCommand),
-    /// Back up the whole running realm, encrypted with a passphrase or a key; check a backup; make a key.
+    /// Back up the whole running realm, encrypted with a passphrase or a key; check a backup; create a key.
     Backup(BackupArgs),
-    /// Make a new cluster from a backup, with this host as its first node.
+    /// Create a new cluster from a backup, with this host as its first node.
     Restore(RestoreArgs),
-    /// Make a new cluster from this stopped node alone, after a majority of the voters is lost for good.
+    /// Create a new cluster from this stopped node alone, after a majority of the voters is lost for good.
     Recover(RecoverArgs),
     /// Rehearse a failure on a temporary cluster on this host, and measure how it recovers.
     Drill(DrillArgs),
@@ -205,6 +210,9 @@ pub struct DemoArgs {
     /// How many nodes.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=7))]
     pub nodes: u16,
+    /// Take a guided tour in the browser, with sample users and a month of history. Its port is ten above the first.
+    #[arg(long)]
+    pub tour: bool,
     /// Print one line of JSON once all is ready, and nothing else.
     #[arg(long)]
     pub json: bool,
@@ -213,7 +221,7 @@ pub struct DemoArgs {
 /// What a new node needs to know of itself.
 #[derive(Debug, Clone, Args)]
 pub struct NewNodeArgs {
-    /// The node's data directory; made when it is not there.
+    /// The node's data directory; created if it does not exist.
     #[command(flatten)]
     pub local: Local,
     /// The node's name.
@@ -240,11 +248,11 @@ pub struct InitArgs {
     /// The node.
     #[command(flatten)]
     pub node: NewNodeArgs,
-    /// The certificate (PEM) of your own authority for the realm, such as an intermediate one of your company. Use it for
-    /// nothing else, since every voter can sign with it [default: the realm makes its own]
+    /// The certificate (PEM) of your own CA for the realm, such as an intermediate CA of your company. Use it for
+    /// nothing else, since every voter can sign with it [default: the realm creates its own]
     #[arg(long, value_name = "FILE", requires = "authority_key")]
     pub authority_cert: Option<PathBuf>,
-    /// Its private key: EC P-256, PKCS#8 PEM, mode 0600. The realm keeps it sealed; remove the file afterwards.
+    /// Its private key: EC P-256, PKCS#8 PEM, mode 0600. The realm stores it encrypted; remove the file afterwards.
     #[arg(long, value_name = "FILE", requires = "authority_cert")]
     pub authority_key: Option<PathBuf>,
 }
@@ -258,7 +266,7 @@ pub struct JoinArgs {
     /// The token from `passquorum token create`; `-` reads it from standard input. It is required.
     #[arg(long, env = "PASSQUORUM_JOIN_TOKEN", hide_env_values = true)]
     pub token: Option<SecretString>,
-    /// The site URL of a voter of the realm; may be given again, and the next one is tried when one does not answer. Its
+    /// The site URL of a voter of the realm; can be repeated, and the next one is tried when one does not answer. Its
     /// certificate is checked against the token before anything is sent.
     #[arg(long, value_name = "URL", required_unless_present = "discover", conflicts_with = "discover")]
     pub server: Vec<SiteUrl>,
@@ -270,9 +278,9 @@ pub struct JoinArgs {
 /// `token`.
 #[derive(Debug, Subcommand)]
 pub enum TokenCommand {
-    /// Make a token: for one node (`--role`), or for the operators' API (`--api`). It is shown once.
+    /// Create a token: for one node (`--role`), or for the operators' API (`--api`). It is shown once.
     Create(TokenArgs),
-    /// List the tokens of both kinds: what they allow, who made them, when they expire and were last used.
+    /// List the tokens of both kinds: what they allow, who created them, when they expire and were last used.
     List(Output),
     /// Revoke a token of either kind. A join token that a node has used stays in the list.
     Revoke(RevokeTokenArgs),
@@ -294,19 +302,18 @@ pub struct TokenArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: Output,
-    /// Make a join token for one node of this role: voter, site-learner or dmz-learner.
+    /// Create a join token for one node of this role: voter, site-learner or dmz-learner.
     #[arg(long, value_parser = role, required_unless_present = "api", conflicts_with = "api")]
     pub role: Option<Role>,
-    /// Make a bearer token for the operators' API.
+    /// Create a bearer token for the operators' API.
     #[arg(long, requires = "name", requires = "scope")]
     pub api: bool,
     /// The API token's name.
     #[arg(long, requires = "api")]
     pub name: Option<String>,
-    /// What the API token allows: read, labels, config, nodes, backup, profiles, workflows, helpdesk. Some of these give full
+    /// What the API token allows: read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports. Some of these give full
     /// control: config can add administrators, nodes can admit a node that gets the realm's keys, backup contains those keys,
-    /// and profiles can set the answers that reset a password. workflows is for programs that guide users through self-service,
-    /// helpdesk for programs that helpdesk operators use.
+    /// and profiles can set the answers that reset a password. workflows is for API clients that guide users through self-service, helpdesk for those that helpdesk operators use.
     #[arg(long, value_parser = scope, value_delimiter = ',', requires = "api")]
     pub scope: Vec<ApiScope>,
     /// How long it is valid, such as 30m, 24h or 90d [default: 24h for a node, unlimited for the API]
@@ -333,7 +340,7 @@ pub enum ConfigCommand {
     Apply(ApplyArgs),
     /// List the stored revisions: number, time, author, changes and comment.
     History(Output),
-    /// Go back to an old revision; this makes a new revision with its contents.
+    /// Go back to an old revision; this creates a new revision with its contents.
     Rollback(RollbackArgs),
 }
 
@@ -343,7 +350,7 @@ pub struct ShowArgs {
     /// Which node to ask.
     #[command(flatten)]
     pub local: Local,
-    /// A past revision, as `config history` lists them [default: the one in force]
+    /// A past revision, as `config history` lists them [default: the current one]
     pub revision: Option<u64>,
 }
 
@@ -421,24 +428,24 @@ pub struct ConnectionArgs {
     /// The connection's id; needed only to change the alias [default: that of the connection with this alias, else a new one]
     #[arg(long)]
     pub id: Option<uuid::Uuid>,
-    /// The domain's name, as people type it before a backslash.
+    /// The domain's name, as users type it before a backslash.
     #[arg(long)]
     pub alias: String,
     /// A domain controller: `ldaps://HOST[:PORT]`; `dns://DOMAIN[/SITE]` for all that DNS lists; `client` for the one that the
-    /// user's computer uses; `default` for all that DNS lists for the domain of --base. May be given again; the first one is
+    /// user's computer uses; `default` for all that DNS lists for the domain of --base. Can be repeated; the first one is
     /// preferred.
     #[arg(long = "server", required = true)]
     pub servers: Vec<String>,
     /// The object below which users are searched, such as DC=corp,DC=example.
     #[arg(long)]
     pub base: String,
-    /// A PEM file with the authorities that may sign the controllers' certificates.
+    /// A PEM file with the CA certificates that may sign the controllers' certificates.
     #[arg(long, value_name = "FILE")]
     pub authorities: PathBuf,
     /// The access account: DN, UPN or DOMAIN\name.
     #[arg(long)]
     pub bind_name: String,
-    /// Push changes of users at once to the domain controllers of this AD site; may be given again; '' for none [default:
+    /// Push changes of users at once to the domain controllers of this AD site; can be repeated; '' for none [default:
     /// no change]
     #[arg(long = "push-site", value_name = "SITE")]
     pub push_sites: Vec<String>,
@@ -460,7 +467,7 @@ fn role(text: &str) -> Result<Role, String> {
 
 fn scope(text: &str) -> Result<ApiScope, String> {
     let by_name = serde_json::from_value(serde_json::Value::String(text.to_owned()));
-    by_name.map_err(|_| "use read, labels, config, nodes, backup, profiles, workflows or helpdesk".to_owned())
+    by_name.map_err(|_| "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports".to_owned())
 }
 
 fn node_id(text: &str) -> Result<NodeId, String> {

@@ -28,7 +28,7 @@ const IF_NOT_FOUND: [(&str, &str); 9] = [
     ("config/rollback", REVISIONS),
     ("keys/", "See the keys with: passquorum keys status"),
     ("mail/test", "Set one with: passquorum mail set --server HOST --sender ADDRESS"),
-    ("mail/queue/", "See the mails' ids with: passquorum mail queue"),
+    ("mail/queue/", "See the emails' IDs with: passquorum mail queue"),
 ];
 
 /// An error answer of the API (`application/problem+json`, RFC 9457).
@@ -248,6 +248,11 @@ impl Client {
 pub struct Download(Answer);
 
 impl Download {
+    #[must_use]
+    pub fn has_header(&self, name: &str) -> bool {
+        self.0.has_header(name)
+    }
+
     /// The next piece, or `None` at the end. An interrupted body is an error.
     pub async fn piece(&mut self) -> Result<Option<Bytes>, ClientError> {
         timely(async { Ok(self.0.piece().await?) }).await

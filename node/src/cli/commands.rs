@@ -28,6 +28,7 @@ mod passwords;
 mod policy_audit;
 mod profiles;
 mod recover;
+mod reports;
 mod restore;
 mod run;
 mod script;
@@ -40,7 +41,7 @@ mod upgrade;
 mod workflows;
 
 #[cfg(any(test, fuzzing))]
-pub(crate) use profiles::fuzzing;
+pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
 use crate::cli::args::{Cli, Command, Output, PolicyCommand};
 use crate::cli::client::ClientError;
@@ -155,6 +156,7 @@ async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> Exit {
         Command::Mail(command) => mail::run(command).await,
         Command::Factors(command) => factors::run(command).await,
         Command::Tasks(command) => tasks::run(command).await,
+        Command::Reports(command) => reports::run(command).await,
         Command::History(command) => history::run(command).await,
         Command::Upgrade(command) => upgrade::run(command).await,
         Command::Replace(args) => token::replace(&args).await,

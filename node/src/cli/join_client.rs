@@ -40,7 +40,7 @@ pub(crate) enum JoinError {
     Unreachable { server: String, source: io::Error },
     /// The server is not a voter of the token's realm. Nothing was sent.
     #[error(
-        "{server} did not prove that it is a voter of the realm that made the token; nothing was sent: {source}"
+        "{server} did not prove that it is a voter of the realm that created the token; nothing was sent: {source}"
     )]
     Untrusted { server: String, source: io::Error },
     /// The token was sent, but no answer came.

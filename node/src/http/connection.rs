@@ -130,6 +130,10 @@ impl Answer {
         self.head.status
     }
 
+    pub(crate) fn has_header(&self, name: &str) -> bool {
+        self.head.headers.contains_key(name)
+    }
+
     /// How long the server asks the client to wait, if it does.
     pub(crate) fn retry_after(&self) -> Option<Duration> {
         retry_after(&self.head.headers)

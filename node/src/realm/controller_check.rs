@@ -22,7 +22,7 @@ pub(crate) struct Tried {
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Reply {
-    /// It answers and accepts the access account.
+    /// It is reachable and accepts the access account.
     Serves,
     Fails {
         why: String,

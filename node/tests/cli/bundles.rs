@@ -48,7 +48,7 @@ async fn workflows_go_from_test_to_production_once_production_trusts_their_signe
     let status: Value = serde_json::from_str(&status.out).unwrap();
     let authority = status["authority"].as_str().unwrap();
     let shown = run(&["status", "--dir", &test.data_dir(1)]).out;
-    assert!(shown.contains(&format!("the realm's authority: {authority}")), "{shown}");
+    assert!(shown.contains(&format!("the realm's CA: {authority}")), "{shown}");
     let stranger = bring(&production, &[]);
     assert_eq!(stranger.code, 1, "{stranger:?}");
     assert!(stranger.err.contains(&format!("with the fingerprint {authority}")), "{}", stranger.err);
@@ -67,7 +67,7 @@ async fn workflows_go_from_test_to_production_once_production_trusts_their_signe
     std::fs::write(file, text.replacen("Lost it", "Lost is", 1)).unwrap();
     let changed = bring(&production, &["--trust", authority]);
     assert_eq!(changed.code, 1, "{changed:?}");
-    assert!(changed.err.contains("its signature does not fit"), "{}", changed.err);
+    assert!(changed.err.contains("its signature does not match"), "{}", changed.err);
     assert_eq!(config(&production).await["policies"], expected);
     assert_eq!((test.stop(), production.stop()), (0, 0));
 }

@@ -80,7 +80,7 @@ fn a_wrong_command_line_ends_with_64_and_says_what_is_wrong() {
         (&["token", "create", "--role", "voter", "--life", "5"], "90s, 30m, 24h or 90d"),
         (
             &["token", "create", "--api", "--name", "x", "--scope", "all"],
-            "use read, labels, config, nodes, backup, profiles, workflows or helpdesk",
+            "use read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password or reports",
         ),
         (&["node", "remove", "first"], "use a node's number"),
         (&["node", "set-url", "1", "http://pw.example.com"], "use https://HOST"),

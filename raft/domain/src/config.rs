@@ -264,11 +264,16 @@ impl RealmConfig {
 
     /// Applies a change and raises the revision. If the result is invalid, returns a message for each problem.
     pub fn with(&self, change: ConfigChange) -> Result<Self, Vec<Problem>> {
-        self.changed(change).map_err(|faults| faults.into_iter().map(Problem::from).collect())
+        self.changed(change, FeatureLevel::CURRENT)
+            .map_err(|faults| faults.into_iter().map(Problem::from).collect())
     }
 
     /// Like [`Self::with`], but returns the problems as codes, the form that the state stores.
-    pub(crate) fn changed(&self, change: ConfigChange) -> Result<Self, Vec<InvalidField>> {
+    pub(crate) fn changed(
+        &self,
+        change: ConfigChange,
+        level: FeatureLevel,
+    ) -> Result<Self, Vec<InvalidField>> {
         let mut next = self.clone();
         match change {
             ConfigChange::PutConnection(connection) => {
@@ -289,7 +294,7 @@ impl RealmConfig {
             ConfigChange::Replace(config) => next = *config,
         }
         next.revision = self.revision.next();
-        let mut check = next.checked();
+        let mut check = next.checked(level);
         check.keeps_full_role(self, &next);
         let problems = check.problems;
         if problems.is_empty() { Ok(next) } else { Err(problems) }
@@ -298,14 +303,14 @@ impl RealmConfig {
     /// Validates the configuration and returns a message for each problem.
     #[must_use]
     pub fn problems(&self) -> Vec<Problem> {
-        self.faults().into_iter().map(Problem::from).collect()
+        self.faults(FeatureLevel::CURRENT).into_iter().map(Problem::from).collect()
     }
 
-    pub(crate) fn faults(&self) -> Vec<InvalidField> {
-        self.checked().problems
+    pub(crate) fn faults(&self, level: FeatureLevel) -> Vec<InvalidField> {
+        self.checked(level).problems
     }
 
-    fn checked(&self) -> Checker {
+    fn checked(&self, level: FeatureLevel) -> Checker {
         let known = self.connections.iter().map(|connection| connection.id).collect();
         let (sends_mail, factors) = (self.general.mail.is_some(), self.general.factors.clone());
         let mut check = Checker { known, sends_mail, factors, problems: Vec::new() };
@@ -341,7 +346,7 @@ impl RealmConfig {
                 check.add("general.logon.search".to_owned(), Fault::HiddenNames);
             }
         }
-        check.problems.extend(self.general.looks.problems());
+        check.problems.extend(self.general.looks.problems(level));
         check.webhooks("general.webhooks", &self.general.webhooks);
         check.factor_settings("general.factors", &self.general.factors);
         check.leavers("general.leavers", &self.general.leavers);

@@ -8,6 +8,7 @@ pub mod connection_point;
 mod container;
 mod directory;
 mod directory_error;
+pub mod discovery;
 mod extensions;
 pub mod history;
 pub mod history_admin;
@@ -73,11 +74,11 @@ pub enum ProposeError {
     },
     /// Nothing was done: this node's clock is more than a minute off the leader's.
     #[error(
-        "this node's clock is more than a minute off the leader's; nothing was changed; set the clocks right"
+        "this node's clock is more than a minute off the leader's; nothing was changed; correct the clocks"
     )]
     ClockSkew,
-    /// Nothing was done: too many proposals wait already.
-    #[error("too many proposals wait already; nothing was changed; try again in a moment")]
+    /// Nothing was done: too many proposals are waiting.
+    #[error("too many proposals are waiting; nothing was changed; try again in a moment")]
     Busy,
     /// Nothing was done: the realm's feature level does not allow it yet.
     #[error(
@@ -112,7 +113,7 @@ pub enum ReadError {
     #[error("no leader with a quorum could be reached, so the state cannot be known to be current")]
     NoQuorum,
     /// Too many readers wait already.
-    #[error("too many readers wait already; try again in a moment")]
+    #[error("too many reads are waiting; try again in a moment")]
     Busy,
 }
 

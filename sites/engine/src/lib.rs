@@ -25,6 +25,7 @@ pub mod offline;
 pub mod passwords;
 pub mod ports;
 pub mod profiles;
+pub mod reports;
 pub mod run;
 pub mod self_service;
 pub mod staff;

@@ -166,7 +166,7 @@ impl Spoken {
 }
 
 impl Texts {
-    #[expect(clippy::expect_used, reason = "English comes with the program")]
+    #[expect(clippy::expect_used, reason = "English is built in")]
     pub fn english() -> Self {
         LOCALES.0.get(&Language::english()).cloned().expect("the texts in English")
     }

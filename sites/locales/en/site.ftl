@@ -32,6 +32,10 @@ request = Request
 
 home-title = What would you like to do?
 home-lead = Manage your own password and account. It takes a minute or two.
+home-reset = Reset my password or unlock my account
+home-change = Change my password
+home-methods = My methods
+home-others = Other options
 home-nothing = No tasks are available yet. An administrator must set up this service first.
 your-user-name = Your user name
 your-user-name-hint = The name that you sign in with, such as jdoe or CORP\jdoe, or your email address.
@@ -479,6 +483,8 @@ fact-questions = Security questions
 fact-lock = Self-service lock
 fact-passcode = Passcode
 fact-policy = Policy
+fact-policy-group = Assigned by group
+fact-policy-ou = Assigned by OU
 fact-logon-name = Logon name
 fact-status = Status
 fact-object = Object
@@ -819,7 +825,7 @@ signed-out-lead = You are still signed in at { $issuer }. Until you sign out the
 sign-out-at = Sign out at { $issuer }
 identity-of-another = The identity with which you signed in does not belong to this user name.
 
-## Sign-in of staff
+## Staff sign-in
 sign-in-with = Sign in with { $issuer }
 sign-in-kerberos = Sign in with my Windows logon
 sign-in-passkey = Use a passkey instead

@@ -123,17 +123,18 @@ impl AuditFilter {
         let given = |field: &str| asked.text(field).filter(|text| !text.is_empty());
         let number = |field: &str, radix: u32| {
             let number = given(field).map(|text| u64::from_str_radix(text, radix)).transpose();
-            number.map_err(|_| Failure::bad_input("This address names no user and no record."))
+            number.map_err(|_| Failure::bad_input("This URL does not refer to a user or a record."))
         };
         let date = |field: &str| match given(field).map(day) {
-            Some(None) => Err(Failure::bad_input("Write a day as year, month and day, such as 2026-03-04.")),
+            Some(None) => Err(Failure::bad_input("Enter the date as YYYY-MM-DD, such as 2026-03-04.")),
             date => Ok(date.flatten()),
         };
-        let group =
-            match given("group").map(|name| EventGroup::ALL.into_iter().find(|one| one.name() == name)) {
-                Some(None) => return Err(Failure::bad_input("This address names no group of events.")),
-                group => group.flatten().filter(|group| *group != EventGroup::Everything),
-            };
+        let group = match given("group")
+            .map(|name| EventGroup::ALL.into_iter().find(|one| one.name() == name))
+        {
+            Some(None) => return Err(Failure::bad_input("This URL does not refer to a group of events.")),
+            group => group.flatten().filter(|group| *group != EventGroup::Everything),
+        };
         let (of, before, each) = (number("of", 16)?, number("before", 10)?, given("each").is_some());
         Ok(Self { of, before, from: date("from")?, to: date("to")?, group, each })
     }
@@ -227,7 +228,7 @@ pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Resul
                 return Ok(Redirect::to(&format!("{PART}?of={person}")).into_response());
             }
             UserMatch::Nobody => Message::from(
-                "No user in any domain has this name. To find a user who has left, open any record about them and follow the link in the column User.",
+                "No user in any domain has this name. To find a user who has left, open any record about them and follow the link in the User column.",
             ),
             UserMatch::Several => Message::from(
                 "More than one user has this name. Use DOMAIN\\name or the user principal name.",

@@ -64,7 +64,7 @@ fn editor(policy: &ManagementPolicy, title: String) -> Editor {
         Input::line(
             TRUST,
             "Fingerprint of the other realm",
-            "Only for a file from another realm: the authority that passquorum status shows there. It is not stored.",
+            "Only for a file from another realm: the CA fingerprint that passquorum status shows there. It is not stored.",
             "",
         ),
     ];

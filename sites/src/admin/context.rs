@@ -1,5 +1,6 @@
 //! The administrator behind a request, and the configuration that they see.
 
+use super::shortcuts::{self, HELPDESK_RESETS, TEST_MAIL};
 use crate::extract::Visit;
 use crate::page_error::PageError;
 use crate::staff;
@@ -16,11 +17,6 @@ use passquorum_sites_engine::staff::permission::Rights;
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::Staff;
 use std::sync::Arc;
-
-/// The ids of the boxes that a link may tick in a form. Links from anywhere reach the site, so this is no more than the dashboard needs.
-pub(super) const HELPDESK_RESETS: &str = "f-helpdesk-tasks-reset-password";
-
-pub(super) const TEST_MAIL: &str = "f-test";
 
 /// The administrator and their request. Every handler behind the guard takes one.
 pub(super) struct AdminContext {
@@ -54,8 +50,9 @@ impl AdminContext {
     /// The shell of a page.
     pub(super) fn page(&self, title: impl Into<String>) -> Result<Page, Failure> {
         let title: String = title.into();
-        Ok(Page::new(&self.app, &self.visit, Site::Admin, title)?
-            .for_rights(self.rights.clone(), &super::MAP))
+        let shortcuts = self.app.ports.local_config().map(|config| shortcuts::of(&config, &self.rights));
+        let page = Page::new(&self.app, &self.visit, Site::Admin, title)?;
+        Ok(page.for_rights(self.rights.clone(), &super::MAP).with_shortcuts(shortcuts.unwrap_or_default()))
     }
 
     /// Reads the configuration linearizably.

@@ -343,7 +343,7 @@ pub(super) async fn press(
 ) -> Result<Response, PageError> {
     let subject = Subject::of(&context, &policy, workflow_id(&id)?).await?;
     let press = Press::parse(form.text("do").unwrap_or(""))
-        .ok_or_else(|| Failure::bad_input("The form names no action."))?;
+        .ok_or_else(|| Failure::bad_input("The form did not specify an action."))?;
     let mut fields = Fields::new(form);
     let mut draft = draft::read(&mut fields, &subject.workflow);
     let (after, place) = subject.with(&draft.workflow);

@@ -187,7 +187,7 @@ pub(super) async fn save(
     let form = form_at(stored, &part, None)?;
     let level = context.app.ports.consensus.local().level();
     let mut reading = Reading {
-        fields: confirm::opened(&context, posted),
+        fields: confirm::opened(&context.app.ports, context.visit.browser, posted),
         level,
         entered: BTreeMap::new(),
         places: Vec::new(),

@@ -53,17 +53,17 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     sections.extend([
         Section::new(
             "Limit for each network address",
-            "Behind a proxy or address translation many users share one address.",
+            "Behind a proxy or NAT, many users share one address.",
             described::inputs(SOURCE_LIMIT, settings::LOCKOUT, &general.source_limit),
         ).in_tab("Limits"),
-        Section::new("Counting of attempts", "", described::inputs(ATTEMPTS, settings::ATTEMPTS, &general.attempts)).in_tab("Limits"),
+        Section::new("Attempt counting", "", described::inputs(ATTEMPTS, settings::ATTEMPTS, &general.attempts)).in_tab("Limits"),
         daily_tasks(general).in_tab("Daily tasks"),
         section("Nodes", "", settings::NODES).in_tab("Nodes and logs"),
         section("Monitoring and logs", "Changes apply to every node at once.", settings::MONITORING).in_tab("Nodes and logs"),
         mirror(config).in_tab("Computers"),
         Section::new(
             "Offline reset",
-            "A computer that is away from the network takes a new password by challenge and response. Also allow it in the activity Reset password, or for the helpdesk of a policy.",
+            "A computer that is away from the network accepts a new password through a challenge and response. Also allow it in the Reset password activity, or for the helpdesk of a policy.",
             offline.collect(),
         ).in_tab("Computers"),
     ]);
@@ -104,13 +104,13 @@ fn daily_tasks(general: &GeneralSettings) -> Section {
             }
             TaskKind::Statistics => "Such as 22:30.",
             TaskKind::Leavers => "Such as sun 04:00.",
-            TaskKind::PasswordAge => "Such as mon-thu 05:00, so that no password ends before a weekend.",
+            TaskKind::PasswordAge => "Such as mon-thu 05:00, so that no password expires just before a weekend.",
             TaskKind::Reports => "Such as mon 06:00. Choose the reports under Reports.",
         };
         let schedule = general.schedules.get(&kind).map(ToString::to_string).unwrap_or_default();
         Input::line(schedule_field(kind), tasks::called(kind), hint, &schedule)
     }));
-    let note = "Each task starts every day at the common time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Tasks.";
+    let note = "Each task starts every day at the default start time. You can give a task its own days (mon wed-fri), its own time, or both. A task that misses its time starts later that day, or in the night after an evening time. Otherwise it waits for its next day. A task that has started runs until it is done. Enter never to run a task only when an administrator presses Run now under Tasks.";
     Section::new("Daily tasks", note, inputs)
 }
 
@@ -142,7 +142,7 @@ fn read_mirror(fields: &mut Fields, present: &RealmConfig) -> Option<MirrorSetti
         |connection: &&DomainConnection| alias.is_empty() || passquorum_text::same(&connection.alias, &alias);
     let connection = present.connections.iter().find(is_meant).map(|connection| connection.id);
     if connection.is_none() {
-        fields.refuse(CONNECTION, "no domain of the realm has this alias");
+        fields.refuse(CONNECTION, "no domain has this alias");
     }
     let container = DistinguishedName::parse(&typed);
     if let Err(error) = &container {

@@ -115,7 +115,7 @@ impl Offer {
             verb: "rollback",
             heading: "Changes if you go back",
             then: format!("In revision {wanted}"),
-            nothing: format!("This revision is the same as revision {current}, which is in force."),
+            nothing: format!("This revision is the same as revision {current}, which is the current one."),
             note: "This creates a new revision with these contents. Access accounts get the passwords that they had then.",
             button: format!("Go back to revision {wanted}"),
             refusal: "You cannot go back to this revision",
@@ -129,7 +129,7 @@ impl Offer {
             verb: "undo",
             heading: "Changes if you undo it",
             then: format!("Without revision {wanted}"),
-            nothing: "None of its changes are in force any more.".to_owned(),
+            nothing: "None of its changes are still in effect.".to_owned(),
             note: "This creates a new revision without this change. Later changes stay.",
             button: format!("Undo revision {wanted}"),
             refusal: "You cannot undo this revision alone",
@@ -194,7 +194,7 @@ async fn undoing(
     notice: Notice,
 ) -> Result<Response, PageError> {
     if !may_see(context, state, wanted) {
-        return Err(not_permitted(&context.app, &context.staff, &format!("Look at revision {wanted}"))
+        return Err(not_permitted(&context.app, &context.staff, &format!("View revision {wanted}"))
             .await
             .into());
     }
@@ -279,7 +279,7 @@ pub(super) async fn roll_back(
     match context.propose(&edit, &format!("Rolled back to revision {wanted}")).await? {
         Verdict::Saved(revision) => Ok(saved(PART, revision)),
         Verdict::Stale(_) | Verdict::Unconfirmed(_) | Verdict::Back => {
-            let why = "The configuration changed in the meantime, so nothing was changed back. Check the changes again.";
+            let why = "The configuration changed in the meantime, so nothing was rolled back. Check the changes again.";
             let present = context.app.ports.current().await?;
             confirmation(&context, &present, wanted, Notice::Bad(why.to_owned())).await
         }

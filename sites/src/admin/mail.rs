@@ -89,6 +89,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
             "The service tries the servers in this order. Leave the host empty for no server.",
             server_inputs(index, servers.get(index)),
         )
+        .only_with(format!("{}.host", place(index)))
         .with_rare(|input| !is_usual(input));
         if index == 0 { section } else { section.folded() }
     }));
@@ -216,7 +217,7 @@ pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
 
 pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let mut fields = confirm::opened(&context, form);
+    let mut fields = confirm::opened(&context.app.ports, context.visit.browser, form);
     let mail = read(&context, &mut fields, &config)?;
     if fields.is_checked(TEST) && fields.is_readable() && mail == config.general.mail {
         return send_test(&context, "").await;

@@ -70,7 +70,7 @@ fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> E
             "The policy {} serves everybody in its domain. After it, the new policy would serve nobody there.",
             wide.name
         ),
-        None => "The first policy that is for a user serves that user.".to_owned(),
+        None => "The first matching policy applies.".to_owned(),
     };
     let first = Input::check(FIRST, "Put it before the other policies", &hint, for_all.is_some());
     if !config.policies.is_empty() {

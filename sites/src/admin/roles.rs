@@ -55,7 +55,7 @@ fn kinds(config: &RealmConfig) -> Vec<Kind> {
             "responder",
             AdminRole::Responder,
             "Responders",
-            "After a breach they can request measures for many users. An administrator with the full role approves each request.",
+            "After a breach they can request actions for many users. An administrator with the full role approves each request.",
         ),
     ]);
     kinds.extend(config.policies.iter().map(|policy: &ManagementPolicy| Kind {

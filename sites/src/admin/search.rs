@@ -49,12 +49,13 @@ struct Setting {
 }
 
 /// Words that people use, and the words of the forms that they mean.
-const SYNONYMS: [(&[&str], &[&str]); 14] = [
+const SYNONYMS: [(&[&str], &[&str]); 15] = [
     (&["email", "emails", "e-mail"], &["mail"]),
     (&["smtp", "relay", "exchange"], &["mail servers"]),
     (&["timeout", "time-out", "idle"], &["session", "time to answer"]),
     (&["branding", "brand", "theme", "design"], &["looks"]),
     (&["color", "colors", "colour"], &["colours"]),
+    (&["banned", "blocked", "blacklist", "forbidden"], &["dictionary", "word lists"]),
     (&["recaptcha", "bot", "bots"], &["captcha"]),
     (&["min", "shortest"], &["minimum"]),
     (&["max", "longest"], &["maximum"]),

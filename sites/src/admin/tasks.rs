@@ -32,7 +32,7 @@ pub(super) fn called(kind: TaskKind) -> &'static str {
     match kind {
         TaskKind::Registration => "Invitations and reminders to register",
         TaskKind::PasswordExpiry => "Reminders to change the password",
-        TaskKind::Statistics => "Count of users",
+        TaskKind::Statistics => "User count",
         TaskKind::Leavers => "Profiles of users who have left",
         TaskKind::PasswordAge => "Passwords that are too old",
         TaskKind::Reports => "Reports by email",

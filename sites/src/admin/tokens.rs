@@ -38,7 +38,7 @@ const PROPOSED: u64 = 90;
 const LONGEST: u64 = 3650;
 
 /// The scopes that this page offers, with their descriptions.
-const SCOPES: [(ApiScope, &str); 7] = [
+const SCOPES: [(ApiScope, &str); 8] = [
     (ApiScope::Read, "See the status, the configuration and the audit."),
     (ApiScope::Labels, "Read and write labels."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
@@ -47,8 +47,9 @@ const SCOPES: [(ApiScope, &str); 7] = [
         "Move, remove and import users' profiles. These contain the answers that can reset a password.",
     ),
     (ApiScope::Workflows, "Run self-service tasks for users."),
-    (ApiScope::Helpdesk, "Run helpdesk tasks for operators who sign in through the program."),
+    (ApiScope::Helpdesk, "Run helpdesk tasks for operators who sign in through the API client."),
     (ApiScope::FirstPassword, "Send new employees a link for their first password, to any address."),
+    (ApiScope::Reports, "Read reports, including the names of users and the audit log."),
 ];
 
 #[derive(Template)]

@@ -37,7 +37,7 @@ pub(super) const PART: &str = "/admin/webhooks";
 /// The prefix of every webhook's path, in the configuration and in the form.
 const AT: &str = "general.webhooks[";
 
-const NEW: &str = "The service sends each audit record of the ticked groups to this address. It starts with the record of this change. For a secret, press Make a secret before you fill in the form.";
+const NEW: &str = "The service sends each audit record of the selected groups to this address. It starts with the record of this change. For a secret, press Generate a secret before you fill in the form.";
 const NO_MORE: &str = "Leave name and address empty for no webhook.";
 
 /// The name prefix of a webhook's inputs. `None` stands for a new webhook.
@@ -95,7 +95,7 @@ fn inputs(webhook: Option<&Webhook>) -> Vec<Input> {
 pub(super) fn editor(config: &RealmConfig) -> Editor {
     let sections = places(&config.general.webhooks).map(|webhook| {
         let title = webhook.map_or("New webhook", |webhook| &webhook.name);
-        Section::new(title, NEW, inputs(webhook))
+        Section::new(title, NEW, inputs(webhook)).only_with(field(webhook, "url"))
     });
     Editor {
         title: "Webhooks".to_owned(),
@@ -121,7 +121,7 @@ fn telling(state: &State, config: &RealmConfig) -> Editor {
             editor.buttons.push((format!("{PART}?test={}", webhook.id), label, false));
         }
     }
-    editor.buttons.push((format!("{PART}?secret=true"), "Make a secret", false));
+    editor.buttons.push((format!("{PART}?secret=true"), "Generate a secret", false));
     editor
 }
 
@@ -234,7 +234,7 @@ async fn make_secret(context: &AdminContext) -> Result<Response, PageError> {
     let secret = SigningKey::text_of(&random);
     let mut editor = telling(&state, &config);
     let typed = Fields::new(Form::from(vec![(field(None, "secret"), secret.as_str().to_owned())]));
-    confirm::seal(context, &mut editor.sections, &typed)?;
+    confirm::seal(&context.app.ports, context.visit.browser, &mut editor.sections, &typed)?;
     let notice = format!(
         "Copy this secret to the receiver now; no page shows it again: {} A new webhook below uses it. For an existing \
          webhook, paste it into its field and save.",
@@ -249,7 +249,7 @@ pub(super) async fn save(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let Query(pressed) =
-        pressed.map_err(|_| Failure::bad_input("The address names no button of this page."))?;
+        pressed.map_err(|_| Failure::bad_input("The URL does not refer to a button on this page."))?;
     if let Some(id) = pressed.test {
         let notice = trial::run(&context, id).await?;
         let (state, config) = (context.app.ports.current().await?, context.config().await?);
@@ -260,7 +260,7 @@ pub(super) async fn save(
     }
     let state = context.app.ports.current().await?;
     let config = context.config().await?;
-    let mut fields = confirm::opened(&context, form);
+    let mut fields = confirm::opened(&context.app.ports, context.visit.browser, form);
     fields.add_unseen(&editor(&config).sections);
     let kept = &config.general.webhooks;
     let mut webhooks = Vec::new();

@@ -215,7 +215,7 @@ pub(super) async fn retry(
 ) -> Result<StatusCode, ApiProblem> {
     let refused = |problem: ApiProblem| match problem.code {
         ErrorCode::ConditionFailed => {
-            ApiProblem::new(problem.code, "the mail is being sent, or is no longer waiting")
+            ApiProblem::new(problem.code, "the email is being sent, or is no longer waiting")
         }
         _ => problem,
     };

@@ -18,7 +18,8 @@ info:
     is given the realm's keys, and makes tokens of the scopes that its own has; `backup` takes a copy of everything, those keys too;
     `profiles` brings in the answers with which a password is reset. Keep such tokens as the realm itself, and give programs that
     only watch `read` alone. `workflows` leads to no more than a stranger with a browser can do, and `helpdesk` to nothing without an
-    operator who signs in. `first-password` can take over accounts that are new and have never logged on.
+    operator who signs in. `first-password` can take over accounts that are new and have never logged on. `reports` changes
+    nothing, but shows the names of users and the details of the audit.
 
     **Refusals** are `application/problem+json` (RFC 9457) with a stable `code`; `passquorum doctor --explain CODE` tells of
     each. A path that is none of these is answered with 404 `PQ-NOT-FOUND`, a method that a path does not take with 405
@@ -51,6 +52,7 @@ tags:
   - {name: offline, description: 'Offline reset: keys and computers'}
   - {name: factors, description: 'The services behind factors, and the sign-in of staff'}
   - {name: history, description: 'The stores that keep audit records beyond the window'}
+  - {name: reports, description: 'Reports about users, and the audit log'}
   - {name: tasks, description: What the realm does once a day}
   - {name: profiles, description: Users and their profiles}
   - {name: self-service, description: Workflows for people who talk to a program}
@@ -1700,6 +1702,45 @@ paths:
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/reports:
+    get:
+      operationId: listReports
+      tags: [reports]
+      summary: The reports, and the actions that some of them can select.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The reports and the actions., content: {application/json: {schema: {$ref: '#/components/schemas/ReportList'}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/reports/run:
+    post:
+      operationId: runReport
+      tags: [reports]
+      summary: A whole report, as JSON or as a file. The audit records that it was read.
+      description: A report with more than 200,000 rows is refused. While the directory is being read, the answer is 503.
+      security: [{token: [reports]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ReportRequest'}}}}
+      responses:
+        '200':
+          description: The report.
+          headers:
+            Passquorum-Names-Outdated: {description: 'With a file, if the directory could not be read and users may be missing or outdated.', schema: {const: 'yes'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ReportTable'}}
+            text/csv: {schema: {type: string}}
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet: {schema: {type: string}}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/users/explain:
     post:
       operationId: explainUser
@@ -1975,7 +2016,7 @@ components:
     Sealed: {type: string, contentEncoding: base64, description: Sealed under the realm's key.}
     Hash: {type: array, items: {type: integer, minimum: 0, maximum: 255}, minItems: 32, maxItems: 32}
     Role: {enum: [voter, site-learner, dmz-learner]}
-    Scope: {enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password], description: What a token may be used for.}
+    Scope: {enum: [read, labels, config, nodes, backup, profiles, workflows, helpdesk, first-password, reports], description: What a token may be used for.}
     Fence:
       type: object
       additionalProperties: false
@@ -2274,9 +2315,9 @@ components:
       additionalProperties: false
       required: [servers, base, authorities, bind_name, bind_password]
       properties:
-        servers: {type: array, items: {type: string}, title: 'Servers', description: 'In order of preference: ldaps://host or ldaps://host:port for one controller, dns://domain or dns://domain/site for all that DNS names, those of the AD site first; client for the one that the visitor''s computer uses, default for all of this connection''s domain, those of the node''s AD site first.'}
+        servers: {type: array, items: {type: string}, title: 'Servers', description: 'In order of preference. Use ldaps://host or ldaps://host:port for one controller, and dns://domain or dns://domain/site for all that DNS lists. The entry default means all controllers of this domain, and client the one that the user''s computer uses.'}
         base: {$ref: '#/components/schemas/Name', title: 'Search base', description: 'Such as DC=example,DC=com.'}
-        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the domain controllers'' certificates.'}
+        authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the domain controllers'' certificates, or the controllers'' own certificates.'}
         bind_name: {type: string, title: 'Name', description: 'DN, user principal name or DOMAIN\name.'}
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
@@ -2311,8 +2352,8 @@ components:
       additionalProperties: false
       required: [threshold, duration, reset_after]
       properties:
-        threshold: {type: integer, title: 'Attempts before the lock'}
-        duration: {$ref: '#/components/schemas/Span', title: 'Lock lasts'}
+        threshold: {type: integer, title: 'Lockout threshold'}
+        duration: {$ref: '#/components/schemas/Span', title: 'Lockout duration'}
         reset_after: {$ref: '#/components/schemas/Span', title: 'Reset the counter after'}
     Policy:
       type: object
@@ -2340,16 +2381,16 @@ components:
       properties:
         offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these, and prove who they are with them.'}
         needs: {$ref: '#/components/schemas/Requirement'}
-        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Demand more of privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
         questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
     FirstPasswordSettings:
       type: object
       additionalProperties: false
       properties:
-        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'A token with the scope first-password sends it, or an operator if the tab Helpdesk allows that task.'}
+        enabled: {type: boolean, title: 'New employees can get a link for their first password', description: 'A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that task.'}
         max_account_days: {type: integer, title: 'Maximum age of the account, in days', description: '1 to 180. The account must also never have logged on, and have no method.'}
         valid_days: {type: integer, title: 'Days for which a link is valid', description: '1 to 14.'}
-        provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the page Factors. Without it links go by email only.'}
+        provider: {type: [string, 'null'], title: 'Provider for links to phones', description: 'The name of a provider of text messages on the Factors page. Without it links go by email only.'}
         address: {type: [string, 'null'], title: 'Address in the link', description: 'Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.'}
     LinkRequest:
       type: object
@@ -2376,7 +2417,7 @@ components:
       additionalProperties: false
       properties:
         protected_groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, title: 'Exceptions', description: 'Protected accounts in these groups are served if they are in the policy''s scope. All members count as privileged.'}
-        require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'It takes a mail server, Notify the user, and an email address in the directory.'}
+        require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory.'}
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
         exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
@@ -2393,8 +2434,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count from the invitation., title: 'Invite people to register or to update their questions', description: 'Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.'}
-        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count to the end of the password., title: 'Remind people to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
+        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count from the invitation., title: 'Invite users to register or to update their questions', description: 'Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.'}
+        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count to the end of the password., title: 'Remind users to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
     ReminderRule:
       type: object
       additionalProperties: false
@@ -2409,7 +2450,7 @@ components:
       properties:
         groups: {type: array, items: {$ref: '#/components/schemas/RoleScope'}}
         denied: {type: array, items: {$ref: '#/components/schemas/RoleScope'}, description: 'Members of these groups may not help the users of this policy, even if the realm lets them help every user.'}
-        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Tasks that operators may do one by one'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done one by one. Left out, unlock-profile, assign-passcode and enforce-update.', title: 'Individual tasks that operators may perform'}
         workflows: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/HelpdeskWorkflow'}, description: What may be done in one go.}
         must_change: {enum: [always, operator-chooses], default: always, title: 'After an operator has set a password'}
         verification: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Verification'}], title: 'Operators must verify the caller first', description: 'The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.'}
@@ -2449,8 +2490,8 @@ components:
         questions: {type: array, items: {type: object, additionalProperties: false, required: [id, kind, text], properties: {id: {$ref: '#/components/schemas/Id'}, kind: {enum: [mandatory, optional, helpdesk]}, text: {type: string}, texts: {$ref: '#/components/schemas/Translations'}}}}
         optional_to_register: {type: integer, title: 'Optional questions to choose', description: 'From the question list.'}
         user_defined_to_register: {type: integer, title: 'Own questions to write', description: 'Shown to anyone who enters the user name, so it reveals who has registered. 0 avoids this.'}
-        min_question_length: {type: integer, title: 'Shortest own question', description: 'Characters.'}
-        min_answer_length: {type: integer, title: 'Shortest answer', description: 'Characters.'}
+        min_question_length: {type: integer, title: 'Minimum length of a user''s own question', description: 'Characters.'}
+        min_answer_length: {type: integer, title: 'Minimum answer length', description: 'Characters.'}
         reject_same_answer: {type: boolean, title: 'Refuse the same answer to two questions'}
         reject_answer_in_question: {type: boolean, title: 'Refuse an answer that its question contains'}
         keep_mandatory_answers: {type: boolean, default: false, description: 'Operators may be shown them.', title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.'}
@@ -2482,28 +2523,28 @@ components:
       additionalProperties: false
       required: [min_kinds, forbid_names]
       properties:
-        min_kinds: {type: integer, title: 'Kinds of character', description: 'Of four: uppercase letters, lowercase letters, digits, others.'}
-        forbid_names: {type: boolean, title: 'Refuse the user''s name and user name'}
+        min_kinds: {type: integer, title: 'Character types', description: 'Out of four: uppercase, lowercase, numbers and symbols.'}
+        forbid_names: {type: boolean, title: 'Refuse the display name and user name'}
     RepetitionRule:
       type: object
       additionalProperties: false
       properties:
-        in_a_row: {type: [integer, 'null'], title: 'Same character in a row, at most', description: '2 refuses AAA.'}
-        anywhere: {type: [integer, 'null'], title: 'Same character anywhere, at most', description: '2 refuses ABACA.'}
+        in_a_row: {type: [integer, 'null'], title: 'Maximum identical characters in a row', description: '2 refuses AAA.'}
+        anywhere: {type: [integer, 'null'], title: 'Maximum occurrences of one character', description: '2 refuses ABACA.'}
         case_sensitive: {type: boolean, default: false, title: 'Repetitions: treat uppercase and lowercase letters as different'}
     SequenceRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer, title: 'Letters or digits in sequence, at most', description: '2 refuses ABC and 321.'}
+        longest: {type: integer, title: 'Maximum sequence length', description: '2 refuses ABC and 321.'}
         case_sensitive: {type: boolean, default: false, title: 'Sequences: treat uppercase and lowercase letters as different'}
     SymmetryRule:
       type: object
       additionalProperties: false
       properties:
         refuse_whole: {type: boolean, default: false, title: 'Refuse palindromes', description: 'These read the same backwards, such as pass8ssap.'}
-        ends: {type: [integer, 'null'], title: 'Characters of the beginning repeated backwards at the end, at most', description: '2 refuses pas47sap.'}
+        ends: {type: [integer, 'null'], title: 'Maximum characters mirrored from the start to the end', description: '2 refuses pas47sap.'}
         part: {type: [integer, 'null'], title: 'Longest palindrome inside a password', description: 'Characters.'}
         case_sensitive: {type: boolean, default: false, title: 'Palindromes: treat uppercase and lowercase letters as different'}
     DictionaryRule:
@@ -2554,7 +2595,7 @@ components:
       properties:
         rule: {$ref: '#/components/schemas/Rule'}
         sites_only: {type: boolean, default: false, title: 'At the sites only', description: 'Otherwise domain controllers that get the rules enforce it too.'}
-        text: {type: string, title: 'Own text', description: 'Users read it instead of the built-in words.'}
+        text: {type: string, title: 'Custom text', description: 'Shown instead of the built-in text.'}
         texts: {$ref: '#/components/schemas/Translations'}
     PolicyMessage:
       type: object
@@ -2589,14 +2630,14 @@ components:
       type: object
       additionalProperties: false
       properties:
-        capitals: {type: [integer, 'null'], title: 'Uppercase letters, at least'}
-        small: {type: [integer, 'null'], title: 'Lowercase letters, at least'}
-        letters: {type: [integer, 'null'], title: 'Letters, at least'}
-        digits: {type: [integer, 'null'], title: 'Digits, at least'}
-        others: {type: [integer, 'null'], title: 'Other characters, at least', description: 'Neither letters nor digits.'}
-        different: {type: [integer, 'null'], title: 'Different characters, at least'}
-        characters: {type: string, title: 'List of required characters', description: 'Without anything between them, such as !?#'}
-        of_characters: {type: [integer, 'null'], title: 'Characters of that list, at least', description: 'One, if it is not set.'}
+        capitals: {type: [integer, 'null'], title: 'Minimum uppercase letters'}
+        small: {type: [integer, 'null'], title: 'Minimum lowercase letters'}
+        letters: {type: [integer, 'null'], title: 'Minimum letters'}
+        digits: {type: [integer, 'null'], title: 'Minimum numbers'}
+        others: {type: [integer, 'null'], title: 'Minimum symbols', description: 'Neither letters nor digits.'}
+        different: {type: [integer, 'null'], title: 'Minimum unique characters'}
+        characters: {type: string, title: 'List of required characters', description: 'Without separators, such as !?#'}
+        of_characters: {type: [integer, 'null'], title: 'Minimum characters from that list', description: 'One, if it is not set.'}
     DisallowedRule:
       type: object
       additionalProperties: false
@@ -2604,17 +2645,17 @@ components:
         capitals: {type: boolean, default: false, title: 'Refuse uppercase letters'}
         small: {type: boolean, default: false, title: 'Refuse lowercase letters'}
         digits: {type: boolean, default: false, title: 'Refuse digits'}
-        others: {type: boolean, default: false, title: 'Refuse characters other than letters and digits'}
+        others: {type: boolean, default: false, title: 'Refuse symbols'}
         spaces: {type: boolean, default: false, title: 'Refuse spaces'}
         non_ascii: {type: boolean, default: false, title: 'Refuse characters outside ASCII', description: 'Such as ä and €, which many keyboards lack.'}
-        characters: {type: string, title: 'List of refused characters', description: 'Without anything between them, such as <>&'}
-        tolerated: {type: integer, title: 'Tolerated characters', description: 'So many of each kind, and of the list, are accepted.'}
+        characters: {type: string, title: 'List of refused characters', description: 'Without separators, such as <>&'}
+        tolerated: {type: integer, title: 'Tolerated characters', description: 'This many of each type, and from the list, are accepted.'}
     KeyboardRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer, title: 'Keys in a straight line, at most', description: '3 refuses qwer and 1qaz.'}
+        longest: {type: integer, title: 'Maximum adjacent keys', description: '3 refuses qwer and 1qaz.'}
         layouts: {type: array, items: {enum: [qwerty, qwertz, azerty]}, title: 'Keyboards'}
     WordRule:
       type: object
@@ -2623,9 +2664,9 @@ components:
         words: {type: array, items: {type: string}, title: 'Words to refuse', description: 'At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.'}
         lists: {type: array, items: {type: string}, title: 'Word lists to refuse', description: 'By their names.'}
         anywhere: {type: boolean, default: false, title: 'Refuse these words anywhere in a password', description: 'Otherwise only a password that is exactly one of these words is refused.'}
-        beginning: {type: [integer, 'null'], title: 'First characters of a word, at most', description: '5 accepts passw and refuses passwo. Otherwise only whole words count.'}
+        beginning: {type: [integer, 'null'], title: 'Maximum leading characters of a word', description: '5 accepts passw and refuses passwo. Otherwise only whole words count.'}
         reversed: {type: boolean, default: false, title: 'Also when written backwards'}
-        substitutions: {type: boolean, default: false, title: 'Also with other characters for letters', description: 'Such as p@ssw0rd.'}
+        substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
     AttributeRule:
       type: object
       additionalProperties: false
@@ -2634,25 +2675,25 @@ components:
         attributes: {type: array, items: {type: string}, title: 'Attributes to refuse', description: 'LDAP names of any attributes that the access account may read, such as sn or telephoneNumber.'}
         shortest: {type: integer, title: 'Shortest part to refuse', description: 'Characters. Names and addresses are split at every character that is not a letter or a digit.'}
         reversed: {type: boolean, default: false, title: 'Also when written backwards'}
-        substitutions: {type: boolean, default: false, title: 'Also with other characters for letters', description: 'Such as p@ssw0rd.'}
+        substitutions: {type: boolean, default: false, title: 'Also with character substitutions', description: 'Such as p@ssw0rd.'}
     SimilarityRule:
       type: object
       additionalProperties: false
       required: [longest]
       properties:
-        longest: {type: integer, title: 'Characters in a row from the present password, at most', description: 'Forwards or backwards. A reset has no present password, so this holds for changes only.'}
+        longest: {type: integer, title: 'Maximum consecutive characters from the current password', description: 'Forwards or backwards. A reset does not know the current password, so this applies only to changes.'}
     HistoryRule:
       type: object
       additionalProperties: false
       required: [remembered]
       properties:
-        remembered: {type: integer, title: 'Earlier passwords to refuse', description: 'At most 50. The realm knows only those that were set at its sites.'}
+        remembered: {type: integer, title: 'Previous passwords to refuse', description: 'At most 50. The realm knows only those that were set at its sites.'}
     AgeRule:
       type: object
       additionalProperties: false
       properties:
         least_days: {type: [integer, 'null'], title: 'Days before a user may change it', description: 'A reset is always possible.'}
-        most_days: {type: [integer, 'null'], title: 'Days until a user must change it', description: 'A daily task then makes the domain demand a change. It does so at once for all older passwords.'}
+        most_days: {type: [integer, 'null'], title: 'Days until a user must change it', description: 'A daily task then makes the domain require a change. It does so at once for all older passwords.'}
         by_length: {type: array, items: {type: object, additionalProperties: false, required: [length, days], properties: {length: {type: integer}, days: {type: integer}}}, title: 'More days for longer passwords', description: 'A length with its days. The realm knows the length only of passwords that were set at its sites.'}
     ControllerSettings:
       type: object
@@ -2787,7 +2828,7 @@ components:
       properties:
         unlock: {type: boolean, title: 'Unlock the account too', description: 'Otherwise an account that the domain has locked stays locked until the domain unlocks it.'}
         must_change: {type: boolean, title: 'Require another change at the next logon', description: 'The new password then works for one logon only.'}
-        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response that a computer away from the network takes with the new password. Name the groups of computers under General.'}
+        offline: {type: boolean, title: 'Allow users to reset passwords offline', description: 'The user gets a response that a computer away from the network accepts with the new password. Name the groups of computers under General.'}
         around: {$ref: '#/components/schemas/Around'}
     Captcha:
       type: object
@@ -2795,7 +2836,7 @@ components:
       required: [difficulty, pause]
       properties:
         difficulty: {type: integer, title: 'Difficulty (bits)', description: '8 to 22. Each additional bit doubles the work of the browser. Users do not notice 16 bits. 22 bits take a slow phone half a minute.'}
-        pause: {$ref: '#/components/schemas/Span', title: 'Pause without a script', description: 'How long a user has to wait before they can answer a question instead. At most a minute.'}
+        pause: {$ref: '#/components/schemas/Span', title: 'Wait time without JavaScript', description: 'How long a user has to wait before they can answer a question instead. At most a minute.'}
     SubscribeToNotifications:
       type: object
       additionalProperties: false
@@ -2868,8 +2909,8 @@ components:
       additionalProperties: false
       required: [digits, life]
       properties:
-        digits: {type: integer, title: 'Digits of a code', description: '6 to 10.'}
-        life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: 'A minute to half an hour. Email may take a minute or two.'}
+        digits: {type: integer, title: 'Code length', description: '6 to 10.'}
+        life: {$ref: '#/components/schemas/Span', title: 'A code is valid for', description: '1 to 30 minutes. Email may take a minute or two.'}
         to: {enum: [directory, private, private-or-directory], title: 'Send the code to', description: 'Users register a private address in a workflow that contains the activity for it.'}
     Factor: {type: string, pattern: '^(app|passkey|recovery-code|radius|(provider|identity):[a-z][a-z0-9_]{0,31})$'}
     FactorAuthentication:
@@ -2892,15 +2933,15 @@ components:
       properties:
         offered: {type: array, items: {$ref: '#/components/schemas/AuthenticationMethod'}}
         needs: {$ref: '#/components/schemas/Requirement'}
-        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Demand more of privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
         questions_fade: {type: boolean, title: 'Questions count only for users without a factor', description: 'A user who has registered one of the offered factors cannot pass with questions any more.'}
     Requirement:
       type: object
       additionalProperties: false
       properties:
         methods: {type: integer, minimum: 1, default: 1, title: 'Methods to pass', description: 'How many different methods a user has to pass.'}
-        strong: {type: integer, minimum: 0, default: 0, title: 'Factors among them', description: 'Questions, the password and a code by email are not factors.'}
-        phishing_resistant: {type: boolean, title: 'One of them must be a passkey', description: 'A passkey does not work on a forged site.'}
+        strong: {type: integer, minimum: 0, default: 0, title: 'Of which factors', description: 'Questions, the password and a code by email are not factors.'}
+        phishing_resistant: {type: boolean, title: 'One of them must be a passkey', description: 'A passkey does not work on a phishing site.'}
         passkey_suffices: {type: boolean, title: 'A passkey alone is enough', description: 'The numbers then apply to users without one.'}
     Privileged:
       type: object
@@ -2930,10 +2971,10 @@ components:
         mirror: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/MirrorSettings'}]}
         monitors: {type: array, items: {type: string, description: An address or a network.}, title: 'Monitors', description: 'Addresses or networks that may read /status and /metrics without a token. The node''s own host and the nodes of the realm always may.'}
         logging: {type: array, items: {type: string, description: 'Such as `raft=debug` or `3:sites=trace`.'}, title: 'Log levels', description: '[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.'}
-        certificate_life: {$ref: '#/components/schemas/Span', title: 'Validity of a node''s certificate', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
+        certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
         daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: '03:00 means UTC. 03:00+01:00 means a clock that is one hour ahead of UTC. Daylight saving time is not applied.'}
-        personal_data: {enum: [shown, display-name, hidden], description: 'How pages show the name of the user.', title: 'Name that pages show of the user', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
+        personal_data: {enum: [shown, display-name, hidden], description: 'How pages show the name of the user.', title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
         logon: {$ref: '#/components/schemas/Logon'}
         looks: {$ref: '#/components/schemas/Looks'}
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
@@ -2949,7 +2990,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        source_counts_only_failures: {type: boolean, title: 'Right attempts do not count against an address', description: 'An office that shares one address is then limited only by its wrong attempts.'}
+        source_counts_only_failures: {type: boolean, title: 'Successful attempts do not count against an address', description: 'An office that shares one address is then limited only by its failed attempts.'}
         one_password_counter: {type: boolean, title: 'Wrong passwords never lock an account in the domain', description: 'All sites share one counter for each user, which stops one short of the strictest threshold of the domains.'}
         staff_separate_counters: {type: boolean, title: 'Strangers cannot lock staff out', description: 'Their guesses stop neither passkeys and recovery codes, nor a browser that has signed in before.'}
         staff_max_failures: {type: [integer, 'null'], title: 'Turn a method of staff off after this many failures in a row', description: '10 to 1000. It stays off until they have used an administrator''s passcode, except in their known browsers.'}
@@ -2957,9 +2998,9 @@ components:
       type: object
       additionalProperties: false
       properties:
-        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
+        mailed: {type: array, items: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit]}, title: 'Reports to email', description: 'An email has the first 50 rows of its report at most, and a link to the rest.'}
         recipients: {type: array, maxItems: 10, items: {type: string}, title: 'Recipients of reports', description: 'At most 10 email addresses. They get names of users without signing in.'}
-        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that a mailed report covers', description: 'The days before the day of the email. For expiring passwords, the days from that day on.'}
+        days: {type: integer, minimum: 1, maximum: 366, default: 7, title: 'Days that an emailed report covers', description: 'The days before the day of the email. For expiring passwords, the days from that day on.'}
         allowance: {type: [integer, 'null'], minimum: 0, title: 'Allowance of managed users', description: 'The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.'}
     OfflineSettings:
       type: object
@@ -2971,7 +3012,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        retention_days: {type: integer, minimum: 1, maximum: 3660, title: 'Days that the history keeps entries', description: '1 to 3660. Older entries, and users whom no census has found since then, are deleted for good.'}
+        retention_days: {type: integer, minimum: 1, maximum: 3660, title: 'History retention in days', description: '1 to 3660. Older entries, and users whom no census has found since then, are permanently deleted.'}
         database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/HistoryDatabase'}]}
     HistoryDatabase:
       type: object
@@ -3001,7 +3042,7 @@ components:
       required: [database]
       properties:
         database: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/EnteredHistoryDatabase'}]}
-        abandon: {type: boolean, description: 'Go on without the entries that only the present database has.'}
+        abandon: {type: boolean, description: 'Continue without the entries that only the current database has.'}
     HistoryMoveStep:
       type: object
       additionalProperties: false
@@ -3106,16 +3147,17 @@ components:
       required: [most]
       properties:
         most: {type: integer, minimum: 1, maximum: 20, title: 'Maximum search results', description: '1 to 20. If more users match, the search shows none.'}
-        shown: {type: array, uniqueItems: true, items: {enum: [department, title, company, office, city, mail]}, title: 'Shown of each user', description: 'Besides the name.'}
+        shown: {type: array, uniqueItems: true, items: {enum: [department, title, company, office, city, mail]}, title: 'Details shown for each user', description: 'Besides the name.'}
     Looks:
       type: object
       additionalProperties: false
       description: 'How the pages look.'
       properties:
         product: {type: string, maxLength: 60, title: 'Product name', description: 'Leave empty for passquorum.'}
-        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo', description: 'PNG, JPEG or SVG, at most 24 KiB. Pages show it 32 pixels high, on light and dark backgrounds.'}
+        logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo', description: 'PNG, JPEG or SVG, at most 200 KiB. Pages show it 32 pixels high.'}
+        dark_logo: {oneOf: [{type: 'null'}, {type: string, contentEncoding: base64}], title: 'Logo for dark pages', description: 'Optional. Use it if the logo is hard to see on a dark background.'}
         accent: {$ref: '#/components/schemas/Accent'}
-        help: {type: string, maxLength: 500, examples: ['https://help.corp.example/'], title: 'Address for help', description: 'https://, http:// or mailto:. The link is not shown in the small window of a logon screen.'}
+        help: {type: string, maxLength: 500, examples: ['https://help.corp.example/'], title: 'Help URL', description: 'https://, http:// or mailto:. The link is not shown in the small window of a logon screen.'}
         phone: {type: string, maxLength: 40, title: 'Helpdesk phone number', description: 'At most 40 characters.'}
         footer: {type: string, maxLength: 200, title: 'A line of text', description: 'At most 200 characters.'}
     Accent:
@@ -3135,7 +3177,7 @@ components:
         url: {$ref: '#/components/schemas/WebhookUrl', title: 'Address', description: 'It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.'}
         secret: {$ref: '#/components/schemas/Sealed', title: 'Signing secret', description: 'The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.'}
         events: {$ref: '#/components/schemas/EventGroups', title: 'Audit records to send'}
-        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'Syslog, names and notes need another format than the native one.'}
+        format: {$ref: '#/components/schemas/RecordFormat', title: 'Format', description: 'Syslog, names and notes need a format other than the native one.'}
         details: {$ref: '#/components/schemas/RecordDetails', title: 'Personal data to send'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
     Factors:
@@ -3143,8 +3185,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        sites: {type: array, maxItems: 8, items: {type: string, pattern: '^https://'}, title: 'Addresses of the sites', description: 'Where browsers reach the sites, such as https://reset.corp.example. Passkeys work only there, and identity providers send users back there.'}
-        passkey_domain: {type: [string, 'null'], title: 'Domain of passkeys', description: 'Every site must be in it. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.'}
+        sites: {type: array, maxItems: 8, items: {type: string, pattern: '^https://'}, title: 'Site URLs', description: 'Where browsers reach the sites, such as https://reset.corp.example. Passkeys work only there, and identity providers send users back there.'}
+        passkey_domain: {type: [string, 'null'], title: 'Passkey domain', description: 'Every site must be in it. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.'}
         radius: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Radius'}]}
         providers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Provider'}}
         issuers: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Issuer'}}
@@ -3179,19 +3221,19 @@ components:
         label: {type: string, maxLength: 100, title: 'Display name'}
         channel: {enum: [sms, call, push], title: 'How it reaches users'}
         user: {type: string, title: 'Account at the provider', description: 'Requests contain it as %USER%.'}
-        password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Requests contain it as %PASS%. It is stored for the servers of these requests only. Write no key into a request: other administrators and the history would show it.'}
+        password: {$ref: '#/components/schemas/ServiceSecret', title: 'Password or key', description: 'Requests contain it as %PASS%. It is stored for the servers of these requests only. Do not put a key into a request: other administrators and the history would show it.'}
         basic_authentication: {type: boolean, title: 'Send account and password by HTTP basic authentication'}
         sender_id: {type: string, title: 'Sender', description: 'Requests contain it as %SENDERID%.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         timeout: {$ref: '#/components/schemas/Span', title: 'Timeout', description: 'For each request; at most 20 seconds.'}
-        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'Attribute by which the provider knows a user', description: 'Requests contain its value as %ACCOUNT%.'}
+        user_attribute: {$ref: '#/components/schemas/UserAttribute', title: 'Attribute that identifies the user at the provider', description: 'Requests contain its value as %ACCOUNT%.'}
         phone_attributes: {type: array, items: {$ref: '#/components/schemas/UserAttribute'}, title: 'Attributes with phone numbers', description: 'In order of preference, such as mobile.'}
         registered_numbers: {type: boolean, title: 'Prefer the phone number that the user has registered'}
         number_format: {enum: [plus, plain, zeros, raw], default: plus, title: 'Phone number format', description: 'Requests contain the number as %TO%.'}
         country_code: {type: [integer, 'null'], title: 'Country code', description: 'For numbers that are written without one, such as 49.'}
         allowed_prefixes: {type: array, items: {type: string}, title: 'Allowed phone number prefixes', description: 'Such as +49. If there are none, any number can get a message at your cost.'}
         message: {type: string, title: 'Message', description: 'Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.'}
-        digits: {type: integer, minimum: 6, maximum: 10, title: 'Digits of a code', description: '6 to 10.'}
+        digits: {type: integer, minimum: 6, maximum: 10, title: 'Code length', description: '6 to 10.'}
         life: {$ref: '#/components/schemas/Span', title: 'A code or notification is valid for'}
         start: {$ref: '#/components/schemas/ProviderRequest'}
         poll: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ProviderRequest'}]}
@@ -3201,14 +3243,14 @@ components:
       additionalProperties: false
       properties:
         method: {enum: [POST, GET, PUT], default: POST, title: 'Method'}
-        url: {type: string, title: 'Address', description: 'Parameters such as %TO% may stand in its path and query.'}
+        url: {type: string, title: 'Address', description: 'You can use placeholders such as %TO% in the path and query.'}
         headers: {type: array, items: {type: string}, title: 'Headers', description: 'Each as Name: value.'}
         body: {type: string, title: 'Body'}
-        encoding: {enum: [form, json, xml, plain], default: form, title: 'Format of the body', description: 'It decides the content type, and how values are escaped.'}
+        encoding: {enum: [form, json, xml, plain], default: form, title: 'Body format', description: 'It decides the content type, and how values are escaped.'}
         statuses: {type: array, items: {type: string}, title: 'Expected HTTP status codes', description: 'If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.'}
-        accepted: {type: string, title: 'Pattern of a successful response', description: 'A regular expression. It matches if the message was sent, the user approved or the code is right.'}
-        refused: {type: string, title: 'Pattern of a refusal', description: 'A regular expression. It matches if the provider or the user refused.'}
-        reference: {type: string, title: 'Pattern of the provider''s id', description: 'A regular expression. Later requests contain its first group as %REFERENCE%.'}
+        accepted: {type: string, title: 'Success pattern', description: 'A regular expression. It matches if the message was sent, the user approved or the code is right.'}
+        refused: {type: string, title: 'Refusal pattern', description: 'A regular expression. It matches if the provider or the user refused.'}
+        reference: {type: string, title: 'Reference ID pattern', description: 'A regular expression. Later requests contain its first group as %REFERENCE%.'}
     Issuer:
       type: object
       additionalProperties: false
@@ -3216,19 +3258,19 @@ components:
       properties:
         name: {$ref: '#/components/schemas/Identifier', title: 'Short name', description: 'Policies refer to it by this name. Use lowercase letters, digits and underscores.'}
         label: {type: string, maxLength: 100, title: 'Display name'}
-        url: {type: string, maxLength: 1000, title: 'Issuer', description: 'Its address, exactly as its tokens have it. Discovery starts there.'}
-        client: {type: string, title: 'Client id', description: 'The id under which you registered this service there.'}
+        url: {type: string, maxLength: 1000, title: 'Issuer', description: 'Its URL, exactly as it appears in its tokens. Discovery starts there.'}
+        client: {type: string, title: 'Client ID', description: 'The ID under which you registered this service there.'}
         secret: {$ref: '#/components/schemas/ServiceSecret', title: 'Client secret', description: 'A public client has none. It is stored for this issuer and client id only.'}
-        scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'Those besides openid, such as email.'}
+        scopes: {type: array, items: {type: string}, title: 'Scopes', description: 'In addition to openid, such as email.'}
         claim: {type: string, title: 'Claim that names the user', description: 'Choose one that users cannot change there.'}
         attribute: {type: string, title: 'Attribute with the same value', description: 'The directory attribute that must have the claim''s value, such as userPrincipalName.'}
         authorities: {type: string, title: 'Trusted CAs', description: 'PEM certificates of the CAs that sign the server''s certificate. Leave empty to use those that the node''s operating system trusts.'}
         assurance_claim: {enum: [acr, amr, acrs], default: acr, title: 'Claim that shows a strong sign-in'}
         assurance_values: {type: array, items: {type: string, maxLength: 128}, title: 'Required values of that claim', description: 'The ID token must have one of them, such as mfa in amr or c1 in acrs.'}
-        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'That password alone signs no user in there.'}
-        sign_in_only: {type: boolean, default: false, title: 'Use it only for the sign-in of staff', description: 'Then it is no factor, and no second factor of staff.'}
+        independent: {type: boolean, default: false, title: 'This provider is independent of the domain password', description: 'Users cannot sign in there with that password alone.'}
+        sign_in_only: {type: boolean, default: false, title: 'Use it only for staff sign-in', description: 'It then does not count as a factor, for users or for staff.'}
         groups_claim: {type: [string, 'null'], title: 'Claim that lists groups', description: 'Without it the directory decides about the roles of staff.'}
-        groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Groups that its values stand for', description: 'A member of staff with such a value gets the roles of the group.'}
+        groups: {type: array, items: {$ref: '#/components/schemas/ClaimedGroup'}, title: 'Group mapping', description: 'A member of staff with such a value gets the roles of the group.'}
     ClaimedGroup:
       type: object
       additionalProperties: false
@@ -3254,8 +3296,8 @@ components:
         second_factor_roles: {type: array, items: {enum: [full, read-only, auditor, responder, policy-administrator, helpdesk]}, title: 'Roles that need a second factor'}
         second_factors: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Factor'}, title: 'Second factor', description: 'Staff who have none register an app or a passkey when they sign in, with an administrator''s passcode.'}
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
-        fresh_for: {$ref: '#/components/schemas/Span', title: 'A sign-in is fresh for', description: 'After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
-        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the page After a breach. Tasks of responders always need an approval.'}
+        fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
+        bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
         first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
@@ -3300,9 +3342,9 @@ components:
       additionalProperties: false
       required: [token_url, client]
       properties:
-        token_url: {type: string, maxLength: 1000, examples: ['https://login.microsoftonline.com/TENANT/oauth2/v2.0/token'], title: 'Token address', description: 'Where the server takes tokens only, as Exchange Online does: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. The password of the account is the client''s secret then.'}
-        client: {type: string, maxLength: 255, title: 'Client id', description: 'The ID of the application that you registered for this service.'}
-        scope: {type: string, maxLength: 500, default: 'https://outlook.office365.com/.default', title: 'Scope', description: 'That of Exchange Online if you leave it out.'}
+        token_url: {type: string, maxLength: 1000, examples: ['https://login.microsoftonline.com/TENANT/oauth2/v2.0/token'], title: 'Token URL', description: 'For servers that accept only OAuth tokens, such as Exchange Online: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret as the account''s password.'}
+        client: {type: string, maxLength: 255, title: 'Client ID', description: 'The ID of the application that you registered for this service.'}
+        scope: {type: string, maxLength: 500, default: 'https://outlook.office365.com/.default', title: 'Scope', description: 'Defaults to the scope of Exchange Online.'}
 
     # What is written in clear, to be sealed.
     NewConnection:
@@ -3704,6 +3746,46 @@ components:
       properties:
         missed: {type: integer, description: 'How many records before these the realm does not hold any more, whether they were wanted or not.'}
         records: {type: array, maxItems: 101, items: {oneOf: [{$ref: '#/components/schemas/AuditRecord'}, {$ref: '#/components/schemas/FlatRecord'}]}}
+
+    # Reports.
+    ReportName: {enum: [policies, served-users, must-register, registrations, user-actions, helpdesk-actions, operators, most-locked, most-helped, expiring-passwords, resets, user-methods, audit]}
+    ReportList:
+      type: object
+      additionalProperties: false
+      required: [reports, actions]
+      properties:
+        reports:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [name, title, about, has_period, has_actions]
+            properties: {name: {$ref: '#/components/schemas/ReportName'}, title: {type: string}, about: {type: string}, has_period: {type: boolean}, has_actions: {type: boolean}}
+        actions: {type: array, items: {type: string}}
+    ReportRequest:
+      type: object
+      additionalProperties: false
+      required: [report]
+      properties:
+        report: {$ref: '#/components/schemas/ReportName'}
+        from: {type: [string, 'null'], description: 'The first day, such as 2027-03-01. By default a period has 30 days.'}
+        to: {type: [string, 'null'], description: The last day.}
+        policy: {type: [string, 'null'], description: The name or the id of a policy.}
+        domain: {type: [string, 'null'], description: The alias or the id of a domain connection.}
+        unit: {type: [string, 'null'], description: The distinguished name of an OU.}
+        action: {type: [string, 'null'], description: One of the actions that listReports names.}
+        name: {type: [string, 'null'], description: One user or operator.}
+        file: {enum: [csv, xlsx, null], description: A file instead of JSON.}
+    ReportTable:
+      type: object
+      additionalProperties: false
+      required: [report, title, columns, rows, warnings]
+      properties:
+        report: {$ref: '#/components/schemas/ReportName'}
+        title: {type: string}
+        columns: {type: array, items: {type: string}, description: The headers of the CSV file.}
+        rows: {type: array, items: {type: array, items: {type: [string, integer]}}}
+        warnings: {type: array, items: {type: string}}
 
     # Users and their profiles.
     Asked: {type: object, additionalProperties: false, required: [name], properties: {name: {type: string, description: 'A logon name, a UPN, a mail address or DOMAIN\name.'}}}

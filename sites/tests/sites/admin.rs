@@ -415,7 +415,7 @@ async fn an_access_password_is_written_and_never_shown() {
     set(&mut fields, "servers", "ldaps://dc2.example.com");
     assert_eq!(send(&mut browser, &path, &fields).await.status, StatusCode::SEE_OTHER, "one server less");
     let unreachable = browser.submit(&format!("{path}/test"), &[("revision", "3")]).await;
-    assert!(unreachable.html.contains("dc1.example.com: the object is not there"));
+    assert!(unreachable.html.contains("dc1.example.com: the object does not exist"));
 }
 
 #[tokio::test]

@@ -15,6 +15,7 @@ mod methods;
 mod monitors;
 mod openid;
 mod profiles;
+mod reports;
 mod revisions;
 mod runs;
 mod saving;

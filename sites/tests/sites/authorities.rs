@@ -32,7 +32,7 @@ async fn a_form_takes_certificates_however_they_were_saved_and_leaves_a_private_
     set(&mut fields, "authorities", &format!("{KEY}{}", ONE.replace('\n', "")));
     let typed: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let look = browser.submit(&path, &typed).await;
-    assert!(look.html.contains("A private key stands among the authorities"), "{}", look.html);
+    assert!(look.html.contains("The CA certificates contain a private key"), "{}", look.html);
     assert_eq!(location(&send(&mut browser, &path, &fields).await), format!("{path}?saved=1"));
     let state = world.consensus.state();
     let DirectoryEndpoint::Ldaps(ldaps) = &state.config().unwrap().connections[1].endpoint else {

@@ -285,7 +285,7 @@ async fn only_another_administrator_approves_and_only_within_a_day() {
     assert!(!is_locked(&world, "alice"));
 
     let mut second = signed_in(&world, "olga").await;
-    assert!(second.get("/admin/").await.html.contains("A bulk task awaits approval"));
+    assert!(second.get("/admin/").await.html.contains("A bulk task is awaiting approval"));
     let page = second.get(&address).await.html;
     assert!(page.contains("Approve and start") && page.contains("alice") && page.contains("bob"), "{page}");
     let approved = second.post(&format!("{address}/approve"), &[]).await;
@@ -339,11 +339,11 @@ async fn a_task_waits_for_a_controller_and_lists_the_users_that_it_refuses() {
     work_off(&world, 1).await;
     assert!(is_locked(&world, "user9"), "the last user's lock does not wait");
     let page = browser.get(&address).await.html;
-    assert!(page.contains("cannot go on now") && page.contains("0 of 60 users done"), "{page}");
+    assert!(page.contains("cannot continue now") && page.contains("0 of 60 users done"), "{page}");
     world.directory.set_controller(Controller::NeverDemands);
     work_off(&world, 1).await;
     let page = browser.get(&format!("{address}?only=problems")).await.html;
-    assert!(page.contains("Done, with problems") && !page.contains("cannot go on now"), "{page}");
+    assert!(page.contains("Done, with problems") && !page.contains("cannot continue now"), "{page}");
     assert!(page.contains("alice</th><td>Password change: the domain demands no change"), "{page}");
     assert!(!page.contains(">bob<") && must_change(&world, "bob"));
 }

@@ -142,12 +142,8 @@ async fn what_cannot_be_taken_says_why_and_changes_nothing() {
     for (text, trust, why) in [
         ("", trust(), "choose a workflow file"),
         ("cut", trust(), "it ends without the signature of a realm"),
-        ("this realm\n[", String::new(), "its signature does not fit"),
-        (
-            &*file(&[badge(None)]),
-            "0f".repeat(32),
-            "neither this realm&#39;s authority nor the one that you trust",
-        ),
+        ("this realm\n[", String::new(), "its signature does not match"),
+        (&*file(&[badge(None)]), "0f".repeat(32), "neither this realm&#39;s CA"),
         (&*file(&[badge(None)]), "0f".to_owned(), "use the 64 hexadecimal digits"),
         (&*file(&[clash]), trust(), "another workflow has this id"),
         (&*file(&[Workflow { activities: Vec::new(), ..badge(None) }]), trust(), "it has no activities"),

@@ -32,7 +32,7 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
         "66%</strong> 2 of 3 users have registered",
         "Security questions</th><td class=\"count\">2</td>",
         &format!("2026-09-21</th>{cells}"),
-        "Wrong attempts and failures by day, 2026-08-24 to 2026-09-22. The highest is 5.",
+        "Failed attempts by day, 2026-08-24 to 2026-09-22. The highest is 5.",
     ] {
         assert!(page.contains(text), "{text} is missing in {page}");
     }
@@ -43,14 +43,14 @@ async fn the_dashboard_counts_registrations_and_each_days_events_and_has_a_table
 async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_its_charts() {
     let world = World::raised();
     let page = first_page(&world).await;
-    assert!(page.contains("No backup was made") && page.contains("Add a mail server"), "{page}");
+    assert!(page.contains("No backup was taken") && page.contains("Add a mail server"), "{page}");
     with_mail(&world, Notices::default());
     let backup = Entry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
     world.history.older.lock().unwrap().push(backup);
     let page = first_page(&world).await;
-    assert!(!page.contains("No backup was made") && page.contains("Add a second mail server"), "{page}");
+    assert!(!page.contains("No backup was taken") && page.contains("Add a second mail server"), "{page}");
     world.clock.forward(Span::days(8));
-    assert!(first_page(&world).await.contains("No backup was made"));
+    assert!(first_page(&world).await.contains("No backup was taken"));
     world.history.is_down.store(true, Ordering::SeqCst);
     let page = first_page(&world).await;
     assert!(
@@ -91,4 +91,17 @@ async fn a_realm_that_has_not_finished_its_upgrade_stores_the_count_as_the_relea
     count_next_day(&world).await;
     let counted = serde_json::to_value(world.consensus.state().statistics().unwrap()).unwrap();
     assert_eq!(counted.as_object().unwrap().len(), 5, "{counted}");
+}
+
+#[tokio::test]
+async fn a_method_that_was_added_after_the_count_shows_only_with_the_next_one() {
+    let apps = |users: u8| format!("Authenticator app</th><td class=\"count\">{users}</td>");
+    let world = World::raised();
+    crate::helpdesk_tasks::by_method::take_methods(&world, 1);
+    count_next_day(&world).await;
+    crate::helpdesk_tasks::by_method::add_app(&world, "alice").await;
+    let page = first_page(&world).await;
+    assert!(page.contains(&apps(0)) && page.contains("0 of 3 users have registered"), "{page}");
+    count_next_day(&world).await;
+    assert!(first_page(&world).await.contains(&apps(1)));
 }

@@ -71,7 +71,7 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
         assert_eq!(page.status, StatusCode::OK, "{}", page.html);
         assert_eq!(items(&page).join(" "), after, "{button}");
     }
-    assert!(page.html.contains("Moved “Display user agreement” to place 1 of 3."), "{}", page.html);
+    assert!(page.html.contains("Moved “Display user agreement” to position 1 of 3."), "{}", page.html);
     assert_eq!(world.consensus.state(), before, "presses keep nothing");
 
     let mut fields = fields_of(&page);

@@ -173,7 +173,7 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
     let page = edit(&mut browser, STAFF, &[("staff.second_factor_roles.full", "on")]).await;
     assert!(page.html.contains("href=\"#f-staff-second-factors-passkey\""), "{}", page.html);
     let strict = [("staff.second_factor_roles.full", "on"), ("staff.second_factors.passkey", "on")];
-    assert!(outlook(&mut browser, STAFF, &strict).await.contains("lock yourself out"));
+    assert!(outlook(&mut browser, STAFF, &strict).await.contains("lock you out"));
 
     let state = world.consensus.state();
     let sign_in = state.audit().find(|record| record.event == AuditEvent::SignedIn(Site::Admin));
@@ -189,7 +189,7 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
         codes: Vec::new(),
     };
     world.consensus.apply(Action::AddCredential { subject, credential }).unwrap();
-    assert!(!outlook(&mut browser, STAFF, &strict).await.contains("lock yourself out"));
+    assert!(!outlook(&mut browser, STAFF, &strict).await.contains("lock you out"));
     let page = outlook(&mut browser, SITES, &[("passkey_domain", "corp.example")]).await;
     assert!(page.contains("passkeys stop working. Registered: 1."), "{page}");
 }

@@ -26,9 +26,11 @@ async fn the_history_names_who_changed_what_and_leads_back_only_after_a_look() {
     send(&mut browser, "/admin/general", &fields).await;
 
     let list = browser.get("/admin/history").await;
-    for text in
-        ["General settings, by Rita Root", "<code>general.organisation</code>", "Revision 1 is in force"]
-    {
+    for text in [
+        "General settings, by Rita Root",
+        "<code>general.organisation</code>",
+        "Revision 1 is the current one",
+    ] {
         assert!(list.html.contains(text), "{text} is missing in {}", list.html);
     }
     assert!(
@@ -106,7 +108,7 @@ async fn one_change_is_taken_back_and_what_came_after_it_stays() {
     let session = world.consensus.state().config().unwrap().general.session;
     assert_eq!(session.0, 1_200_000);
     assert!(browser.get("/admin/history").await.html.contains("Undid revision 1, by Rita Root"));
-    assert!(browser.get("/admin/history/1/undo").await.html.contains("are in force any more"));
+    assert!(browser.get("/admin/history/1/undo").await.html.contains("are still in effect"));
 }
 
 #[tokio::test]

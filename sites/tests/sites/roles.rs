@@ -285,13 +285,13 @@ async fn roles_are_given_by_a_form_that_warns_before_one_takes_ones_own() {
     set(&mut fields, &format!("policy.{OTHER}.{CONNECTION}"), dn("Role of olga").as_str());
     let page = root.submit("/admin/roles", &borrowed(&fields)).await;
     assert!(page.html.contains("role.policy-administrator[Board]"), "{}", page.html);
-    assert!(!page.html.contains("you yourself"), "{}", page.html);
+    assert!(!page.html.contains("you will lose"), "{}", page.html);
     set(&mut fields, &full, dn("Others").as_str());
     let page = root.submit("/admin/roles", &borrowed(&fields)).await;
-    assert!(page.html.contains("With this you yourself may not use this site any more."), "{}", page.html);
+    assert!(page.html.contains("After this change you will lose access to this site."), "{}", page.html);
     set(&mut fields, &format!("auditor.{CONNECTION}"), dn("PQ Admins").as_str());
     let page = root.submit("/admin/roles", &borrowed(&fields)).await;
-    assert!(page.html.contains("you yourself lose the full role"), "{}", page.html);
+    assert!(page.html.contains("you will lose the full role"), "{}", page.html);
 
     assert_eq!(send(&mut root, "/admin/roles", &fields).await.status, StatusCode::SEE_OTHER);
     let olga = config(&world).administrators.iter().find(|group| group.group == dn("Role of olga")).cloned();

@@ -10,7 +10,7 @@ async fn a_setting_is_found_by_its_name_and_by_what_is_said_of_it() {
     let policy = format!("/admin/policies/{POLICY}");
     for (query, link) in [
         ("certificate", "/admin/general#f-general-certificate-life".to_owned()),
-        ("LOCK+lasts", format!("{policy}#f-lockout-duration")),
+        ("LOCKOUT+duration", format!("{policy}#f-lockout-duration")),
         ("alias", format!("/admin/connections/{CONNECTION}#f-alias")),
         ("sender", "/admin/mail#f-general-mail-sender".to_owned()),
         ("must_change", format!("{policy}#f-helpdesk-must-change")),
@@ -53,7 +53,8 @@ async fn the_words_that_people_use_find_the_right_setting_first() {
         ("logo", "/admin/looks#f-general-looks-logo".to_owned()),
     ] {
         let page = browser.get(&format!("/admin/search?q={query}")).await;
-        let first = page.html.split("<li><a href=\"").nth(1).and_then(|rest| rest.split('"').next());
+        let (_, found) = page.html.split_once("<main").unwrap();
+        let first = found.split("<li><a href=\"").nth(1).and_then(|rest| rest.split('"').next());
         assert_eq!(first, Some(link.as_str()), "{query}");
     }
 }

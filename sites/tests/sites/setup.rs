@@ -6,9 +6,9 @@ use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{World, config};
 use crate::sign_in::enrolment::enrol_app;
 use crate::sign_in::second_factor::FACTOR;
-use crate::staff::{fields_of, location, look, set, sign_in};
+use crate::staff::{fields_of, location, look, set, sign_in, upload};
 use http::StatusCode;
-use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings, RealmConfig};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::setup::{self, PATH};
@@ -81,7 +81,7 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let mut owner = Browser::new(world.node("n1"));
     let welcome = owner.get(&first).await;
     let page = fill(&mut owner, &welcome, &[("general.organisation", "Corp")]).await;
-    assert!(page.html.contains("Access account"), "{}", page.html);
+    assert!(page.html.contains("Find your domain"), "{}", page.html);
     let late = fill(&mut stranger, &seen_by_stranger, &[("general.organisation", "Mine")]).await;
     assert!(late.html.contains("passquorum access link"), "{}", late.html);
     assert_eq!(present(&world).general.organisation, "Corp");
@@ -119,15 +119,16 @@ async fn a_link_is_used_up_even_if_its_form_changes_nothing() {
 #[tokio::test]
 async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
     let world = realm(RealmConfig::empty());
-    let (mut browser, page) = admitted(&world).await;
+    let (mut browser, _) = admitted(&world).await;
     assert!(
-        browser.get("/admin/setup?step=Administrators").await.html.contains("Access account"),
+        browser.get("/admin/setup?step=Administrators").await.html.contains("Find your domain"),
         "no step is skipped"
     );
+    let page = browser.get("/admin/setup?step=Domain&servers=").await;
     let domain = |account| {
         [
             ("alias", "CORP"),
-            ("servers", "ldaps://dc1.corp.example"),
+            ("servers", "dc1.corp.example"),
             ("base", "DC=corp,DC=example"),
             ("authorities", include_str!("authorities/one.pem")),
             ("bind_name", account),
@@ -149,7 +150,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     let (mut browser, _) = admitted(&world).await;
     let page = browser.get(PATH).await;
-    assert!(page.html.contains("answers and accepts the access account"), "{}", page.html);
+    assert!(page.html.contains("is reachable and accepts the access account"), "{}", page.html);
     world.directory.lose("OU=Typo,DC=example,DC=com");
     let page = fill(&mut browser, &page, &[("ous", "OU=Typo,DC=example,DC=com")]).await;
     assert!(page.html.contains("the domain has no OU=Typo"), "{}", page.html);
@@ -228,4 +229,58 @@ async fn the_last_step_says_how_far_the_test_user_has_come() {
     assert!(
         root.submit("/admin/setup/finish", &[("name", "alice")]).await.html.contains("the service works")
     );
+}
+
+fn saved_domain(world: &World) -> Option<LdapsSettings> {
+    match present(world).connections.pop()?.endpoint {
+        DirectoryEndpoint::Ldaps(ldaps) => Some(ldaps),
+        DirectoryEndpoint::Embedded => None,
+    }
+}
+
+#[tokio::test]
+async fn a_name_finds_the_domain_and_no_password_is_tried_before_the_fingerprint_is_confirmed() {
+    let world = realm(RealmConfig::empty());
+    let (mut browser, page) = admitted(&world).await;
+    let page = fill(&mut browser, &page, &[("domain", "crop.example")]).await;
+    assert!(page.html.contains("port 636") && page.html.contains("value=\"crop.example\""), "{}", page.html);
+    let page = fill(&mut browser, &page, &[("domain", " LDAPS://Corp.Example./ ")]).await;
+    assert!(
+        page.html.contains("value=\"DC=corp,DC=example\"") && page.html.contains("renews its certificate"),
+        "{}",
+        page.html
+    );
+    let page =
+        fill(&mut browser, &page, &[("bind_name", "wrong"), ("bind_password", "Planted-Secret-1")]).await;
+    assert!(
+        page.html.contains("No password was sent") && !page.html.contains("does not accept"),
+        "{}",
+        page.html
+    );
+    let page = fill(&mut browser, &page, &[("fingerprints_match", "on")]).await;
+    assert!(page.html.contains("does not accept") && !page.html.contains("Planted"), "{}", page.html);
+    assert_eq!(saved_domain(&world), None);
+    fill(&mut browser, &page, &[("bind_name", "svc@corp.example")]).await;
+    assert_eq!(saved_domain(&world).unwrap().servers, ["ldaps://dc1.corp.example"], "the password was kept");
+}
+
+#[tokio::test]
+async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_presented() {
+    let ca = passquorum_text::Certificates::read(include_bytes!("authorities/one.pem")).unwrap();
+    let file = ("ca_file", "ca.cer", ca.der[0].as_slice());
+    for (is_early, server) in [(true, "dns://corp.example"), (false, "ldaps://dc1.corp.example")] {
+        let world = realm(RealmConfig::empty());
+        let (mut browser, page) = admitted(&world).await;
+        let mut fields = fields_of(&page);
+        set(&mut fields, "domain", "corp.example");
+        let page =
+            upload(&mut browser, PATH, &fields, if is_early { file } else { ("ca_file", "", b"") }).await;
+        assert_eq!(page.html.contains("fingerprints match"), !is_early, "{}", page.html);
+        let mut fields = fields_of(&page);
+        set(&mut fields, "bind_name", "svc@corp.example");
+        set(&mut fields, "bind_password", "Planted-Secret-1");
+        upload(&mut browser, PATH, &fields, if is_early { ("ca_file", "", b"") } else { file }).await;
+        let saved = saved_domain(&world).unwrap();
+        assert_eq!((saved.servers[0].as_str(), saved.authorities.trim()), (server, ca.to_pem().trim()));
+    }
 }

@@ -127,7 +127,7 @@ async fn operators_see_it(domain: &Domain) {
     browser.wait_for_text("Another rule is as strict or stricter").await.unwrap();
     look(&browser, "controllers-passwords").await;
     browser.press("Renamed").await.unwrap();
-    browser.wait_for_text("Place in the order").await.unwrap();
+    browser.wait_for_text("Priority").await.unwrap();
     look(&browser, "controllers-policy").await;
     browser.fill("Minimum length", "14").await.unwrap();
     let everyone = format!("CN=Domain Users,CN=Users,{}", passquorum_tests::rig::samba::BASE);
@@ -157,7 +157,7 @@ async fn rules_of_another_realm_are_not_taken(domain: &mut Domain) {
     domain.until_shown("another realm takes the container", reported).await;
     let said = domain.realm.passquorum(domain.node, &["passwords", "controllers"]).await.unwrap();
     assert!(
-        said.contains("do not get the present password rules")
+        said.contains("do not get the current password rules")
             && said.contains("does not belong to this realm"),
         "{said}"
     );

@@ -98,8 +98,8 @@ impl Designer {
         browser.open(&format!("{}{list}", self.site)).await.unwrap();
         browser.press("Unlock My Account").await.unwrap();
         browser.wait_for_text("Custom activities of other workflows").await.unwrap();
-        self.enter("Add a copy of Your badge, from Careful reset of Everyone", "in place 3 of 3.").await;
-        self.enter("Move up: 3. Custom activity", "to place 2 of 3.").await;
+        self.enter("Add a copy of Your badge, from Careful reset of Everyone", "at position 3 of 3.").await;
+        self.enter("Move up: 3. Custom activity", "to position 2 of 3.").await;
         browser.wait_for_text("The same activity is in Careful reset of Everyone.").await.unwrap();
         self.look("9-shared").await;
         browser.choose("When you edit this activity", "Change it everywhere").await.unwrap();
@@ -119,7 +119,7 @@ impl Designer {
         browser.open(&format!("{}{policy}#f-length-min", self.site)).await.unwrap();
         assert_eq!(browser.execute("return document.activeElement.name").await.unwrap(), "length.min");
         assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), false);
-        browser.fill("Lock lasts", "soon").await.unwrap();
+        browser.fill("Lockout duration", "soon").await.unwrap();
         assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), true);
         let search = "[aria-label$='Denied groups'][role=combobox]";
         browser.keys(search, "helpd").await.unwrap();
@@ -129,7 +129,7 @@ impl Designer {
         browser.press("Save").await.unwrap();
         browser.wait_for_text("Lockout (error)").await.unwrap();
         browser.wait_for_text("Wrong answers are counted").await.unwrap();
-        browser.fill("Lock lasts", "2 hours").await.unwrap();
+        browser.fill("Lockout duration", "2 hours").await.unwrap();
         browser.press("Save").await.unwrap();
         browser.wait_for_text("Denied groups: CN=SSPR-Helpdesk").await.unwrap();
         browser.press("Save these changes").await.unwrap();
@@ -179,18 +179,18 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
     browser.wait_for_text("This workflow is still empty.").await.unwrap();
 
     // By drag and drop.
-    designer.drag("$('[data-offer=reset]'), $('.steps'), true", "in place 1 of 1.").await;
-    designer.drag("$('[data-offer=questions]'), $('[data-item=\"0\"]'), false", "in place 1 of 2.").await;
-    designer.drag("$('[data-item=\"0\"] .grip'), $('[data-item=\"1\"]'), true", "to place 2 of 2.").await;
+    designer.drag("$('[data-offer=reset]'), $('.steps'), true", "at position 1 of 1.").await;
+    designer.drag("$('[data-offer=questions]'), $('[data-item=\"0\"]'), false", "at position 1 of 2.").await;
+    designer.drag("$('[data-item=\"0\"] .grip'), $('[data-item=\"1\"]'), true", "to position 2 of 2.").await;
     assert_eq!(designer.items().await, ["Reset password", "Authenticate with Q&A profile"]);
     browser.wait_for_text("activity 1 acts before the user is authenticated").await.unwrap();
 
     // By keyboard.
-    designer.enter("Move up: 2. Authenticate with Q&A profile", "to place 1 of 2.").await;
-    designer.enter("Add Unlock account", "in place 3 of 3.").await;
+    designer.enter("Move up: 2. Authenticate with Q&A profile", "to position 1 of 2.").await;
+    designer.enter("Add Unlock account", "at position 3 of 3.").await;
     designer.enter("Remove: 3. Unlock account", "Removed").await;
-    designer.enter("Add Display user agreement", "in place 3 of 3.").await;
-    designer.enter("Move up: 3. Display user agreement", "to place 2 of 3.").await;
+    designer.enter("Add Display user agreement", "at position 3 of 3.").await;
+    designer.enter("Move up: 3. Display user agreement", "to position 2 of 3.").await;
     assert_eq!(
         designer.items().await,
         ["Authenticate with Q&A profile", "Display user agreement", "Reset password"]
@@ -232,7 +232,7 @@ async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_b
 
     // A custom activity, whose script runs in a separate process.
     browser.wait_for_text("The workflow, in order").await.unwrap();
-    designer.enter("Add Custom activity", "in place 4 of 4.").await;
+    designer.enter("Add Custom activity", "at position 4 of 4.").await;
     for (label, value) in [
         ("Heading", "Your badge"),
         ("Field 1: label", "The number on it"),

@@ -26,8 +26,7 @@ pub(crate) async fn balance(world: &World) -> HaProxy {
 }
 
 pub(crate) async fn start_task(browser: &Browser, site: &str, task: &str, name: &str) {
-    browser.open(&format!("{site}/self-service/")).await.unwrap();
-    browser.click(&format!("a[href='/self-service/start/{task}']")).await.unwrap();
+    browser.open(&format!("{site}/self-service/start/{task}")).await.unwrap();
     browser.wait_for_text("Your user name").await.unwrap();
     browser.fill("Your user name", name).await.unwrap();
     browser.submit().await.unwrap();
@@ -158,22 +157,18 @@ async fn an_administrator_signs_in_sees_the_cluster_and_changes_the_policy() {
     browser.submit().await.unwrap();
     browser.wait_for_text("View the cluster").await.unwrap();
     browser.press("View the cluster").await.unwrap();
-    for words in ["Diagram", "node-1", "node-2", "node-3", "Leader"] {
+    for words in ["Health", "node-1", "node-2", "node-3", "Leader"] {
         browser.wait_for_text(words).await.unwrap();
     }
     picture(&browser, "9-admin-cluster").await;
     let picture_of_the_cluster = "return document.querySelector('svg.picture').getAttribute('aria-label')";
     let told = browser.execute(picture_of_the_cluster).await.unwrap();
     assert!(told.as_str().is_some_and(|told| told.contains("node-3")), "{told}");
-    browser.open(&format!("{base}/admin/instances")).await.unwrap();
-    browser.wait_for_text("Primary").await.unwrap();
-    picture(&browser, "15-admin-instances").await;
-    browser.fill("Self-Service URL of node-1", "https://pw.corp.example.test").await.unwrap();
+    browser.open(&format!("{base}/admin/instances/1")).await.unwrap();
+    browser.fill("New URL", "https://pw.corp.example.test").await.unwrap();
+    picture(&browser, "15-admin-node-url").await;
     browser.submit().await.unwrap();
-    browser.wait_for_text("From now on").await.unwrap();
-    picture(&browser, "16-admin-instance-confirm").await;
-    browser.submit().await.unwrap();
-    browser.wait_for_text("The Self-Service URL of node 1 was changed.").await.unwrap();
+    browser.wait_for_text("The URL of node 1 has been changed.").await.unwrap();
     for (number, part) in [(10, "policies"), (11, "connections"), (12, "audit")] {
         browser.open(&format!("{base}/admin/{part}")).await.unwrap();
         picture(&browser, &format!("{number}-admin-{part}")).await;

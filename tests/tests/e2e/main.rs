@@ -48,6 +48,7 @@ mod reload;
 mod services;
 mod setup;
 mod staff_sign_in;
+mod tour;
 mod visitor;
 mod webhooks;
 

@@ -158,7 +158,7 @@ async fn reset(browser: &Browser, world: &World, name: &str) {
 async fn try_factor(browser: &Browser, site: &str, factor: &str, name: &str) {
     browser.open(&format!("{site}/admin/factors/try?factor={factor}")).await.unwrap();
     browser.fill("User name", name).await.unwrap();
-    browser.press("Begin the test").await.unwrap();
+    browser.press("Start the test").await.unwrap();
     browser.wait_for_text("In this test the caller is").await.unwrap();
 }
 

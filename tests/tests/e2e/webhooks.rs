@@ -184,9 +184,12 @@ impl World {
         browser.open(base, "/admin/webhooks").await;
         for (webhook, result) in [
             (CEF, " accepted the test: record "),
-            (UNTRUSTED, "Untrusted did not accept the test: it has no certificate for its name"),
-            (UNWELCOME, "Unwelcome did not accept the test: it hangs up early"),
-            (CLOSING, "Closing did not accept the test: it hangs up early"),
+            (
+                UNTRUSTED,
+                "Untrusted did not accept the test: its certificate is not trusted or is for another name",
+            ),
+            (UNWELCOME, "Unwelcome did not accept the test: it closes the connection early"),
+            (CLOSING, "Closing did not accept the test: it closes the connection early"),
         ] {
             browser.send(base, &format!("/admin/webhooks?test={}", id(webhook)), &[]).await;
             assert!(browser.page().contains(result), "{result}: {}", browser.page());

@@ -55,7 +55,7 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
     assert_eq!(world.finish(response, NEW), Ok(()));
     assert_eq!((world.password("alice"), world.password("bob")), (NEW, "old"));
 
-    assert_refused(world.finish(response, NEW), "already been used. Begin again", Next::Begin);
+    assert_refused(world.finish(response, NEW), "already been used. Start again", Next::Begin);
     assert_ne!(world.begin().challenge, prompt.challenge);
     assert_refused(world.check(response), "already been used. Get a code", Next::AskResponse);
 
@@ -73,7 +73,7 @@ fn typing_errors_cost_no_try() {
     let letters = response.letters();
     let wrong = format!("{}{}", if letters.starts_with('7') { '8' } else { '7' }, &letters[1..]);
     for _ in 0..3 {
-        assert_refused(world.check(&wrong), "typing error", Next::AskResponse);
+        assert_refused(world.check(&wrong), "typo", Next::AskResponse);
         assert_refused(world.check(&letters[1..]), "you typed 11", Next::AskResponse);
         assert_refused(world.check(challenge), "That is the challenge", Next::AskResponse);
         assert_refused(world.finish(response, ""), "Type the new password", Next::AskPassword);
@@ -91,9 +91,9 @@ fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pa
     };
     let for_bob = world.response_for(BOB);
     assert_refused(world.check(for_bob), "another computer or another user", Next::AskResponse);
-    assert_refused(world.check(of(Uuid::from_u128(9), 1)), "Tries left: 1.", Next::AskResponse);
-    assert_refused(world.check(of(LAPTOP, 2)), "earlier key. No tries are left", Next::Stop);
-    assert_refused(world.finish(right, NEW), "ended after three wrong tries", Next::Stop);
+    assert_refused(world.check(of(Uuid::from_u128(9), 1)), "Attempts left: 1.", Next::AskResponse);
+    assert_refused(world.check(of(LAPTOP, 2)), "earlier key. No attempts are left", Next::Stop);
+    assert_refused(world.finish(right, NEW), "expired after three failed attempts", Next::Stop);
     world.pass(59);
     assert_refused(world.laptop.client().begin(&mut world.cache, "bob"), "Wait 1 min", Next::Stop);
     world.pass(1);
@@ -106,7 +106,7 @@ fn another_password_is_refused_and_costs_a_try() {
     let mut world = World::enrolled();
     let response = world.response_for(ALICE);
     assert_refused(world.finish(response, "other"), "not the password that you set", Next::AskPassword);
-    assert_refused(world.finish(response, "other"), "Tries left: 1.", Next::AskPassword);
+    assert_refused(world.finish(response, "other"), "Attempts left: 1.", Next::AskPassword);
     assert_eq!(world.password("alice"), "old");
     assert_eq!(world.finish(response, NEW), Ok(()));
 }

@@ -161,18 +161,18 @@ pub(crate) async fn three_wrong_responses_end_the_challenge(laptop: &Laptop, rea
     let mut reset = laptop.begin_reset("alice").await.unwrap();
     let challenge = reset.challenge.clone();
     for (response, next) in [
-        (realm.response_for(Uuid::from_u128(7), &challenge, realm.alice, NEW), "Tries left: 2"),
-        (realm.response(&challenge, realm.bob, NEW), "Tries left: 1"),
-        (earlier.response(&challenge, realm.alice, NEW), "No tries are left"),
+        (realm.response_for(Uuid::from_u128(7), &challenge, realm.alice, NEW), "Attempts left: 2"),
+        (realm.response(&challenge, realm.bob, NEW), "Attempts left: 1"),
+        (earlier.response(&challenge, realm.alice, NEW), "No attempts are left"),
     ] {
         let text = reset.screen.enter(&response).await.unwrap();
-        shows(text, "another computer or another user, or was made with an earlier key");
+        shows(text, "another computer or another user, or was created with an earlier key");
         shows(text, next);
     }
     assert!(!reset.screen.end().await.unwrap().accepted);
     let right = format!("?{} {NEW}", realm.response(&challenge, realm.alice, NEW));
-    is_refused(&laptop.log_on("alice", &right).await.unwrap(), "ended after three wrong tries");
-    is_refused(&laptop.log_on("alice", "?").await.unwrap(), "too many wrong tries");
+    is_refused(&laptop.log_on("alice", &right).await.unwrap(), "expired after three failed attempts");
+    is_refused(&laptop.log_on("alice", "?").await.unwrap(), "Too many failed attempts");
     is_accepted(&laptop.log_on("alice", LAST_PASSWORD).await.unwrap());
     laptop.run("umount /proc/uptime").await.unwrap();
 }

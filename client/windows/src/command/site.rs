@@ -54,9 +54,7 @@ fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> 
                     ));
                 }
                 code => {
-                    return Err(io::Error::other(format!(
-                        "the window ended with {code:#x}; look into window.log"
-                    )));
+                    return Err(io::Error::other(format!("the window ended with {code:#x}; see window.log")));
                 }
             }
         }
@@ -68,7 +66,7 @@ fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> 
 pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
     let settings = policy::read().0;
     let shown =
-        Target::parse(url).ok_or_else(|| io::Error::other(format!("{url} is no site"))).and_then(|site| {
+        Target::parse(url).ok_or_else(|| io::Error::other(format!("{url} is not a site"))).and_then(|site| {
             let (title, proxy) =
                 (settings.link_text(&Language::of(language)), Some(proxy).filter(|proxy| !proxy.is_empty()));
             Visit { title, url, proxy, allows: Box::new(move |url| is_at(&site, url)), idle: IDLE }.show()

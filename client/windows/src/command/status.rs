@@ -13,7 +13,7 @@ pub(super) fn print() -> io::Result<()> {
     let mut lines = vec![format!("client: {}", sync::PROGRAM)];
     lines.extend(errors.iter().map(|error| format!(r"wrong setting in HKLM\{}: {error}", policy::KEY)));
     lines.push(match remembered.synced {
-        0 => "last sync: never; look into sync.log".to_owned(),
+        0 => "last sync: never; see sync.log".to_owned(),
         synced => format!("last sync: {} min ago", now.saturating_sub(synced) / 60),
     });
     let urls = remembered.urls(&settings);
@@ -23,7 +23,7 @@ pub(super) fn print() -> io::Result<()> {
     lines.push(match enrolment {
         Err(error) => format!("offline reset: not known: {error}"),
         _ if !settings.offline_reset => "offline reset: turned off".to_owned(),
-        Ok(None) => "offline reset: not enrolled; look into sync.log".to_owned(),
+        Ok(None) => "offline reset: not enrolled; see sync.log".to_owned(),
         Ok(Some(status)) => format!(
             "offline reset: enrolled as {} with realm {}; own key {}, {} days old; realm's key {}",
             status.computer,

@@ -25,7 +25,7 @@ async fn status_of(store: &dyn Store, filled: Result<()>) -> StoreStatus {
 
 fn or_abandon(HistoryError(why): HistoryError) -> HistoryError {
     HistoryError(format!(
-        "{why}; to go on without the entries that only the present database has, add --abandon"
+        "{why}; to go on without the entries that only the current database has, add --abandon"
     ))
 }
 

@@ -24,13 +24,13 @@ pub struct AccessArgs {
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
-    /// A group whose members may use the site; may be given again.
+    /// A group whose members may use the site; can be repeated.
     #[arg(long = "group", value_name = "DN", required = true)]
     pub groups: Vec<String>,
     /// What the members may do on the Admin site. Groups with another role are not changed.
     #[arg(long, value_enum, default_value_t)]
     pub role: AdminRoleName,
-    /// The name of a policy that the members may edit; may be given again.
+    /// The name of a policy that the members may edit; can be repeated.
     #[arg(long = "policy", value_name = "NAME", required_if_eq("role", "policy-administrator"))]
     pub policies: Vec<String>,
 }

@@ -9,7 +9,7 @@ use std::path::PathBuf;
 #[derive(Debug, Clone, Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct BackupArgs {
-    /// What else than to take one.
+    /// Another action than taking a backup.
     #[command(subcommand)]
     pub command: Option<BackupCommand>,
     /// Which node to ask, and the form of the answer.
@@ -28,7 +28,7 @@ pub struct BackupArgs {
 pub enum BackupCommand {
     /// Check a whole backup file and show what it contains. Nothing is restored.
     Verify(VerifyArgs),
-    /// Make a key for backups. Keep its file with the operator who restores; give the printed public half to --recipient.
+    /// Create a key for backups. Keep its file with the operator who restores; give the printed public half to --recipient.
     Keygen(KeygenArgs),
 }
 
@@ -113,7 +113,7 @@ pub struct RecoverArgs {
     /// Which node, and the form of the answer. It must be stopped.
     #[command(flatten)]
     pub output: Output,
-    /// The data directory of another surviving node, or a copy of it, to check that it has no newer data; may be given again.
+    /// The data directory of another surviving node, or a copy of it, to check that it has no newer data; can be repeated.
     #[arg(long, value_name = "DIR")]
     pub compare: Vec<PathBuf>,
     /// Do not ask for confirmation. Data that only the lost nodes had is lost, and other surviving nodes are shut out for good.

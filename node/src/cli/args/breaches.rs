@@ -10,7 +10,7 @@ pub enum BreachesCommand {
     Build(BuildArgs),
     /// Check whether such a file contains a password, which is read from standard input.
     Find(FindArgs),
-    /// Name the users whose present password is in such a file, by NT hashes exported from a domain controller.
+    /// Name the users whose current password is in such a file, by NT hashes exported from a domain controller.
     Check(ExportedArgs),
 }
 
@@ -30,14 +30,14 @@ pub struct BuildArgs {
 /// `breaches find`.
 #[derive(Debug, Clone, Args)]
 pub struct FindArgs {
-    /// The file that `breaches build` made.
+    /// The file that `breaches build` created.
     pub file: PathBuf,
 }
 
 /// `breaches check`.
 #[derive(Debug, Clone, Args)]
 pub struct ExportedArgs {
-    /// The file that `breaches build` made from a list of NTLM hashes.
+    /// The file that `breaches build` created from a list of NTLM hashes.
     pub file: PathBuf,
     /// The export: NAME:NTHASH or NAME:ID:LMHASH:NTHASH on each line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]

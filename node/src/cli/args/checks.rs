@@ -30,8 +30,7 @@ pub struct DoctorArgs {
     /// The code to explain, such as PQ-NO-QUORUM; without it, every code is listed.
     #[arg(long, value_name = "CODE")]
     pub explain: Option<String>,
-    /// Check realm, clock, disk, certificates, directory, controllers, mail and backup from this host. Changes nothing and
-    /// sends no mail.
+    /// Check realm, clock, disk, certificates, directory, controllers, mail and backup from this host. Changes nothing and sends no email.
     #[arg(long, conflicts_with = "explain")]
     pub check: bool,
     /// Which node to check.

@@ -32,13 +32,13 @@ pub struct CheckArgs {
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
-    /// Check the rights on users below this OU; may be given again [default: the OUs that the policies serve]
+    /// Check the rights on users below this OU; can be repeated [default: the OUs that the policies serve]
     #[arg(long, value_name = "DN", value_parser = dn)]
     pub ou: Vec<DistinguishedName>,
-    /// Check the rights on this user; may be given again.
+    /// Check the rights on this user; can be repeated.
     #[arg(long, value_name = "NAME")]
     pub user: Vec<String>,
-    /// The container of the service connection points, such as CN=One Identity,CN=System,DC=…; may be given again.
+    /// The container of the service connection points, such as CN=One Identity,CN=System,DC=…; can be repeated.
     #[arg(long, value_name = "DN", value_parser = dn)]
     pub container: Vec<DistinguishedName>,
 }
@@ -52,13 +52,13 @@ pub struct DelegateArgs {
     /// The access account, by its sAMAccountName; for dsacls with the domain, such as CORP\svc-sspr.
     #[arg(long)]
     pub account: AccountName,
-    /// An OU whose users the realm serves; may be given again.
+    /// An OU whose users the realm serves; can be repeated.
     #[arg(long, value_name = "DN", value_parser = dn, required = true)]
     pub ou: Vec<DistinguishedName>,
     /// The attribute that stores Q&A profiles.
     #[arg(long, default_value = "comment", value_parser = attribute)]
     pub attribute: String,
-    /// An existing container for the mirror or the service connection points; may be given again.
+    /// An existing container for the mirror or the service connection points; can be repeated.
     #[arg(long, value_name = "DN", value_parser = dn)]
     pub container: Vec<DistinguishedName>,
     /// Also grant the rights to push changes to AD sites (`connection set --push-site`).
@@ -138,7 +138,7 @@ pub struct AccountArgs {
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
-    /// The access account: DN, UPN or DOMAIN\name [default: the present one]
+    /// The access account: DN, UPN or DOMAIN\name [default: the current one]
     #[arg(long)]
     pub bind_name: Option<String>,
 }

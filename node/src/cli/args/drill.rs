@@ -49,7 +49,7 @@ pub enum DrillName {
     KillLeader,
     /// Lose all nodes but one with their disks, recover the last one, and let new nodes join.
     LoseQuorum,
-    /// Cut a node in the perimeter off from the voters, and reconnect it.
+    /// Cut a DMZ node off from the voters, and reconnect it.
     PartitionDmz,
     /// Fill the leader's disk, and free it again.
     FullDisk,

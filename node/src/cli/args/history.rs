@@ -12,7 +12,7 @@ pub enum HistoryCommand {
     Status(Output),
     /// Check that no entry was changed, added or removed. Ends with 1 if one was.
     Verify(Output),
-    /// Destroy a user's name and the notes about them in every store, for good.
+    /// Destroy a user's name and the notes about them in every store, permanently.
     Erase(EraseArgs),
     /// Copy the history to a PostgreSQL database and use that from then on. Run it again to resume.
     Move(MoveHistoryArgs),
@@ -52,13 +52,13 @@ pub struct MoveHistoryArgs {
     /// A file with the user's password in its first line; - is standard input.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub password_file: PathBuf,
-    /// The certificates of the authorities that may sign the server's. Without it, those of each node's host.
+    /// The CA certificates that may sign the server's certificate. Without it, those of each node's host.
     #[arg(long, value_name = "FILE")]
     pub authorities: Option<PathBuf>,
     /// Connect without TLS. Only a loopback address allows it.
     #[arg(long, conflicts_with = "authorities")]
     pub clear_text: bool,
-    /// Go on without the entries that only the present database has, for example because it is lost.
+    /// Continue without the entries that only the current database has, for example because it is lost.
     #[arg(long)]
     pub abandon: bool,
 }

@@ -8,9 +8,9 @@ use clap::{Args, Subcommand};
 pub enum KeysCommand {
     /// Show the data keys and how many values in the realm's state each of them still encrypts.
     Status(Output),
-    /// Make a new data key, send it to the nodes that hold keys, and encrypt everything in the realm's state with it.
+    /// Create a new data key, send it to the nodes that hold keys, and encrypt everything in the realm's state with it.
     Rotate(Output),
-    /// Delete an older data key for good, once nothing in the realm's state needs it.
+    /// Permanently delete an older data key, once nothing in the realm's state needs it.
     Retire(RetireArgs),
 }
 

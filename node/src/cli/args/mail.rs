@@ -11,15 +11,15 @@ use std::path::PathBuf;
 /// `mail`.
 #[derive(Debug, Subcommand)]
 pub enum MailCommand {
-    /// Show the mail servers and the sender of mails.
+    /// Show the mail servers and the sender of emails.
     Servers(Output),
     /// Set the mail servers. The password of an account is read from standard input.
     Set(Box<SetMailArgs>),
-    /// Queue a test mail.
+    /// Queue a test email.
     Test(TestMailArgs),
-    /// Show which mails wait and why, and whether recent mails were sent.
+    /// Show which emails are waiting and why, and whether recent emails were sent.
     Queue(Output),
-    /// Send a waiting mail now, even if it was set aside.
+    /// Send a waiting email now, even if it was set aside.
     Retry(RetryMailArgs),
 }
 
@@ -29,13 +29,13 @@ pub struct SetMailArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: Output,
-    /// A mail server, as HOST or HOST:PORT (25 without a port); may be given again, in order of preference.
+    /// A mail server, as HOST or HOST:PORT (25 without a port); can be repeated, in order of preference.
     #[arg(long = "server", value_name = "HOST[:PORT]", required = true)]
     pub servers: Vec<String>,
-    /// How mail is protected on its way to the servers.
+    /// How the connection to the servers is encrypted.
     #[arg(long, value_enum, default_value = "starttls")]
     pub security: Security,
-    /// A PEM file with the certificate authorities of the servers [default: those of this host]
+    /// A PEM file with the CA certificates of the servers [default: those of this host]
     #[arg(long)]
     pub authorities: Option<PathBuf>,
     /// The account with which to sign in to the servers.
@@ -45,7 +45,7 @@ pub struct SetMailArgs {
     /// https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret instead of a password.
     #[arg(long, value_name = "URL", requires = "user", requires = "oauth_client")]
     pub oauth_token_url: Option<WebhookUrl>,
-    /// The OAuth client id of the application that was registered to send mail.
+    /// The OAuth client id of the application that was registered to send email.
     #[arg(long, value_name = "ID", requires = "oauth_token_url")]
     pub oauth_client: Option<String>,
     /// The OAuth scope of the tokens.
@@ -57,7 +57,7 @@ pub struct SetMailArgs {
     /// The sender's name.
     #[arg(long, default_value = "passquorum")]
     pub sender_name: String,
-    /// An administrator's address, for the notifications that policies send to administrators; may be given again.
+    /// An administrator's address, for the notifications that policies send to administrators; can be repeated.
     #[arg(long = "administrator", value_name = "ADDRESS")]
     pub administrators: Vec<MailAddress>,
     /// The language for users whose own language has no texts.
@@ -81,18 +81,18 @@ pub struct RetryMailArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
     pub output: Output,
-    /// The mail's id; `passquorum mail queue` shows it.
+    /// The email's ID; `passquorum mail queue` shows it.
     pub id: MailId,
 }
 
 /// How mail is protected on its way to a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Security {
-    /// STARTTLS; a server that does not offer it gets no mail.
+    /// STARTTLS; a server that does not offer it gets no email.
     Starttls,
     /// TLS from the first byte.
     Tls,
-    /// No encryption: anyone on the network path can read and change every mail.
+    /// No encryption: anyone on the network path can read and change every email.
     None,
 }
 

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 /// `completion`.
 #[derive(Debug, Clone, Args)]
-#[command(after_help = "For the present bash: source <(passquorum completion bash)")]
+#[command(after_help = "For the current bash session: source <(passquorum completion bash)")]
 pub struct CompletionArgs {
     /// The shell that reads the script.
     pub shell: Shell,
@@ -22,7 +22,7 @@ pub enum Shell {
 /// `manual`.
 #[derive(Debug, Clone, Args)]
 pub struct ManualArgs {
-    /// The folder for the pages, such as /usr/local/share/man/man1; made when it is not there.
+    /// The folder for the pages, such as /usr/local/share/man/man1; created if it does not exist.
     #[arg(value_hint = ValueHint::DirPath)]
     pub folder: PathBuf,
 }

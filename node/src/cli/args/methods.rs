@@ -7,7 +7,7 @@ use uuid::Uuid;
 /// `methods`.
 #[derive(Debug, Subcommand)]
 pub enum MethodsCommand {
-    /// Show the apps, passkeys, telephone number and recovery codes of a user.
+    /// Show the apps, passkeys, phone number and recovery codes of a user.
     List(ListMethodsArgs),
     /// Remove a lost method of a user. This works for staff too.
     Remove(RemoveMethodsArgs),
@@ -27,7 +27,7 @@ pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
     pub output: Output,
-    /// The user: logon name, UPN or mail address.
+    /// The user: logon name, UPN or email address.
     pub user: String,
 }
 
@@ -37,12 +37,12 @@ pub struct RemoveMethodsArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
     pub output: Output,
-    /// The user: logon name, UPN or mail address.
+    /// The user: logon name, UPN or email address.
     pub user: String,
     /// The id of the method, as `methods list` shows it.
     #[arg(required_unless_present = "all", conflicts_with = "all")]
     pub id: Option<Uuid>,
-    /// Remove all of the user's methods. Security questions and the private mail address stay.
+    /// Remove all of the user's methods. Security questions and the private email address stay.
     #[arg(long)]
     pub all: bool,
 }

@@ -15,7 +15,7 @@ pub enum NodeCommand {
     Promote(OneNode),
     /// Change the URL at which users and legacy clients reach a node's sites.
     SetUrl(SetUrlArgs),
-    /// Remove a node for good. Its id is never used again.
+    /// Permanently remove a node. Its id is never used again.
     Remove(RemoveArgs),
     /// Change the address at which the other nodes reach a node, such as one in the DMZ whose host moved. A node whose
     /// `cluster.address` was changed reports it itself when it starts.

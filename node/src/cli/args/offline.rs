@@ -9,9 +9,9 @@ use passquorum_domain::directory::ComputerName;
 pub enum ComputersCommand {
     /// List the enrolled computers: whether each would get a response, its client, when it was last seen, and its keys.
     List(Output),
-    /// Give no more responses for a computer, such as a stolen one, whatever keys it publishes.
+    /// Block offline reset for a computer, such as a stolen one, whatever keys it publishes.
     Revoke(ComputerArgs),
-    /// Give responses for a revoked computer again.
+    /// Allow offline reset again for a revoked computer.
     Reinstate(ComputerArgs),
 }
 
@@ -31,9 +31,9 @@ pub struct ComputerArgs {
 pub enum OfflineCommand {
     /// Show whether offline reset is on, and the realm's keys for it.
     Status(Output),
-    /// Make a new key. Each computer takes it when it next reaches the domain, and the older keys work until then.
+    /// Create a new key. Each computer takes it when it next reaches the domain, and the older keys work until then.
     Rotate(Output),
-    /// Delete an older key for good.
+    /// Permanently delete an older key.
     Retire(RetireOfflineKeyArgs),
 }
 

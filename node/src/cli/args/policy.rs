@@ -45,7 +45,7 @@ pub struct ExplainArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
     pub output: Output,
-    /// The user: `DOMAIN\name`, a user principal name, an account name or a mail address.
+    /// The user: `DOMAIN\name`, a user principal name, an account name or an email address.
     pub user: String,
 }
 
@@ -61,16 +61,16 @@ pub struct PolicyArgs {
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
-    /// Serve the users below this OU; may be given again.
+    /// Serve the users below this OU; can be repeated.
     #[arg(long = "ou", value_name = "DN")]
     pub ous: Vec<String>,
-    /// Serve the members of this group, nested ones too; may be given again.
+    /// Serve the members of this group, nested ones too; can be repeated.
     #[arg(long = "group", value_name = "DN")]
     pub groups: Vec<String>,
-    /// Let the members of this group help the users of this policy only; may be given again.
+    /// Let the members of this group help the users of this policy only; can be repeated.
     #[arg(long = "helpdesk-group", value_name = "DN")]
     pub helpdesk_groups: Vec<String>,
-    /// Begin with a preset: standard (passkey, app or recovery code), strict (a passkey or two methods) or classic (questions).
+    /// Start from a preset: standard (passkey, app or recovery code), strict (a passkey or two methods) or classic (questions).
     #[arg(long, value_name = "NAME")]
     pub preset: Option<Preset>,
 }

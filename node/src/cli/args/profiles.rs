@@ -61,7 +61,7 @@ pub struct UnregisterArgs {
 #[derive(Debug, Clone, Args)]
 #[group(required = true, multiple = false)]
 pub struct WhoArgs {
-    /// A user: logon name, UPN or mail address; may be given again.
+    /// A user: logon name, UPN or email address; can be repeated.
     #[arg(long = "user", value_name = "NAME")]
     pub users: Vec<String>,
     /// The members of this group: direct, nested and primary.

@@ -20,7 +20,7 @@ pub enum SpeCommand {
     .args(["servers", "settings", "url", "override_url"])))]
 pub struct DiagnoseArgs {
     /// Where to read service connection points: a domain controller, `ldaps://HOST[:PORT]`, or all that DNS lists,
-    /// `dns://DOMAIN[/SITE]`; may be given again.
+    /// `dns://DOMAIN[/SITE]`; can be repeated.
     #[arg(long = "server", value_parser = server, requires = "bind_name")]
     pub servers: Vec<String>,
     /// With --server dns://: use these name servers instead of this host's own.
@@ -32,7 +32,7 @@ pub struct DiagnoseArgs {
     /// A file of mode 0600 whose first line is its password; `-` asks for it.
     #[arg(long, value_name = "FILE", default_value = "-")]
     pub password_file: PathBuf,
-    /// A PEM file with the authorities that the client's machine trusts, for domain controllers and the site.
+    /// A PEM file with the CA certificates that the client's machine trusts, for domain controllers and the site.
     #[arg(long, value_name = "FILE", default_value = "/etc/ssl/certs/ca-certificates.crt")]
     pub authorities: PathBuf,
     /// A TOML file with the client's group policy settings, named as in ops/admx/prm_gina.admx. The options below override it.

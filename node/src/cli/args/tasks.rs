@@ -41,6 +41,6 @@ pub enum TaskName {
     Leavers,
     /// Make users change passwords that are too old for their password policy.
     PasswordAge,
-    /// Mail the chosen reports.
+    /// Email the selected reports.
     Reports,
 }

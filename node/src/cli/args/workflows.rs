@@ -24,7 +24,7 @@ pub struct ExportWorkflowsArgs {
     /// The name of the policy.
     #[arg(long, value_name = "NAME")]
     pub policy: String,
-    /// The name or id of a workflow; may be given again [default: all workflows]
+    /// The name or id of a workflow; can be repeated [default: all workflows]
     #[arg(long = "workflow", value_name = "NAME")]
     pub workflows: Vec<String>,
     /// The file to write. It contains no secrets.

@@ -44,7 +44,7 @@ fn make(args: &BuildArgs) -> Result<Exit, Failure> {
         );
     }
     answer(&format!(
-        "{} passwords in {} ({} bytes). Copy it to every node that is not in the perimeter, and name it in their node.toml:\n\
+        "{} passwords in {} ({} bytes). Copy it to every node that is not in the DMZ, and name it in their node.toml:\n\
          [site]\nbreached_passwords = {}",
         built.passwords,
         to.display(),

@@ -86,7 +86,7 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
         preset.apply(&mut policy, has_passkeys);
         if !has_passkeys && preset != Preset::Classic {
             log(
-                "Passkeys are left out, because they need a host name for the sites. Enter their address on the page Factors, then offer passkeys on the policy's tab Methods.",
+                "Passkeys are left out, because they need a host name for the sites. Enter their address on the Factors page, then offer passkeys on the policy's Methods tab.",
             );
         }
     }

@@ -15,6 +15,7 @@ use passquorum_domain::ports::{Clock as _, Consensus as _, Upgrades as _, fresh_
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::RequestId;
+use passquorum_raft::Cluster;
 use passquorum_sites_engine::configuration::setup;
 use std::path::Path;
 use zeroize::Zeroizing;
@@ -50,7 +51,17 @@ pub(super) async fn found(
     realm: RealmConfig,
     authority: Option<NewAuthority>,
 ) -> Result<Keyring, Failure> {
-    let env = Env::real()?;
+    found_with(&Env::real()?, config, realm, authority, async |_, _| Ok(())).await
+}
+
+/// The same in this environment. `fill` may propose further commands before the cluster stops.
+pub(super) async fn found_with(
+    env: &Env,
+    config: &NodeConfig,
+    realm: RealmConfig,
+    authority: Option<NewAuthority>,
+    fill: impl AsyncFnOnce(&Cluster, &Keyring) -> Result<(), Failure>,
+) -> Result<Keyring, Failure> {
     config.data.create()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let first = join::introduce(config, &keys);
@@ -58,7 +69,7 @@ pub(super) async fn found(
         Bootstrap::prepare(&keys, authority, first, RealmConfig::empty(), env.clock.as_ref(), &env.entropy)?;
     let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
     let keys = keys.save(&folder, &bootstrap.certificate, &bootstrap.authority)?;
-    let cluster = compose::start_cluster(config, compose::peer_tls(&keys)?, &env).await?;
+    let cluster = compose::start_cluster(config, compose::peer_tls(&keys)?, env).await?;
     let made = async {
         cluster.initialize(config.cluster_address.as_str()).await?;
         cluster.propose(bootstrap.command).await??;
@@ -78,7 +89,7 @@ pub(super) async fn found(
                 })
                 .await??;
         }
-        Ok::<_, Failure>(())
+        fill(&cluster, &bootstrap.keyring).await
     };
     let made = made.await;
     cluster.stop().await;

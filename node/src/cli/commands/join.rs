@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
     let token = args.token.ok_or_else(|| {
         Failure::usage(
-            "--token is missing; make one on a voter with: passquorum token create --role voter. Then add --token - here, \
+            "--token is missing; create one on a voter with: passquorum token create --role voter. Then add --token - here, \
              which asks for it",
         )
     })?;

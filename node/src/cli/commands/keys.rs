@@ -51,7 +51,7 @@ fn render(Keys { keys, uses }: &Keys) -> String {
         out.push_str(&line(next.generation, &held));
     }
     if keys.due {
-        out.push_str("\na node that held the newest key was removed; the leader is making a new key");
+        out.push_str("\na node that held the newest key was removed; the leader is creating a new key");
     }
     out
 }

@@ -55,7 +55,7 @@ async fn servers(output: &Output) -> Result<(), Failure> {
         let security = match server.security {
             MailSecurity::Starttls => "STARTTLS, required",
             MailSecurity::Tls => "TLS",
-            MailSecurity::None => "NOT ENCRYPTED: anyone on the network path can read and change mails",
+            MailSecurity::None => "NOT ENCRYPTED: anyone on the network path can read and change emails",
         };
         let user = server.login.as_ref().map_or(String::new(), |login| format!(", as {}", login.user));
         out.push_str(&format!("\n{:<32} {security}{user}", server.address()));
@@ -128,7 +128,7 @@ async fn test(args: &TestMailArgs) -> Result<(), Failure> {
         return answer(&queued.to_string());
     }
     let id = queued.get("mail").and_then(Value::as_str).unwrap_or_default();
-    answer(&format!("mail {id} is queued; passquorum mail queue shows whether it was sent"))
+    answer(&format!("email {id} is queued; passquorum mail queue shows whether it was sent"))
 }
 
 #[derive(Deserialize)]
@@ -161,7 +161,7 @@ enum MailStatus {
 }
 
 const SET_ASIDE: &str = "set aside: the sending node stopped twice before it could record the outcome; passquorum \
-                         mail retry ID sends the mail again";
+                         mail retry ID sends the email again";
 
 async fn queue(output: &Output) -> Result<(), Failure> {
     let shown: Value = client(output)?.get("/api/v1/mail/queue").await?;
@@ -196,7 +196,7 @@ async fn retry(args: &RetryMailArgs) -> Result<(), Failure> {
     if args.output.json {
         return answer(&json!({ "mail": args.id }).to_string());
     }
-    answer(&format!("mail {} is being sent now; passquorum mail queue shows the outcome", args.id))
+    answer(&format!("email {} is being sent now; passquorum mail queue shows the outcome", args.id))
 }
 
 #[cfg(test)]

@@ -85,7 +85,7 @@ fn status(
     let mut lines = vec![if is_on {
         format!("Offline reset is on. Challenges answered with these keys: {answered}.")
     } else {
-        "Offline reset is off. To turn it on, name groups of computers on the page General of the Admin site."
+        "Offline reset is off. To turn it on, name groups of computers on the General page of the Admin site."
             .to_owned()
     }];
     lines.extend(closed_until.map(|until| {

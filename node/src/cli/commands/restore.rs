@@ -72,7 +72,7 @@ pub(super) async fn run(args: RestoreArgs) -> Result<(), Failure> {
             "{tokens} API tokens of the backup are valid, even if they were revoked after the backup"
         )),
         (_, ApiTokens::Revoke) => answer(&format!(
-            "{tokens} API tokens of the backup are revoked; make new ones: passquorum token create --api"
+            "{tokens} API tokens of the backup are revoked; create new ones: passquorum token create --api"
         )),
     }
 }

@@ -40,7 +40,7 @@ async fn serve(config: NodeConfig, env: Env, log: LogControl) -> Result<(), Fail
 
 fn with_remedy(error: StartError) -> Failure {
     let remedy = match &error {
-        StartError::Claim(ClaimError::Running(_)) => "; see how it is with: passquorum status",
+        StartError::Claim(ClaimError::Running(_)) => "; check it with: passquorum status",
         StartError::Listen(_) => "; free the address, or change site.address in node.toml",
         _ => "",
     };

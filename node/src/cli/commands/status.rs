@@ -121,10 +121,10 @@ fn idle(policy: &str) -> Finding {
 /// Certificates that are not valid yet.
 pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iterator<Item = Finding> {
     const OWN: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
-    const AUTHORITY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same authority and is already valid.";
+    const AUTHORITY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same CA and is already valid.";
     let certificates = [
         (told.site_certificate_begins, "that this node presents", OWN),
-        (told.authority_begins, "of the realm's authority", AUTHORITY),
+        (told.authority_begins, "of the realm's CA", AUTHORITY),
     ];
     certificates.into_iter().filter_map(move |(begins, which, remedy)| {
         let begins = begins.filter(|begins| now < *begins).map(utc::format)?;
@@ -191,7 +191,7 @@ fn render(told: &NodeStatus) -> String {
         let [inner, perimeter] = SHARED.map(PeerIdentity::shared_name);
         let _ = write!(
             out,
-            "\nload balancers may check certificates for {inner}, in the perimeter for {perimeter} (ops/haproxy/haproxy.cfg)"
+            "\nload balancers may check certificates for {inner}, in the DMZ for {perimeter} (ops/haproxy/haproxy.cfg)"
         );
     }
     if let Some(lenders) = lenders {
@@ -200,7 +200,7 @@ fn render(told: &NodeStatus) -> String {
         let _ = write!(out, "\nconnected voters: {lenders}");
     }
     if let Some(authority) = told.authority {
-        let _ = write!(out, "\nthe realm's authority: {authority}");
+        let _ = write!(out, "\nthe realm's CA: {authority}");
     }
     if let Some(BreachStatus::Known(known)) = &told.breached_passwords {
         let _ = write!(out, "\nbreached passwords known here: {known}");
@@ -261,7 +261,7 @@ mod tests {
             ),
             "{found:?}"
         );
-        assert!(found[1].contains("authority is valid only from 1970-01-01T00:00:03Z"), "{found:?}");
+        assert!(found[1].contains("CA is valid only from 1970-01-01T00:00:03Z"), "{found:?}");
     }
 
     #[test]

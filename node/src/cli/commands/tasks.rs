@@ -114,7 +114,7 @@ fn told(run: &Run) -> String {
         (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.begun_at)),
         (None, None) => format!("running since {}", utc::format(run.begun_at)),
     };
-    format!("{standing}: {people} users, {without_address} without a mail address, {failed} failed")
+    format!("{standing}: {people} users, {without_address} without an email address, {failed} failed")
 }
 
 async fn ask(args: &RunTaskArgs) -> Result<(), Failure> {

@@ -87,7 +87,7 @@ async fn import(args: &ImportWorkflowsArgs) -> Result<Exit, Failure> {
     let revision = if is_done {
         base
     } else {
-        let comment = format!("workflows that the authority {} signed", signer.fingerprint);
+        let comment = format!("workflows that the CA {} signed", signer.fingerprint);
         let request = json!({ "base": base, "change": change, "comment": comment });
         let changed: Value = client.post("/api/v1/config/changes", &request).await?;
         tell_warnings(&changed);

@@ -19,7 +19,7 @@ pub enum NotReadable {
     #[error("it is larger than {} MiB; check that it is the right file", MOST_BYTES >> 20)]
     TooLarge,
     #[error(
-        "it is not text: it is sealed, or not a configuration. An export is sealed with the password that was shown with it, \
+        "it is not text: it is encrypted, or not a configuration. An export is encrypted with the password that was shown with it, \
          and files of versions from 5.10 on with the service account; neither form is documented, so they cannot be opened \
          here. Write down what the old Admin site shows and enter it with `passquorum connection set` and \
          `passquorum policy add`"

@@ -65,7 +65,7 @@ macro_rules! faults {
 faults! {
     ControllersUnknown = "controllers-unknown", "Make the client's DNS servers resolve the domain, or name a domain controller with --server.";
     ControllerUnreachable = "controller-unreachable", "Start the domain controller, or open port 636 to it.";
-    ControllerUntrusted = "controller-untrusted", "Pass the authority of the controller's certificate with --authorities, or issue the controller a certificate for the requested name.";
+    ControllerUntrusted = "controller-untrusted", "Pass the CA of the controller's certificate with --authorities, or issue the controller a certificate for the requested name.";
     SignInRefused = "sign-in-refused", "Enter the name and password of an account of this domain. Any account that can read the directory will do.";
     PointsUnreadable = "points-unreadable", "Give the account read access below CN=One Identity,CN=System.";
     NoPoint = "no-point", "Let the realm publish service connection points, or give clients a URL by group policy.";
@@ -76,20 +76,20 @@ faults! {
     RealmUnknown = "realm-unknown", "Correct the realm affinity in group policy. passquorum status shows the realm's id.";
     AllPointsUnfit = "all-points-unfit", "Fix the problem that is reported for each point above.";
     NoUrl = "no-url", "Let the realm publish service connection points, or give clients a URL by group policy.";
-    UrlInvalid = "url-invalid", "Change this URL to https://HOST/PMUser/: on the page Realm Instances if it comes from a service connection point, otherwise in group policy.";
-    UrlInClear = "url-in-clear", "Change this URL to https://, on the page Realm Instances or in group policy.";
+    UrlInvalid = "url-invalid", "Change this URL to https://HOST/PMUser/: on the Cluster page if it comes from a service connection point, otherwise in group policy.";
+    UrlInClear = "url-in-clear", "Change this URL to https://, on the Cluster page or in group policy.";
     ProxySettingsWrong = "proxy-settings-wrong", "Enter the proxy server as http://HOST:PORT, or enter the address of its script.";
     ProxyScriptUnreadable = "proxy-script-unreadable", "Make the script readable without a password at the address in group policy, or enter the proxy server itself.";
     ProxyScriptAssumed = "proxy-script-assumed", "If clients must not depend on the script, enter the proxy server itself in group policy.";
     ProxyUnreachable = "proxy-unreachable", "Correct the proxy server in group policy, or start it.";
     ProxyAuthentication = "proxy-authentication", "No user is signed in at the logon screen. Let the proxy allow anonymous access to this host, or let clients bypass the proxy.";
     ProxyRefused = "proxy-refused", "Let the proxy allow CONNECT to this host and port, or let clients bypass the proxy.";
-    NameUnresolved = "name-unresolved", "Correct the host name in this URL (Realm Instances or group policy), or add the host name to DNS.";
+    NameUnresolved = "name-unresolved", "Correct the host name in this URL (on the Cluster page or in group policy), or add the host name to DNS.";
     Unreachable = "unreachable", "Start the site or the load balancer, correct the port, or open the port in the firewall.";
     CertificateExpired = "certificate-expired", "Renew the certificate with passquorum node renew, or replace your own certificate in site.certificate or in the load balancer.";
     CertificateNotYetValid = "certificate-not-yet-valid", "Correct the clock of this host, or have the certificate reissued.";
     CertificateWrongName = "certificate-wrong-name", "Have the certificate reissued for the host in the URL, or use a URL with a host that the certificate names.";
-    CertificateUnknownAuthority = "certificate-unknown-authority", "Make clients trust the authority (group policy, Trusted Root Certification Authorities), and let the server send its intermediate certificates.";
+    CertificateUnknownAuthority = "certificate-unknown-authority", "Make clients trust the CA (group policy, Trusted Root Certification Authorities), and let the server send its intermediate certificates.";
     CertificateRefused = "certificate-refused", "Have the certificate reissued as a web server certificate.";
     TlsFailed = "tls-failed", "Enable TLS 1.2 or 1.3 on this port of the server.";
     NoHttp = "no-http", "Find out which program listens on this port. It does not speak HTTP.";

@@ -56,7 +56,15 @@ pub(super) fn looks() -> impl Strategy<Value = Looks> {
         .prop_map(|rest| rest.map(|rest| Logo::from([&b"\xff\xd8\xff"[..], &rest].concat())));
     let help = prop_oneof![Just(String::new()), Just("https://help.corp.example/".to_owned())];
     (line(), logo, accent, help, line(), line()).prop_map(|(product, logo, accent, help, phone, footer)| {
-        Looks { product, logo, accent, help, phone, footer }
+        Looks {
+            product,
+            dark_logo: logo.clone().filter(|_| phone.is_empty()),
+            logo,
+            accent,
+            help,
+            phone,
+            footer,
+        }
     })
 }
 

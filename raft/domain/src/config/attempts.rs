@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct AttemptSettings {
-    /// Right attempts do not count against their network address.
+    /// Successful attempts do not count against their network address.
     pub source_counts_only_failures: bool,
     /// Wrong passwords share one counter across the sites, which stops short of the domain's threshold.
     pub one_password_counter: bool,

@@ -221,10 +221,12 @@ impl Content {
     fn shown(&self, field: &str) -> String {
         match self {
             Self::Value(_) if SEALED.iter().any(|sealed| field.ends_with(sealed)) => "(sealed)".to_owned(),
-            Self::Value(picture) if field.ends_with("looks.logo") => match Logo::deserialize(picture) {
-                Ok(logo) => format!("a picture of {} bytes ({:.8})", logo.as_bytes().len(), logo.hash()),
-                Err(_) => "no picture".to_owned(),
-            },
+            Self::Value(picture) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
+                match Logo::deserialize(picture) {
+                    Ok(logo) => format!("a picture of {} bytes ({:.8})", logo.as_bytes().len(), logo.hash()),
+                    Err(_) => "no picture".to_owned(),
+                }
+            }
             Self::Value(Value::String(url)) if field.starts_with("webhooks[") && field.ends_with("].url") => {
                 url.parse().map_or_else(|_| "(kept)".to_owned(), |url: ReceiverUrl| url.without_path().into())
             }

@@ -34,7 +34,7 @@ impl NamedObject<'_> {
         match self.name.misspelling() {
             Some(why) => Some(why.to_string()),
             None if self.is_group && is_unit() => Some(
-                "this is an OU, and no group: name it among the OUs, or a group such as CN=Staff,..."
+                "this is an OU, not a group: enter it under OUs, or enter a group such as CN=Staff,..."
                     .to_owned(),
             ),
             None => None,

@@ -154,6 +154,7 @@ impl GeneralSettings {
         let refuses_common = self.passwords.policies.iter().any(|policy| policy.refuses_common());
         let later = if refuses_common
             || !self.attempts.is_usual()
+            || self.reports.mails_report_of_eighth()
             || self.factors.staff.first_factor_needs_passcode
         {
             FeatureLevel::EIGHTH

@@ -20,7 +20,7 @@ pub enum ConnectionUse<'a> {
     Mirror,
     /// A scope of leavers names the domain.
     Leavers,
-    /// The sign-in of staff names the domain or one of its groups.
+    /// Staff sign-in names the domain or one of its groups.
     StaffSignIn,
     /// A password policy names the domain, or its controllers get the rules.
     Passwords,

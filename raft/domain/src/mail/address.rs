@@ -10,7 +10,7 @@ use std::str::FromStr;
 pub struct MailAddress(String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("this is not a mail address; use one such as alice@corp.example, without a name around it")]
+#[error("this is not an email address; use one such as alice@corp.example, without a name around it")]
 pub struct NotAnAddress;
 
 impl MailAddress {

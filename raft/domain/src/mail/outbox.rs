@@ -74,36 +74,36 @@ pub enum MailTrouble {
     #[error("no mail server can be reached")]
     Unreachable,
     /// No TLS.
-    #[error("the mail server has no certificate that is trusted, or offers no TLS")]
+    #[error("the mail server's certificate is not trusted, or it does not offer TLS")]
     Untrusted,
     /// No answer in time.
-    #[error("the mail server does not answer in time")]
+    #[error("the mail server did not respond in time")]
     Silent,
     /// The server closed the connection or does not speak SMTP.
-    #[error("the mail server breaks off, or does not speak SMTP")]
+    #[error("the mail server closed the connection, or is not an SMTP server")]
     Broken,
     /// The server may accept the mail later.
-    #[error("the mail server puts it off with {0}")]
+    #[error("the mail server deferred it with {0}")]
     PutOff(u16),
     /// The server refuses this node or its mail, not the recipient.
     #[error(
-        "the mail server takes no such mail from the node that leads ({0}); allow every node's address there"
+        "the mail server does not relay this email for the leader ({0}); allow every node's address there"
     )]
     Relay(u16),
     /// The server received the whole mail but never replied.
-    #[error("the mail server got the mail and did not answer, so the mail may have arrived")]
+    #[error("the mail server received the email but did not respond, so it may have been delivered")]
     Unanswered,
     /// No server was contacted.
-    #[error("another node leads since, and sends the mail next")]
+    #[error("another node has become the leader and will send the email")]
     Handover,
     /// The account's password cannot be unsealed, or the server refuses the account.
     #[error("the account at the mail server cannot be used; enter its password again")]
     Account,
     /// The account's OAuth client gets no token.
-    #[error("the mail account gets no token; check its token address, client id and secret")]
+    #[error("no token was issued for the mail account; check its token URL, client ID and secret")]
     NoToken,
     /// The mail cannot be unsealed, or SMTP cannot carry it.
-    #[error("the mail cannot be read or written on the node that leads")]
+    #[error("the leader cannot read or compose the email")]
     Unsendable,
 }
 

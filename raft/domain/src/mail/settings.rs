@@ -101,7 +101,7 @@ pub enum MailSecurity {
     Starttls,
     /// TLS from the first byte.
     Tls,
-    /// None: everyone on the way can read and change every mail.
+    /// None: everyone on the way can read and change every email.
     None,
 }
 

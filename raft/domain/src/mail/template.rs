@@ -34,25 +34,25 @@ named! {
     MailTemplate {
         /// To a user whose password was reset.
         PasswordReset = "password-reset",
-        /// To a user who changed the password.
+        /// Password changed (to the user).
         PasswordChanged = "password-changed",
-        /// To a user whose account was unlocked.
+        /// Account unlocked (to the user).
         AccountUnlocked = "account-unlocked",
-        /// To a user who registered.
+        /// Registration completed (to the user).
         Registered = "registered",
-        /// To a user whose security questions were changed.
+        /// Security questions changed (to the user).
         ProfileChanged = "profile-changed",
         /// To a user for whom a custom task was completed.
         TaskDone = "task-done",
-        /// To a user whose task failed.
+        /// Task failed (to the user).
         TaskFailed = "task-failed",
         /// To a user whose lock the helpdesk removed.
         LockLifted = "lock-lifted",
-        /// To a user whose password the helpdesk reset.
+        /// Password reset by the helpdesk (to the user).
         HelpdeskReset = "helpdesk-reset",
-        /// To a user whose account the helpdesk unlocked.
+        /// Account unlocked by the helpdesk (to the user).
         HelpdeskUnlocked = "helpdesk-unlocked",
-        /// To a user whose account the helpdesk enabled.
+        /// Account enabled by the helpdesk (to the user).
         HelpdeskEnabled = "helpdesk-enabled",
         /// To a user whom the helpdesk requires to change the password.
         MustChangePassword = "must-change-password",
@@ -60,23 +60,23 @@ named! {
         MustUpdateProfile = "must-update-profile",
         /// To a user whom the helpdesk gave a passcode.
         PasscodeAssigned = "passcode-assigned",
-        /// To a user who needs a code to continue.
+        /// Verification code (to the user).
         OneTimeCode = "one-time-code",
         /// To administrators: a user's task was done.
         AdministratorDone = "administrator-done",
-        /// To administrators: a user's task failed.
+        /// Task failed (to administrators).
         AdministratorFailed = "administrator-failed",
         /// To the administrator who tests the mail servers.
         Test = "test",
         /// To a user who is invited to register.
         RegistrationInvitation = "registration-invitation",
-        /// To a user who has still not registered.
+        /// Reminder to register (to the user).
         RegistrationReminder = "registration-reminder",
         /// To a user whose security questions no longer satisfy the policy.
         UpdateInvitation = "update-invitation",
         /// To a user who has still not changed them.
         UpdateReminder = "update-reminder",
-        /// To a user whose password is about to expire.
+        /// Password expires soon (to the user).
         PasswordExpiry = "password-expiry",
         /// To an address that a user wants to register.
         AddressCode = "address-code",
@@ -86,7 +86,7 @@ named! {
         MethodAdded = "method-added",
         /// To a user one of whose credentials was removed.
         MethodRemoved = "method-removed",
-        /// To the private address of a new employee.
+        /// First password link (to a new employee).
         FirstPassword = "first-password",
     }
 }

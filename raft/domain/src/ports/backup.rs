@@ -23,7 +23,7 @@ pub enum BackupError {
     #[error(transparent)]
     Read(#[from] ReadError),
     /// An internal error.
-    #[error("the backup broke off: {0}")]
+    #[error("the backup was interrupted: {0}")]
     Broken(String),
 }
 

@@ -12,7 +12,7 @@ use std::str::FromStr;
 pub struct Fingerprint(pub [u8; 32]);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("use the 64 hexadecimal digits that `passquorum status` shows as the realm's authority")]
+#[error("use the 64 hexadecimal digits that `passquorum status` shows as the realm's CA")]
 pub struct NotAFingerprint;
 
 impl fmt::Display for Fingerprint {
@@ -80,17 +80,17 @@ pub struct Bundle {
 pub enum BundleError {
     /// The file is truncated, or is not a bundle.
     #[error(
-        "it ends without the signature of a realm: it was cut short, or is no file of `passquorum workflows export`"
+        "it ends without the signature of a realm: it is truncated, or is not a file of `passquorum workflows export`"
     )]
     Unsigned,
     /// The signature does not match the content, or was made for another purpose.
     #[error(
-        "its signature does not fit: the file was changed after it was signed, were it by the ends of its lines alone"
+        "its signature does not match: the file was changed after it was signed, even if only in its line endings"
     )]
     Changed,
     /// It was signed neither by this realm nor by a trusted one.
     #[error(
-        "it was signed by {0}, which is neither this realm's authority nor the one that you trust. If `passquorum status` shows that fingerprint in the realm that the file is to come from, name it as the one to trust"
+        "it was signed by {0}, which is neither this realm's CA nor the one that you trust. If `passquorum status` shows that fingerprint in the realm that the file is to come from, name it as the one to trust"
     )]
     Stranger(Signer),
     /// What was signed cannot be read here.

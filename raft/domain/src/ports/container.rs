@@ -75,7 +75,7 @@ pub enum ContainerError {
     #[error("{0}; nothing was written")]
     Unreachable(DirectoryError),
     /// The access account lacks a right.
-    #[error("{0}; let the access account make the container and write it")]
+    #[error("{0}; allow the access account to create and write the container")]
     Denied(DirectoryError),
     /// The container has a higher fence, from a newer leader or a later write of this one.
     #[error("the container was written under fence {found}, and {own} is lower; nothing was written")]

@@ -1,12 +1,13 @@
 //! The directory port: what can be asked of one domain, and how that can fail.
 
-use super::directory_error::DirectoryError;
+use super::directory_error::{DirectoryError, DirectoryReason, Retry};
+use super::discovery::DiscoveredDomain;
 use crate::authentication::secret::Password;
 use crate::config::DomainConnection;
 use crate::directory::{AccountUse, DomainLockout};
 use crate::directory::{
-    ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges, DomainPasswordRules,
-    ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
+    Address, ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges,
+    DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
 };
 use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
 use crate::policy::scope::Belonging;
@@ -359,6 +360,12 @@ pub trait Directories: Send + Sync {
     /// Connects to a domain controller and binds as the access account, by the settings of a connection that
     /// is not in force.
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
+
+    /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
+    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+        let (dc, reason) = (name.to_string(), DirectoryReason::Unreachable);
+        Err(DirectoryError { dc, operation: "discover", reason, ad_code: None, retry: Retry::Safe })
+    }
 
     /// The service connection points of a connection's domain; `None` where there cannot be any.
     async fn points(&self, _: ConnectionId) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {

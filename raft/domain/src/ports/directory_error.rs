@@ -37,18 +37,18 @@ pub enum DirectoryReason {
     Unreachable,
     /// The controller accepts connections, but shares no TLS version or cipher suite with us.
     #[error(
-        "it answers, but no encrypted connection (TLS) comes about: Windows Server 2012 R2 and older have no cipher suite in common \
+        "it answers, but no encrypted connection (TLS) can be established: Windows Server 2012 R2 and older have no cipher suite in common \
          with this product unless their certificate is ECDSA"
     )]
     NoTls,
     /// Its certificate is not signed by a configured authority.
-    #[error("its certificate is not trusted: none of the connection's authorities has signed it")]
+    #[error("its certificate is not trusted: none of the connection's CAs has signed it")]
     UntrustedCertificate,
     /// Its certificate names another host.
     #[error("its certificate is not trusted: it is for another name than the one that the connection uses")]
     CertificateOfOther,
     /// Its certificate has expired or is not valid yet.
-    #[error("its certificate is not trusted: it has ended, or begins later than now by this host's clock")]
+    #[error("its certificate is not trusted: it has expired, or is not valid yet by this host's clock")]
     CertificateOutdated,
     /// It accepts no changes and names another controller instead (LDAP 10).
     #[error("it is read-only")]
@@ -83,7 +83,7 @@ pub enum DirectoryReason {
     #[error("the account may not change its password (User cannot change password)")]
     CannotChange,
     /// The object is not there any more.
-    #[error("the object is not there")]
+    #[error("the object does not exist")]
     NotFound,
     /// More than one user has this name.
     #[error("more than one user has this name")]

@@ -155,7 +155,7 @@ fn place(line: &usize, column: &usize) -> String {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ExtensionError {
     /// The limit of concurrent runs is reached, or the node stops; nothing was started.
-    #[error("as many scripts or commands run as may, or the node is stopping")]
+    #[error("the maximum number of scripts or commands is running, or the node is stopping")]
     Busy,
     /// The script has an error or exceeded a limit.
     #[error("the script fails: {0}")]

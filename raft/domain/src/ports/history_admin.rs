@@ -94,7 +94,7 @@ pub struct MoveStep {
     pub done: bool,
 }
 
-/// What a move does about entries that only the present database has.
+/// What a move does about entries that only the current database has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PresentDatabase {
     /// The move fails unless it can take them along.

@@ -37,7 +37,7 @@ fn hint(error: &DirectoryError) -> &'static str {
     match error.reason {
         DirectoryReason::AccessDenied => {
             "; let the access account create and delete serviceConnectionPoint objects below \
-             CN=One Identity,CN=System, and make that container if it is missing"
+             CN=One Identity,CN=System, and create that container if it is missing"
         }
         _ => "",
     }

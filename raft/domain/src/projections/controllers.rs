@@ -26,7 +26,7 @@ impl DomainControllers {
 
     pub fn findings(&self) -> impl Iterator<Item = Finding> {
         let trouble = self.status.trouble.iter().map(|why| {
-            let what = format!("The controllers of {} do not get the present password rules.", self.domain);
+            let what = format!("The controllers of {} do not get the current password rules.", self.domain);
             Finding::new(Severity::Warning, what, why)
         });
         trouble.chain(self.status.controllers.iter().flat_map(of_controller))
@@ -51,7 +51,7 @@ fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding>
         )),
         Enforcement::NotProved => Some((
             Severity::Note,
-            "Its agent reports the present rules. Try a password that they refuse there by hand.",
+            "Its agent reports the current rules. Try a password that they refuse there by hand.",
         )),
     };
     let state = advice.map(|(severity, remedy)| {

@@ -18,7 +18,7 @@ fn failing_open(server: &HostPort) -> Finding {
             "The RADIUS server {server} is failing open: it accepted a user who does not exist. No proof passes there."
         ),
         "Make it reject unknown users, also while its own services are down: failmode=secure for Duo's proxy, \
-         REQUIRE_USER_MATCH for NPS. Then pass Try a factor on the page Factors.",
+         REQUIRE_USER_MATCH for NPS. Then pass Try a factor on the Factors page.",
     )
 }
 
@@ -31,6 +31,6 @@ pub fn unassured(issuer: &Issuer) -> Finding {
             "The identity provider {} counts as a factor, but the domain password alone may sign users in there.",
             issuer.name
         ),
-        "On the page Factors, require values of acr, amr or acrs, or state that it is independent of the domain password.",
+        "On the Factors page, require values of acr, amr or acrs, or state that it is independent of the domain password.",
     )
 }

@@ -134,19 +134,19 @@ fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
         MemberStanding::Silent | MemberStanding::Unknown if status.quorum && has_not_come(member) => warn(
             format!("{named} has joined, but the leader has not reached it yet."),
             format!(
-                "Start it on its host. If it runs there, read its log, and see that the voters reach it at {}: it may listen on \
+                "Start it on its host. If it runs there, read its log, and check that the voters can reach it at {}: it may listen on \
                  loopback only (listen under [cluster] in node.toml), or a firewall may be in between.",
                 member.cluster_address
             ),
         ),
         // Only a majority can put another node in its place.
         MemberStanding::Silent if !status.quorum => {
-            warn(format!("{named} does not answer."), "Start it, or repair the network to it.".to_owned())
+            warn(format!("{named} does not answer."), "Start it, or check its network connection.".to_owned())
         }
         MemberStanding::Silent => warn(
             format!("{named} does not answer."),
             format!(
-                "Start it, or repair the network to it. If its host is lost for good: passquorum replace {}",
+                "Start it, or check its network connection. If its host is lost for good: passquorum replace {}",
                 member.id
             ),
         ),

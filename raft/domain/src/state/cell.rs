@@ -191,9 +191,7 @@ pub enum Cell {
 
 /// A cell's content does not belong to its key: stored data is damaged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "the cell {key:?} holds something else than its name says; take the data directory aside and join anew"
-)]
+#[error("the cell {key:?} does not hold what its name says; move the data directory away and join again")]
 pub struct MismatchedCell {
     pub key: CellKey,
 }

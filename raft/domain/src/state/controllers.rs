@@ -48,7 +48,7 @@ pub enum Enforcement {
     OldRules,
     DoesNotEnforce,
     RefusesEverything,
-    /// Its agent reports the present rules, but the controller gave no proof.
+    /// Its agent reports the current rules, but the controller gave no proof.
     NotProved,
 }
 

@@ -8,6 +8,7 @@
 //! it does no harm if another node believes that it leads. What the state holds for a task does not grow with the
 //! number of users.
 
+use crate::authentication::credential::CredentialKind;
 use crate::config::RealmConfig;
 use crate::config::schedule::TaskKind;
 use crate::policy::ManagementPolicy;
@@ -385,6 +386,9 @@ pub struct UserStatistics {
     /// Served users with security questions, from feature level 7 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub with_questions: Option<u64>,
+    /// Served users with a usable credential of each kind, from feature level 8 on.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub with_credentials: BTreeMap<CredentialKind, u64>,
     /// The served users at the last whole count of each day, oldest first, from feature level 7 on.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub trend: Vec<(Timestamp, u64)>,

@@ -2,6 +2,7 @@
 
 use crate::state::audit::Actor;
 use crate::state::instance::Role;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId};
 use crate::types::time::{Span, Timestamp};
 use crate::types::utc;
@@ -71,10 +72,12 @@ pub enum ApiScope {
     Helpdesk,
     /// Send links for a first password. The caller chooses the address, and so can take over a new account.
     FirstPassword,
+    /// Read reports, with the names of users and the details of the audit.
+    Reports,
 }
 
 impl ApiScope {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Read,
         Self::Labels,
         Self::Config,
@@ -84,7 +87,18 @@ impl ApiScope {
         Self::Workflows,
         Self::Helpdesk,
         Self::FirstPassword,
+        Self::Reports,
     ];
+
+    /// The lowest feature level that allows a token with this scope.
+    #[must_use]
+    pub fn needs(self) -> FeatureLevel {
+        if matches!(self, Self::FirstPassword | Self::Reports) {
+            FeatureLevel::EIGHTH
+        } else {
+            FeatureLevel::START
+        }
+    }
 
     /// Its name in JSON and on the command line.
     #[must_use]
@@ -99,6 +113,7 @@ impl ApiScope {
             Self::Workflows => "workflows",
             Self::Helpdesk => "helpdesk",
             Self::FirstPassword => "first-password",
+            Self::Reports => "reports",
         }
     }
 }

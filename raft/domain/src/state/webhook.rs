@@ -80,28 +80,26 @@ pub enum WebhookFault {
     #[error("it cannot be reached")]
     Unreachable,
     /// No TLS.
-    #[error("it has no certificate for its name by an authority that is trusted, or does not speak TLS")]
+    #[error("its certificate is not trusted or is for another name, or it does not support TLS")]
     Untrusted,
     /// No answer in time.
     #[error("it does not answer in time")]
     Silent,
     /// No HTTP.
-    #[error("it breaks off, or does not speak HTTP")]
+    #[error("it closed the connection, or is not an HTTP server")]
     Broken,
     /// The HTTP status does not indicate success.
     #[error("it answers {0}{gone}", gone = if *.0 == GONE { ": it is gone for good, so remove this webhook" } else { "" })]
     Answered(u16),
     /// Its secret cannot be opened, or its authorities cannot be used.
-    #[error("its secret or its authorities cannot be used; enter them again")]
+    #[error("its secret or its CA certificates cannot be used; enter them again")]
     Unusable,
     /// Nodes crash while they send to it.
-    #[error(
-        "twice a node ended before it could say what came of it; it is told again after a quarter of an hour"
-    )]
+    #[error("a node stopped twice before it could record the result; delivery is retried after 15 minutes")]
     SetAside,
     /// A syslog server closed too early, or not at all after the end of a batch.
     #[error(
-        "it hangs up early, or not after the end of TLS; see its log, and let it accept clients without a certificate"
+        "it closes the connection early, or not after the end of TLS; see its log, and let it accept clients without a certificate"
     )]
     Unconfirmed,
 }

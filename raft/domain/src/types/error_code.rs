@@ -38,9 +38,9 @@ macro_rules! codes {
 
 codes! {
     NoQuorum = "PQ-NO-QUORUM", "A majority of the realm's nodes cannot be reached, so nothing was changed.",
-        "Try again in a moment. If the problem stays, start the stopped nodes or repair the network between them. Only if the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes.";
+        "Try again in a moment. If the problem persists, start the stopped nodes or repair the network between them. Only if the disks of a majority are lost for good, run passquorum recover on a node that is left, as ops/runbooks/lose-quorum.md describes.";
     Busy = "PQ-BUSY", "The node is overloaded, so nothing was done.",
-        "Try again after the time in Retry-After. If the problem stays, look at pq_refused_total in the node's metrics.";
+        "Try again after the time in Retry-After. If the problem persists, look at pq_refused_total in the node's metrics.";
     UnknownOutcome = "PQ-UNKNOWN-OUTCOME", "The request was sent, but no answer came: it may or may not have taken effect.",
         "Check the current state before you try again.";
     ClockSkew = "PQ-CLOCK-SKEW", "The clock of this node is more than a minute off the leader's, or too far off the other nodes' clocks to lead; nothing was changed.",
@@ -85,7 +85,7 @@ codes! {
         "Move or delete that data, or choose another profile attribute for the domain connection.";
     PasswordPolicy = "PQ-PASSWORD-POLICY", "The domain refuses this password: it is too short, too simple or was used before.",
         "Choose another password.";
-    WrongCredentials = "PQ-WRONG-CREDENTIALS", "The user name, password or answers are not right.",
+    WrongCredentials = "PQ-WRONG-CREDENTIALS", "The user name, password or answers are incorrect.",
         "Check them and try again.";
     NoProfile = "PQ-NO-PROFILE", "No security questions are registered.",
         "Register security questions first, or ask the helpdesk.";
@@ -108,11 +108,11 @@ codes! {
     FileDamaged = "PQ-FILE-DAMAGED", "The encrypted file is incomplete or was changed, so nothing in it was used.",
         "Use another copy of the file. Check each new backup with passquorum backup verify.";
     FileKey = "PQ-FILE-KEY", "The passphrase or key does not open this file.",
-        "Enter the passphrase that was shown when the file was made, or use the key file of its recipient.";
+        "Enter the passphrase that was shown when the file was created, or use the key file of its recipient.";
     FileVersion = "PQ-FILE-VERSION", "The file was written by another release, or is not a file of this kind.",
         "Read it with the release that wrote it, or with a newer one.";
-    NoVoter = "PQ-NO-VOTER", "This node in the perimeter has no connection from a voter that can serve, so nothing was done.",
-        "Try again in a moment. If the problem stays, start the voters, or open the firewall for their connections to this node's cluster address.";
+    NoVoter = "PQ-NO-VOTER", "This DMZ node has no connection from a voter that can serve, so nothing was done.",
+        "Try again in a moment. If the problem persists, start the voters, or open the firewall for their connections to this node's cluster address.";
     NotThisNode = "PQ-NOT-THIS-NODE", "A node with this role may not do this; nothing was changed.",
         "Use a voter instead. passquorum status shows which nodes vote.";
     UpgradeNotReady = "PQ-UPGRADE-NOT-READY", "Not every node supports the realm's next feature level, so the upgrade is not finished; nothing was changed.",
@@ -123,22 +123,22 @@ codes! {
         "Use the release that wrote it, or a newer one. After an upgrade is finished, you can go back only with a backup from before the upgrade.";
     NoNode = "PQ-NO-NODE", "The load balancer reached no node, so nothing was done.",
         "Start the nodes in the load balancer's configuration, or repair the network to them. The load balancer's log says why it does not use a node.";
-    OutboxFull = "PQ-OUTBOX-FULL", "The mail queue is full, so this mail was not accepted.",
-        "Look at passquorum mail queue and send a test with passquorum mail test. Mails go out once a mail server can be reached.";
+    OutboxFull = "PQ-OUTBOX-FULL", "The email queue is full, so this email was not accepted.",
+        "Look at passquorum mail queue and send a test with passquorum mail test. Emails are sent once a mail server can be reached.";
     ProfileRewritten = "PQ-PROFILE-REWRITTEN", "The profile of this user is not the one that this realm wrote last: it was replaced from outside, for example by a restore of the directory; it was not accepted.",
         "Let the user register again. After a restore of the directory, passquorum profiles migrate --accept-rewritten accepts such profiles.";
     NoBreachList = "PQ-NO-BREACH-LIST", "The policy refuses passwords that are known from breaches, but this node has no usable list of them, so it accepts no new password; nothing was changed.",
-        "Make a list with passquorum breaches build. Enter its path as site.breached_passwords in the node.toml of each node, and restart the nodes. passquorum status says what is wrong with a list. Or turn the rule off.";
+        "Build a list with passquorum breaches build. Enter its path as site.breached_passwords in the node.toml of each node, and restart the nodes. passquorum status says what is wrong with a list. Or turn the rule off.";
     ScriptFailed = "PQ-SCRIPT-FAILED", "The script of a workflow failed or reached its limits, so the step was not done.",
         "Look for the request under Scripts on the Admin site, or try the workflow for a test user in the designer. Both show where the script fails.";
     CommandNotAllowed = "PQ-COMMAND-NOT-ALLOWED", "A workflow names a command that this node does not allow, so the step was not done.",
-        "Add it under [commands] in the node.toml of every node that is not in the perimeter and restart these nodes, or choose another command.";
+        "Add it under [commands] in the node.toml of every node that is not in the DMZ and restart these nodes, or choose another command.";
     CommandFailed = "PQ-COMMAND-FAILED", "The command of a workflow could not be started, failed or was stopped, so the step was not done.",
         "Run it by hand as the node's user, with JSON on its standard input, and look at its output.";
-    TooManyKeys = "PQ-TOO-MANY-KEYS", "The realm cannot store any more old data keys, so it made no new key.",
+    TooManyKeys = "PQ-TOO-MANY-KEYS", "The realm cannot store any more old data keys, so no new key was created.",
         "Encrypt the profiles with the current key: passquorum profiles migrate. Then retire old keys with passquorum keys retire N.";
-    ServiceFailed = "PQ-SERVICE-FAILED", "A RADIUS server, message provider or identity provider gave no usable answer, so nothing was proved.",
-        "Test the service on the page Factors of the Admin site. The node's log has the cause under the request id.";
+    ServiceFailed = "PQ-SERVICE-FAILED", "A RADIUS server, message provider or identity provider returned an invalid response, so the user was not verified.",
+        "Test the service on the Factors page of the Admin site. The node's log has the cause under the request id.";
     OfflineKeys = "PQ-OFFLINE-KEYS", "The realm's keys for offline reset cannot be changed in this way now; nothing was changed.",
         "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
     HistoryUnavailable = "PQ-HISTORY-UNAVAILABLE", "The history store cannot be used now. The realm goes on, and its latest records are on the Audit page.",

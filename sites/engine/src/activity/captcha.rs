@@ -37,7 +37,7 @@ impl ActivityHandler for Captcha {
     }
 
     fn about(&self) -> &'static str {
-        "Keeps out robots. It uses no service of another company."
+        "Blocks bots, without a third-party service."
     }
 
     fn settings(&self) -> &'static [Setting] {
@@ -51,7 +51,7 @@ impl ActivityHandler for Captcha {
                 ),
                 setting(
                     "pause",
-                    "Pause without a script",
+                    "Wait time without JavaScript",
                     "How long a user has to wait before they can answer a question instead. At most a minute.",
                     Entry::Seconds,
                 ),

@@ -80,7 +80,7 @@ impl ActivityHandler for PasscodeAuthentication {
         let ports = &context.app.ports;
         let state = ports.current().await?;
         let has_one = state.passcode(context.subject(), ports.now()).is_some_and(|held| held.link.is_none());
-        Ok((!has_one).then_some("The user has no passcode at present."))
+        Ok((!has_one).then_some("The user currently has no passcode."))
     }
 }
 

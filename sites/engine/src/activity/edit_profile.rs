@@ -1,5 +1,5 @@
 //! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
-//! shows all errors at once, field by field, and never shows answers again. A private mail address stays.
+//! shows all errors at once, field by field, and never shows answers again. A private email address stays.
 
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, confirm};

@@ -31,7 +31,7 @@ impl ActivityHandler for EnableAccount {
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
-        let needless = if record.status.disabled { "" } else { " At present it is not disabled." };
+        let needless = if record.status.disabled { "" } else { " It is currently not disabled." };
         Some(format!("Would enable the account.{needless}"))
     }
 

@@ -61,11 +61,11 @@ impl ActivityHandler for MailCodeAuthentication {
     fn settings(&self) -> &'static [Setting] {
         const {
             &[
-                setting("digits", "Digits of a code", "6 to 10.", Entry::Number),
+                setting("digits", "Code length", "6 to 10.", Entry::Number),
                 setting(
                     "life",
                     "A code is valid for",
-                    "A minute to half an hour. Email may take a minute or two.",
+                    "1 to 30 minutes. Email may take a minute or two.",
                     Entry::Seconds,
                 ),
                 setting(

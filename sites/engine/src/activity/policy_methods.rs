@@ -20,7 +20,7 @@ impl ActivityHandler for PolicyMethodsAuthentication {
     }
 
     fn about(&self) -> &'static str {
-        "Asks for the methods on the policy's tab Methods."
+        "Asks for the methods on the policy's Methods tab."
     }
 
     async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
@@ -47,7 +47,7 @@ impl ActivityHandler for RegisterPolicyMethods {
     }
 
     fn about(&self) -> &'static str {
-        "Lets the user register the methods on the policy's tab Methods, until they can pass a reset."
+        "Lets the user register the methods on the policy's Methods tab, until they can pass a reset."
     }
 
     async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {

@@ -30,7 +30,7 @@ use passquorum_domain::policy::workflow::{
 };
 
 const OFFERED: &[Named] = &[
-    explained("passkey", "Passkeys", "They need the address of the sites, on the page Factors."),
+    explained("passkey", "Passkeys", "They need the address of the sites, on the Factors page."),
     named("app", "Authenticator apps"),
     explained("phone", "A phone number", "It needs a provider that sends to registered numbers."),
     named("recovery-codes", "Recovery codes"),

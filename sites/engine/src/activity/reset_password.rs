@@ -57,7 +57,7 @@ impl ActivityHandler for ResetPassword {
                 setting(
                     "offline",
                     "Allow users to reset passwords offline",
-                    "The user gets a response that a computer away from the network takes with the new password. Name the groups of computers under General.",
+                    "The user gets a response that a computer away from the network accepts with the new password. Name the groups of computers under General.",
                     Entry::Check,
                 ),
             ]

@@ -33,7 +33,7 @@ impl ActivityHandler for UnlockAccount {
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
-        let needless = if record.status.locked { "" } else { " At present it is not locked." };
+        let needless = if record.status.locked { "" } else { " It is currently not locked." };
         Some(format!("Would unlock the account.{needless}"))
     }
 

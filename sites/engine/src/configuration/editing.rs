@@ -17,7 +17,7 @@ use passquorum_domain::types::ids::{ConnectionId, Revision};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const KEY_LEFT_OUT: &str = "A private key stands among the authorities. Only their certificates are saved; keep the key where it is used.";
+const KEY_LEFT_OUT: &str = "The CA certificates contain a private key. Only the certificates are saved; keep the key where it is used.";
 
 /// A requested change, not yet validated.
 #[derive(Clone)]

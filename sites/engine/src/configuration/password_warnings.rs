@@ -13,7 +13,7 @@ fn standing(config: &RealmConfig) -> Vec<String> {
     for policy in config.general.passwords.active() {
         if config.is_overridden(policy) {
             warnings.push(format!(
-                "The password policy {} reaches no user, because earlier policies apply to all of its users. Give it an earlier place.",
+                "The password policy {} reaches no user, because earlier policies apply to all of its users. Move it up.",
                 policy.name
             ));
         } else if policy.mode == PolicyMode::On {

@@ -118,7 +118,7 @@ async fn useless_passkeys(ports: &Ports, present: &RealmConfig, next: &RealmConf
     let state = ports.current().await.ok()?;
     let count = state.all_credentials().filter(|(_, one)| one.kind == CredentialKind::Passkey).count();
     (count > 0).then(|| {
-        format!("The domain of passkeys is no longer {domain}, so all registered passkeys stop working. Registered: {count}.")
+        format!("The passkey domain is no longer {domain}, so all registered passkeys stop working. Registered: {count}.")
     })
 }
 

@@ -35,7 +35,7 @@ pub fn not_allowed(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> 
     let names =
         commands(next).into_iter().filter(|name| !known.contains(name) && !ports.extensions.allows(name));
     let names: Vec<_> = names.map(Identifier::as_str).collect();
-    let remedy = "Add it on every node that is not in the perimeter, and restart these nodes. Until then the activity that runs it fails.";
+    let remedy = "Add it on every node that is not in the DMZ, and restart these nodes. Until then the activity that runs it fails.";
     (!names.is_empty()).then(|| {
         format!("[commands] in node.toml of this node does not allow {}. {remedy}", names.join(", "))
     })

@@ -26,8 +26,8 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
     let accounts = servers.filter(|(_, server)| !opens_login(ports, server)).map(|(n, server)| Problem {
         field: format!("general.mail.servers[{n}].login.password"),
         message: format!(
-            "the password for the mail server {} is not one that this realm sealed for this host and account, or its \
-             key is gone; set it in clear with `passquorum mail set`",
+            "the password for the mail server {} was not encrypted by this realm for this host and account, or its \
+             key is gone; enter it again with `passquorum mail set`",
             server.host
         ),
     });
@@ -35,8 +35,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
     let secrets = webhooks.filter(|(_, webhook)| !opens_secret(ports, webhook)).map(|(n, webhook)| Problem {
         field: format!("general.webhooks[{n}].secret"),
         message: format!(
-            "the secret of the webhook {} is not one that this realm sealed for it at this host, or its key is gone; set it in \
-             clear on the Admin site or by PUT /api/v1/webhooks/{}",
+            "the secret of the webhook {} was not encrypted by this realm for it at this host, or its key is gone; enter it again on the Admin site or by PUT /api/v1/webhooks/{}",
             webhook.name, webhook.id
         ),
     });
@@ -45,7 +44,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
         .filter(|secret| ports.vault.open(Purpose::ServiceSecret, &secret.context, secret.sealed).is_err())
         .map(|secret| Problem {
             field: format!("general.factors.{}", secret.field),
-            message: "this realm did not seal this secret for this server, or its key is gone; set it in clear on the \
+            message: "this realm did not encrypt this secret for this server, or its key is gone; enter it again on the \
                       Admin site, with `passquorum factors set-secret` or by PUT /api/v1/factors"
                 .to_owned(),
         });
@@ -54,8 +53,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
         .filter(|one| ports.vault.open(Purpose::ServiceSecret, &one.context(), &one.password).is_err())
         .map(|_| Problem {
             field: HistoryDatabase::PASSWORD.to_owned(),
-            message: "this realm did not seal this password for this server and user, or its key is gone; set it in \
-                      clear with `passquorum history move` or by POST /api/v1/history/move"
+            message: "this realm did not encrypt this password for this server and user, or its key is gone; enter it again with `passquorum history move` or by POST /api/v1/history/move"
                 .to_owned(),
         });
     connections(change)
@@ -64,8 +62,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
         .map(|(at, connection)| Problem {
             field: format!("{at}.endpoint.Ldaps.bind_password"),
             message: format!(
-                "the password for {} is not one that this realm sealed for this connection, or its key is gone; set \
-                 it in clear with `passquorum connection set` or PUT /api/v1/connections/{}",
+                "the password for {} was not encrypted by this realm for this connection, or its key is gone; enter it again with `passquorum connection set` or PUT /api/v1/connections/{}",
                 connection.alias, connection.id
             ),
         })

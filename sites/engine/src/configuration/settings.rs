@@ -143,7 +143,7 @@ pub const ALL: &[Described] = &[
         "policies/NAME/policy.toml, [lockout]; general.toml, [source_limit]",
         &[general::LOCKOUT],
     ),
-    described("AttemptSettings", "Counting of attempts", "general.toml, [attempts]", &[general::ATTEMPTS]),
+    described("AttemptSettings", "Attempt counting", "general.toml, [attempts]", &[general::ATTEMPTS]),
     described("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTIONS]),
     described("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH]),
     described(
@@ -263,7 +263,7 @@ pub const ALL: &[Described] = &[
     ),
     described(
         "Verification",
-        "Verification of callers",
+        "Caller verification",
         "policies/NAME/policy.toml, [helpdesk.verification]",
         &[helpdesk::VERIFICATION],
     ),
@@ -287,7 +287,7 @@ pub const ALL: &[Described] = &[
     ),
     described(
         "LogonIdentifier",
-        "Another attribute than the logon name",
+        "Alternative to the logon name",
         "general.toml, [logon.identifier]",
         &[general::IDENTIFIER],
     ),
@@ -306,13 +306,13 @@ pub const ALL: &[Described] = &[
     described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
     described("ReportSettings", "Reports", "general.toml, [reports]", &[reports::MAILED, reports::ALLOWANCE]),
     described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY]),
-    described("Looks", "Appearance", "looks.toml", &[&[general::LOGO], general::FOOTER]),
+    described("Looks", "Appearance", "looks.toml", &[&[general::LOGO, general::DARK_LOGO], general::FOOTER]),
     described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
     described("Mail", "Email", "mail.toml", &[mail::MAIL]),
     described("MailServer", "Mail servers", "mail.toml, [[servers]]", &[mail::SERVER]),
     described(
         "MailLogin",
-        "Account at a mail server",
+        "Mail server account",
         "mail.toml, login of a server",
         &[&[mail::USER, mail::PASSWORD]],
     ),
@@ -346,7 +346,7 @@ pub const ALL: &[Described] = &[
     ),
     described(
         "StaffSignIn",
-        "Sign-in of staff",
+        "Staff sign-in",
         "factors.toml, [staff]",
         &[
             &[factors::STAFF_ISSUERS, factors::KERBEROS],

@@ -139,7 +139,7 @@ pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>)
     };
     let tasks: Vec<DailyTask> = DailyTask::of(&config).into_iter().filter(is_meant).collect();
     if tasks.is_empty() {
-        let why = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the greatest age in a password policy, and mailed reports under Reports";
+        let why = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the maximum age in a password policy, and emailed reports under Reports";
         return Err(Failure::new(ErrorCode::NotFound).because(why));
     }
     for task in &tasks {

@@ -1,8 +1,10 @@
 //! The daily count of users. The state gets numbers, and the history gets the census.
 
 use crate::failure::Failure;
+use crate::methods::credentials;
 use crate::ports::Ports;
 use crate::profiles::user_count::{self, PolicyCount, UserCount};
+use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -11,6 +13,12 @@ pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
     let config = ports.current_config().await?;
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
         user_count::with_users(ports, &config).await?;
+    let local = ports.consensus.local();
+    let served = || census.iter().filter(|user| user.policy.is_some());
+    let having =
+        |kind| (kind, served().filter(|user| credentials::has(&local, user.subject, kind)).count() as u64);
+    let with_credentials =
+        CredentialKind::ALL.into_iter().filter(|_| ports.is_at(FeatureLevel::EIGHTH)).map(having).collect();
     if let Err(error) = ports.history.keep_users(census).await {
         tracing::warn!(%error, "the history did not take the census; the next report takes another one");
     }
@@ -30,6 +38,7 @@ pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
         counted_at: ports.now(),
         users,
         unserved,
+        with_credentials,
         policies: policies.into_iter().map(of_policy).collect(),
         left_out: config.connections.iter().filter(is_left_out).map(|connection| connection.id).collect(),
         ..UserStatistics::default()

@@ -1,6 +1,6 @@
 //! Adds and removes credentials. Each change takes a permit of the guard.
 
-use super::credentials::{Content, CredentialSummary};
+use super::credentials::{self, CredentialSummary};
 use super::guard::ChangePermit;
 use super::method_mails::Owner;
 use super::{Claim, MethodOutcome, method_mails, passcodes};
@@ -18,9 +18,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::RequestId;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
 use serde::Serialize;
-use zeroize::Zeroizing;
 
 /// A credential that a dialogue has checked.
 pub(super) struct New<T> {
@@ -46,8 +44,7 @@ pub(super) async fn add<T: Serialize>(
 ) -> Result<MethodOutcome, Failure> {
     let New { kind, name, secret, counter, drift, codes } = new;
     let (ports, subject, id) = (&claim.app.ports, claim.subject, claim.new_credential()?);
-    let clear = Zeroizing::new(serde_json::to_vec(&Content { name, secret }).map_err(Failure::internal)?);
-    let content = ports.vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?;
+    let content = credentials::seal(&*ports.vault, subject, id, (name, secret))?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
     let user = claim.user.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;

@@ -1,26 +1,40 @@
 //! Reads a user's credentials. The sealed content of each is JSON: its name and its secret.
 
 use super::Claim;
+use crate::failure::Failure;
 use crate::locale::{Key, Message, Texts, text};
 use crate::ports::Ports;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Typing};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
+use passquorum_domain::ports::Vault;
 use passquorum_domain::state::State;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
+use zeroize::Zeroizing;
 
 /// The field in which a user names a credential.
 pub(crate) const NAME: &str = "name";
 const LONGEST_NAME: u32 = 60;
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Content<T> {
-    pub(super) name: String,
-    pub(super) secret: T,
+struct Content<T> {
+    name: String,
+    secret: T,
+}
+
+/// The content of a new credential, from its name and its secret.
+pub fn seal<T: Serialize>(
+    vault: &dyn Vault,
+    subject: KeyedHash,
+    id: CredentialId,
+    (name, secret): (String, T),
+) -> Result<Sealed, Failure> {
+    let clear = Zeroizing::new(serde_json::to_vec(&Content { name, secret }).map_err(Failure::internal)?);
+    Ok(vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?)
 }
 
 /// A credential as its user, the helpdesk and administrators see it.

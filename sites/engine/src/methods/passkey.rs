@@ -23,7 +23,10 @@ pub(super) struct Passkeys {
 
 impl Passkeys {
     pub(super) fn of(settings: &FactorSettings) -> Option<Self> {
-        let origins = settings.sites.iter().map(SiteUrl::origin).collect();
+        // Browsers treat `http://localhost` as secure. The tour runs there.
+        let local = settings.sites.iter().filter(|site| site.host() == "localhost");
+        let plain = local.map(|site| site.origin().replacen("https:", "http:", 1));
+        let origins = settings.sites.iter().map(SiteUrl::origin).chain(plain).collect();
         Some(Self { domain: settings.relying_party()?, origins })
     }
 

@@ -79,7 +79,7 @@ fn domain(state: &State) -> Result<ConnectionId, Failure> {
     let mirror = state.config().ok_or(Rejection::NoRealm)?.general.mirror.as_ref();
     mirror.map(|mirror| mirror.connection).ok_or_else(|| {
         Failure::new(ErrorCode::NotFound)
-            .saying("The realm publishes nothing for computers. Name a container under Legacy clients on the page General.")
+            .saying("The realm publishes nothing for computers. Name a container under Legacy clients on the General page.")
     })
 }
 
@@ -181,7 +181,7 @@ pub async fn retire(ports: &Ports, actor: Actor, fingerprint: &str) -> Result<()
             .saying("The realm has no such key. passquorum offline status lists them.")
     })?;
     if state.offline().offered() == Some(key) {
-        let text = "The realm still offers this key. Make a new one first: passquorum offline rotate.";
+        let text = "The realm still offers this key. Create a new one first: passquorum offline rotate.";
         return Err(Failure::new(ErrorCode::OfflineKeys).saying(text));
     }
     ports.commit(actor, Action::Offline(OfflineChange::RetireKey(key))).await.map(drop)

@@ -43,6 +43,7 @@ pub fn unchecked(ports: &Ports, present: &RealmConfig, change: &ConfigChange) ->
     let Ok(next) = present.with(change.clone()) else { return Vec::new() };
     let mut new = refusing(&next).filter(|(id, _)| refusing(present).all(|(did, _)| did != *id)).peekable();
     let Some(Err(error)) = new.peek().map(|_| ports.breaches.check()) else { return Vec::new() };
-    let message = format!("{error}; make one with passquorum breaches build and name it on every node first");
+    let message =
+        format!("{error}; create one with passquorum breaches build and name it on every node first");
     new.map(|(_, field)| Problem { field, message: message.clone() }).collect()
 }

@@ -83,7 +83,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
     let is_sent = controllers.any(|domain| config.is_one_domain(domain.connection, record.user.connection));
     if !is_sent && !policy.rules.is_empty() {
         remarks.push(
-            "The controllers of this domain do not get the realm's rules, so these hold at the sites only."
+            "The controllers of this domain do not get the realm's rules, so these apply at the sites only."
                 .to_owned(),
         );
     }

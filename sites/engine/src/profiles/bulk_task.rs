@@ -37,7 +37,7 @@ pub fn in_words(measures: Measures) -> Vec<String> {
         LockChange::Unlock => "Unlock self-service".to_owned(),
     });
     let others = [
-        (measures.end_methods && !measures.unregister, "End all methods"),
+        (measures.end_methods && !measures.unregister, "Remove all methods"),
         (measures.force_change, "Force a password change"),
         (measures.unregister, "Unregister"),
     ];
@@ -99,7 +99,7 @@ pub async fn approve(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(),
 }
 
 pub async fn stop(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(), Failure> {
-    let why = "This task has ended already.";
+    let why = "This task has already ended.";
     decide(ports, staff, id, BulkStep::Stop, &staff.display_name).await.map_err(refused_with(why))
 }
 

@@ -34,12 +34,9 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<Section> {
             .looking_up(Lookup::Objects(ObjectKind::Ou, only)),
     ];
     if only.is_none() {
-        who.insert(
-            0,
-            Input::choice("domain", "Domain", "Each domain needs a task of its own.", "", &domains),
-        );
+        who.insert(0, Input::choice("domain", "Domain", "Each domain needs a separate task.", "", &domains));
     }
-    let locks = [("", "Leave as it is"), ("lock", "Lock"), ("unlock", "Unlock")];
+    let locks = [("", "No change"), ("lock", "Lock"), ("unlock", "Unlock")];
     let what = vec![
         Input::check(
             "force_change",
@@ -49,17 +46,17 @@ pub(super) fn sections(config: &RealmConfig) -> Vec<Section> {
         ),
         Input::check(
             "end_methods",
-            "End all methods",
-            "Removes apps, passkeys, phones and recovery codes, and voids passcodes.",
+            "Remove all methods",
+            "Removes apps, passkeys, phones and recovery codes, and invalidates passcodes.",
             false,
         ),
         Input::check(
             "unregister",
             "Unregister",
-            "Ends all methods, and removes the security questions and the private email address.",
+            "Removes all methods, the security questions and the private email address.",
             false,
         ),
-        Input::choice("lock", "Self-service", "A lock does not touch the account in the domain.", "", &locks),
+        Input::choice("lock", "Self-service", "This does not lock the account in the domain.", "", &locks),
         Input::line(
             "lock_for",
             "Lock for",
@@ -99,7 +96,7 @@ fn selection(fields: &mut Fields) -> BulkSelection {
     ];
     for (name, most) in most {
         if fields.lines(name).len() > most {
-            fields.refuse(name, &format!("enter at most {most} lines, and make another task for the rest"));
+            fields.refuse(name, &format!("enter at most {most} lines, and create another task for the rest"));
         }
     }
     BulkSelection {
@@ -125,7 +122,7 @@ fn measures(fields: &mut Fields) -> Measures {
         ["force_change", "end_methods", "unregister"].map(|name| fields.is_checked(name));
     let measures = Measures { force_change, lock, end_methods, unregister };
     if measures == Measures::default() {
-        fields.refuse("", "Choose what to do: tick a measure, or lock or unlock self-service.");
+        fields.refuse("", "Choose what to do: select an action, or lock or unlock self-service.");
     }
     measures
 }

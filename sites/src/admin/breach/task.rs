@@ -58,7 +58,7 @@ impl Summary {
     /// The class and the words of its badge.
     pub(super) fn badge(&self) -> (&'static str, &'static str) {
         match self.status {
-            BulkStatus::AwaitsApproval => ("warn", "Awaits approval"),
+            BulkStatus::AwaitsApproval => ("warn", "Awaiting approval"),
             BulkStatus::Expired => ("bad", "Not approved in time"),
             BulkStatus::Running if self.task.trouble.is_some() => ("bad", "Waiting"),
             BulkStatus::Running => ("", "Running"),
@@ -102,7 +102,7 @@ pub(super) fn address(id: BulkTaskId) -> String {
 
 fn find<'s>(state: &'s State, id: &str) -> Result<(BulkTaskId, &'s BulkTask), Failure> {
     let found = id.parse().ok().and_then(|id| Some((id, state.bulk_task(id)?)));
-    let why = "The realm has no such task. It forgets a task after a week; the audit and the history keep what it did.";
+    let why = "This task does not exist. Tasks are deleted after a week; the audit and the history keep what it did.";
     found.ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(why))
 }
 

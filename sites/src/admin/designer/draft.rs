@@ -39,7 +39,7 @@ impl Draft {
         let label = activity::label(&activity);
         let origin = ActivityOrigin::unsaved(&activity);
         self.put(at, (activity, origin));
-        let told = format!("Added “{label}” in place {} of {}.", at + 1, last + 1);
+        let told = format!("Added “{label}” at position {} of {}.", at + 1, last + 1);
         ButtonEffect { at: Some(at), told }
     }
 
@@ -115,7 +115,7 @@ pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect>
         Press::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
         Press::Move { from, to } if from < last && to < last && from != to => {
             let moved = draft.take(from);
-            let told = format!("Moved “{}” to place {} of {last}.", activity::label(&moved.0), to + 1);
+            let told = format!("Moved “{}” to position {} of {last}.", activity::label(&moved.0), to + 1);
             draft.put(to, moved);
             Some(ButtonEffect { at: Some(to), told })
         }
@@ -145,7 +145,7 @@ pub(super) fn about(workflow: &Workflow, languages: &Languages) -> Vec<Input> {
     inputs.push(Input::check(
         "hidden",
         "Hide it on the start page",
-        "Users who have its address can still start it.",
+        "Users who have its URL can still start it.",
         workflow.hidden,
     ));
     let told = TOLD.iter().find(|(_, notices, _)| *notices == workflow.notices);
@@ -321,7 +321,7 @@ mod tests {
         assert_eq!(press("add.questions.0").1, "questions reset");
         assert_eq!(press("add.unlock.99").1, "questions reset unlock");
         let (done, list) = press("move.2.1");
-        assert_eq!(done, Some((Some(1), "Moved “Unlock account” to place 2 of 3.".to_owned())));
+        assert_eq!(done, Some((Some(1), "Moved “Unlock account” to position 2 of 3.".to_owned())));
         assert_eq!(list, "questions unlock reset");
         assert_eq!(press("move.0.2").1, "unlock reset questions");
         assert_eq!(

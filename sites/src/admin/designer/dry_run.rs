@@ -203,7 +203,7 @@ async fn facts(
         Some(policy) => (format!("Policy {} serves this user.", policy.name), false),
     }];
     if !draft.enabled {
-        facts.push(("At present the workflow is not offered to users.".to_owned(), false));
+        facts.push(("The workflow is currently not offered to users.".to_owned(), false));
     }
     let now = ports.now();
     if let Some(until) = ports.current().await?.any_lock(hash, now) {

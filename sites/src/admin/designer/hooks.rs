@@ -5,7 +5,7 @@ use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::Input;
 use passquorum_domain::policy::workflow::{Activity, Hooks, Identifier};
 
-const SCRIPT: &str = "Written in Rhai, at most 20000 characters. Leave empty for no script. pre_load(run) runs before the page and may show(text). post_load(run) and pre_executing(run) run before the activity does its work and may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.time contains the date, weekday, hour and minute in UTC. run.values contains the values that were set before. The script does not see what the user types on the page. Administrators see the output of print(text) on the page Scripts and in a dry run: print no secrets.";
+const SCRIPT: &str = "Written in Rhai, at most 20000 characters. Leave empty for no script. pre_load(run) runs before the page and may show(text). post_load(run) and pre_executing(run) run before the activity does its work and may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.time contains the date, weekday, hour and minute in UTC. run.values contains the values that were set before. The script does not see what the user types on the page. Administrators see the output of print(text) on the Scripts page and in a dry run: print no secrets.";
 
 /// Returns no inputs for an activity that cannot have a script or a command.
 pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
@@ -20,7 +20,7 @@ pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
         Input::line(
             format!("{at}.around.command"),
             "Command to run first",
-            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the page Scripts. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs after the script and may refuse the step. It runs at each attempt, so it must be safe to repeat. Administrators with the full role see its standard error on the Scripts page. Leave empty for no command.",
             around.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]

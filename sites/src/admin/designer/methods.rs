@@ -21,7 +21,7 @@ const MAIL_CODE: &str = "mail-code";
 
 pub(super) fn factor_input(at: &str, factor: &Factor, config: &RealmConfig) -> Input {
     let options = checkboxes::factors(&config.general.factors, [factor]);
-    let hint = "You can set up further ones on the page Factors.";
+    let hint = "You can set up more on the Factors page.";
     Input::choice(format!("{at}.factor"), "Factor", hint, &factor.to_string(), &options)
 }
 

@@ -40,7 +40,7 @@ pub(super) fn question_inputs(at: &str, settings: &QuestionAuthentication, qa: &
         ),
     ];
     inputs.extend(SORTS.iter().map(|(sort, key, label)| {
-        let hint = "Used for random questions. If you tick none of the three, all kinds are used.";
+        let hint = "Used for random questions. If you select none of the three, all kinds are used.";
         Input::check(format!("{at}.from.{key}"), label, hint, settings.from.contains(sort))
     }));
     inputs.extend([

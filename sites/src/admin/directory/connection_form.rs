@@ -2,17 +2,52 @@
 
 use crate::admin::form::described;
 use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Control, Section};
+use crate::admin::form::inputs::{Control, Input, Section};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, Problem, WRITE_A_BASE};
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DistinguishedName};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use passquorum_sites_engine::configuration::settings::connection as settings;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::ports::Ports;
+use passquorum_text::Certificates;
 use serde::Serialize;
+
+pub(crate) const AUTHORITIES: &str = "authorities";
+pub(crate) const CA_FILE: &str = "ca_file";
+
+pub(crate) fn ca_file(hint: &str) -> Input {
+    Input::file(CA_FILE, "CA certificate file", hint, ".cer,.crt,.der,.p7b,.pem")
+}
+
+/// Adds the certificates of an uploaded file to the trusted CAs of the form.
+pub(crate) fn take_ca_file(fields: &mut Fields) {
+    let upload = fields.text(CA_FILE);
+    if upload.is_empty() {
+        return;
+    }
+    fields.set(CA_FILE, String::new());
+    match Certificates::read(&STANDARD.decode(upload).unwrap_or_default()) {
+        Ok(read) => fields.set(
+            AUTHORITIES,
+            format!("{}\n{}", fields.text(AUTHORITIES), read.to_pem()).trim_start().to_owned(),
+        ),
+        Err(why) => fields.refuse(CA_FILE, &why.to_string()),
+    }
+}
+
+/// A host name without a scheme means that controller.
+fn complete_servers(fields: &mut Fields) {
+    let is_whole =
+        |line: &str| line.contains("://") || [CLIENT_CONTROLLER, DEFAULT_CONTROLLER].contains(&line);
+    let complete = |line: String| if is_whole(&line) { line } else { format!("ldaps://{line}") };
+    let servers: Vec<_> = fields.lines("servers").into_iter().map(complete).collect();
+    fields.set("servers", servers.join("\n"));
+}
 
 /// The form, empty for a new connection.
 pub(crate) fn sections(present: Option<&DomainConnection>) -> Vec<Section> {
@@ -43,11 +78,13 @@ fn ldaps_sections(present: Option<&LdapsSettings>) -> [Section; 3] {
     let mut controllers = inputs(settings::CONTROLLERS);
     controllers.push(described::own("", &settings::BASE, Control::Line(base)));
     controllers.extend(inputs(settings::SITES));
+    let mut trust = inputs(settings::TRUST);
+    trust.push(ca_file("PEM, DER or PKCS#7. Its certificates are added to the trusted CAs."));
     let mut account = inputs(settings::ACCOUNT);
     account.push(described::own("", &settings::PASSWORD, Control::Secret(None)));
     [
         Section::new("Domain controllers", "", controllers),
-        Section::new("Trust", "", inputs(settings::TRUST)),
+        Section::new("Trust", "", trust),
         Section::new("Access account", "", account),
     ]
 }
@@ -97,6 +134,8 @@ fn ldaps_of(
     id: ConnectionId,
     present: Option<&LdapsSettings>,
 ) -> Result<LdapsSettings, Failure> {
+    take_ca_file(fields);
+    complete_servers(fields);
     let base = DistinguishedName::parse(fields.raw("base"));
     let base = match (base, present) {
         (Ok(base), _) => base,

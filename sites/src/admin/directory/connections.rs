@@ -6,6 +6,7 @@ use crate::admin::form::confirm;
 use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, saved};
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::upload::Upload;
 use crate::admin::passwords;
 use crate::extract::Checked;
 use crate::page_error::PageError;
@@ -80,7 +81,7 @@ fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
         ConnectionUse::Passwords => {
             (passwords::PART.to_owned(), "Password policies and their controllers".to_owned())
         }
-        ConnectionUse::StaffSignIn => ("/admin/factors".to_owned(), "The sign-in of staff".to_owned()),
+        ConnectionUse::StaffSignIn => ("/admin/factors".to_owned(), "Staff sign-in".to_owned()),
     };
     config.uses_of(id).into_iter().map(link).collect()
 }
@@ -100,7 +101,7 @@ fn for_one(config: &RealmConfig, id: ConnectionId) -> Option<Section> {
     let inputs = policies
         .into_iter()
         .map(|(id, name)| Input::check(only(id), &format!("Only for the policy {name}"), "", false));
-    let note = "If you tick nothing, the change applies everywhere. If you tick policies, they get a copy of this connection with the values above. The copy needs another alias. The original does not change.";
+    let note = "If you select nothing, the change applies everywhere. If you select policies, they get a copy of this connection with the values above. The copy needs another alias. The original does not change.";
     Some(Section::new("Apply the change to", note, inputs.collect()))
 }
 
@@ -187,12 +188,12 @@ fn parse(id: &str) -> Result<ConnectionId, Failure> {
 pub(crate) async fn save(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    Upload(form): Upload,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
     let config = context.seen(&form).await?;
     let present = config.connection(id);
-    let mut fields = confirm::opened(&context, form);
+    let mut fields = confirm::opened(&context.app.ports, context.visit.browser, form);
     let connection = read(&context.app.ports, &mut fields, id, present)?;
     let ticked = served(&config, id).into_iter().map(|(policy, _)| policy);
     let ticked: Vec<_> = ticked.filter(|policy| fields.is_checked(&only(*policy))).collect();
@@ -271,7 +272,7 @@ fn verdict(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> Notice {
     }
     let told = checks.iter().map(|ControllerCheck { dc, outcome }| match outcome {
         CheckOutcome::Serves => format!("{dc}: reachable, and it accepts the access account."),
-        CheckOutcome::NotAsked => format!("{dc}: not asked."),
+        CheckOutcome::NotAsked => format!("{dc}: not checked."),
         CheckOutcome::Fails(error) => {
             format!("{dc}: {}. {}", told_of(error), error.reason.remedy())
         }

@@ -102,7 +102,7 @@ async fn refuse(context: &AdminContext, error: &LegacyError) -> Result<Response,
 pub(crate) async fn remove(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     if form.text("sure") != Some("yes") {
-        let why = "Nothing was removed: tick the box first.".to_owned();
+        let why = "Nothing was removed: select the checkbox first.".to_owned();
         return show(&context, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why)).await;
     }
     let dn = DistinguishedName::parse(form.text("dn").unwrap_or_default());

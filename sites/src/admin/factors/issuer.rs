@@ -16,11 +16,11 @@ use passquorum_sites_engine::configuration::settings::fields_of;
 use serde_json::json;
 
 const AT: &str = "issuer";
-const RETURN: &str =
-    "At the provider, allow each address of the sites with /openid/return at its end as a redirect URI.";
-const STRENGTH: &str = "If the domain password alone signs a user in there, a thief of that password passes this factor too. \
+const RETURN: &str = "At the provider, add each site URL followed by /openid/return as a redirect URI.";
+const STRENGTH: &str = "If the domain password alone signs a user in there, anyone who steals that password also passes this factor. \
     Require a strong sign-in, or state why none is needed.";
-const UNASSURED: &str = "enter the values that show a strong sign-in, or tick one of the two boxes below";
+const UNASSURED: &str =
+    "enter the values that show a strong sign-in, or select one of the two checkboxes below";
 /// Stands between a value of the claim and its group. Both may contain `=`.
 const ARROW: &str = "->";
 
@@ -78,8 +78,8 @@ impl PartForm for IssuerForm {
         groups.extend(config.connections.iter().map(|connection| self.groups(connection)));
         let sections = vec![
             Section::new("OpenID Connect", RETURN, client),
-            Section::new("Strength of the sign-in", STRENGTH, described::inputs(AT, ASSURANCE, issuer)),
-            Section::new("Roles of staff", "This applies only if staff sign in at this provider.", groups),
+            Section::new("Sign-in strength", STRENGTH, described::inputs(AT, ASSURANCE, issuer)),
+            Section::new("Staff roles", "This applies only if staff sign in at this provider.", groups),
         ];
         if self.place.is_none() {
             return editor("New identity provider", format!("{PART}/new-issuer"), sections);

@@ -14,8 +14,7 @@ const AT: &str = "provider";
 
 const START: &str = "It sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
 const POLL: &str = "It asks whether the user has approved. Leave the address empty if users type a code.";
-const CHECK: &str =
-    "It checks a code that the provider has made. Leave the address empty if the service makes the code.";
+const CHECK: &str = "It checks a code that the provider generated. Leave the address empty if this service generates the code.";
 
 pub(super) struct ProviderForm {
     provider: Provider,
@@ -54,13 +53,13 @@ impl PartForm for ProviderForm {
         recipients.push(described::own(AT, &COUNTRY_CODE, Control::Number(code)));
         let request = |title: &str, note: &str, field: &str, request: Option<&ProviderRequest>| {
             let inputs = described::inputs(&format!("{AT}.{field}"), REQUEST, &request);
-            Section::new(title, note, inputs)
+            Section::new(title, note, inputs).only_with(format!("{AT}.{field}.url"))
         };
         let sections = vec![
             Section::new("Provider", "", account),
             Section::new("Recipients", "", recipients),
             Section::new("Codes", "", described::inputs(AT, CODES, provider)),
-            request("Request that starts a proof", START, "start", Some(&provider.start)),
+            request("Request that starts a verification", START, "start", Some(&provider.start)),
             request("Request for the approval", POLL, "poll", provider.poll.as_ref()),
             request("Request that checks a code", CHECK, "check", provider.check.as_ref()),
         ];

@@ -34,11 +34,12 @@ fn slots(radius: Option<&Radius>) -> impl Iterator<Item = (String, Map<String, V
 impl PartForm for Servers {
     fn editor(&self, config: &RealmConfig) -> Editor {
         let radius = config.general.factors.radius.as_ref();
-        let note = "Nodes ask the servers in this order. Each server must know every voter as a client.";
+        let note = "Nodes try the servers in this order. Add every voter as a client on each server.";
         let mut sections = vec![Section::new("RADIUS", note, described::inputs(AT, RADIUS, &values(radius)))];
         sections.extend((1..).zip(slots(radius)).map(|(number, (at, values))| {
             let inputs = with_secret(&at, SERVER, &SHARED_SECRET, &values);
             Section::new(format!("Server {number}"), "Leave the address empty for no server.", inputs)
+                .only_with(format!("{at}.address"))
         }));
         editor("RADIUS servers", format!("{PART}/radius"), sections)
     }

@@ -12,7 +12,7 @@ pub(super) struct SitesForm;
 
 impl PartForm for SitesForm {
     fn editor(&self, config: &RealmConfig) -> Editor {
-        let note = "Name the load balancer, not the single nodes.";
+        let note = "Enter the load balancer's URL, not those of individual nodes.";
         let section = Section::new("Addresses", note, described::inputs("", SITES, &config.general.factors));
         editor("Sites and passkeys", format!("{PART}/sites"), vec![section])
     }

@@ -44,10 +44,10 @@ impl PartForm for SignIn {
                 "",
                 checkboxes::inputs(AT, &SECOND_FACTORS, factors, &staff.second_factors),
             ),
-            Section::new("Fresh proof", "", described::inputs(AT, &[FRESH_FOR], staff)),
+            Section::new("Reauthentication", "", described::inputs(AT, &[FRESH_FOR], staff)),
             Section::new("Approval", "", described::inputs(AT, &[BULK_APPROVAL], staff)),
         ];
-        editor("Sign-in of staff", format!("{PART}/staff"), sections)
+        editor("Staff sign-in", format!("{PART}/staff"), sections)
     }
 
     fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings) {

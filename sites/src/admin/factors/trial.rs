@@ -62,7 +62,7 @@ pub(crate) async fn submit(context: AdminContext, Checked(form): Checked) -> Res
     let Some(mut trial) = SealedCookie::Typed.open::<FactorTest>(ports, tester.visitor.browser(), sealed)
     else {
         let mut problems = Problems::default();
-        problems.add("", "This test has expired. Begin another one.");
+        problems.add("", "This test has expired. Start another one.");
         return first_page(&context, &config, &form, problems, None);
     };
     match trial.take(&tester, &form).await? {
@@ -127,7 +127,7 @@ fn first_page(
         ..Field::new(FACTOR, "Factor".to_owned(), InputKind::Choice { options, is_open: true })
     };
     let name = Field::typed(NAME, "User name".to_owned(), Typing::Words).long(None, 256);
-    let form = form.asking([factor, name]).ending_with([Button::new("", "Begin the test".to_owned())]);
+    let form = form.asking([factor, name]).ending_with([Button::new("", "Start the test".to_owned())]);
     page(context, form.filled_from(Some(entered)), problems, (None, passed))
 }
 

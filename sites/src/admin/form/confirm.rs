@@ -15,8 +15,9 @@ use axum::response::Response;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::SealedCookie;
+use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie};
 
 /// How long a typed secret stays valid in its sealed form.
 const KEPT: Span = Span::minutes(15);
@@ -55,7 +56,7 @@ fn kept(name: &str) -> String {
 
 /// Restores the secrets that were typed on an earlier page, unless the form has new values for them. If a secret can no
 /// longer be unsealed, the administrator must type it again.
-pub(crate) fn opened(context: &AdminContext, form: Form) -> Fields {
+pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: Form) -> Fields {
     let sealed: Vec<_> = form
         .iter()
         .filter_map(|(name, sealed)| Some((name.strip_suffix(".kept")?.to_owned(), sealed.to_owned())))
@@ -64,8 +65,7 @@ pub(crate) fn opened(context: &AdminContext, form: Form) -> Fields {
     let mut lost = Vec::new();
     let mut form = form;
     for (name, sealed) in sealed {
-        match SealedCookie::Typed.open::<(String, String)>(&context.app.ports, context.visit.browser, &sealed)
-        {
+        match SealedCookie::Typed.open::<(String, String)>(ports, browser, &sealed) {
             Some((of, secret)) if of == name => form = form.with(&name, Some(secret)),
             _ => lost.push(name),
         }
@@ -78,8 +78,12 @@ pub(crate) fn opened(context: &AdminContext, form: Form) -> Fields {
 }
 
 /// Seals the secrets of a form, so that the next page can carry them.
-pub(crate) fn seal(context: &AdminContext, sections: &mut [Section], fields: &Fields) -> Result<(), Failure> {
-    let ports = &context.app.ports;
+pub(crate) fn seal(
+    ports: &Ports,
+    browser: BrowserId,
+    sections: &mut [Section],
+    fields: &Fields,
+) -> Result<(), Failure> {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
         let typed = fields.raw(&input.name);
         if let (Control::Secret(sealed), false) = (&mut input.control, typed.is_empty()) {
@@ -87,12 +91,7 @@ pub(crate) fn seal(context: &AdminContext, sections: &mut [Section], fields: &Fi
                 return Err(Failure::bad_input("A password is longer than allowed."));
             }
             let expires = ports.now().plus(KEPT);
-            *sealed = Some(SealedCookie::Typed.seal(
-                ports,
-                context.visit.browser,
-                expires,
-                &(&input.name, typed),
-            )?);
+            *sealed = Some(SealedCookie::Typed.seal(ports, browser, expires, &(&input.name, typed))?);
         }
     }
     Ok(())

@@ -21,7 +21,7 @@ const KINDS: [(&str, &str); 5] = [
     ("label", "No input: users only read the label"),
 ];
 
-const SCRIPT: &str = "Written in Rhai, at most 20000 characters. pre_load(run) may show(text). post_load(run) and pre_executing(run) may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.form contains what the user entered. run.values contains the values that were set before. run.time (from feature level 6) contains the date, weekday, hour and minute in UTC. Administrators see the output of print(text) on the page Scripts and in a dry run: print no secrets.";
+const SCRIPT: &str = "Written in Rhai, at most 20000 characters. pre_load(run) may show(text). post_load(run) and pre_executing(run) may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.form contains what the user entered. run.values contains the values that were set before. run.time (from feature level 6) contains the date, weekday, hour and minute in UTC. Administrators see the output of print(text) on the Scripts page and in a dry run: print no secrets.";
 
 fn row(at: &str, number: usize) -> String {
     format!("{at}.field.{number}")
@@ -55,7 +55,7 @@ pub(in crate::admin) fn inputs(at: &str, activity: &CustomActivity, languages: &
         Input::line(
             format!("{at}.command"),
             "Command",
-            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the page Scripts: write no secrets there. Leave empty for no command.",
+            "A name from [commands] in the node.toml of every node that is not in the DMZ. It runs last and decides whether the step succeeds. Administrators with the full role see its standard error on the Scripts page: write no secrets there. Leave empty for no command.",
             activity.command.as_ref().map_or("", Identifier::as_str),
         ),
     ]);

@@ -24,7 +24,7 @@ pub(crate) fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) ->
 pub(crate) fn own(at: &str, setting: &Setting, control: Control) -> Input {
     let how = match (&control, setting.entry) {
         (Control::Secret(_), _) => "If one is stored, leave empty to keep it.",
-        (Control::File { .. }, _) => "Choose no file to keep the current one.",
+        (Control::File { .. }, _) => "Leave empty to keep the current one.",
         (_, Entry::Lines) => "One per line.",
         (_, Entry::NumberOrNone) => "Leave empty for no limit.",
         (_, Entry::Seconds) => "In s, min, hours or days.",

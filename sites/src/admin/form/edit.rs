@@ -165,7 +165,10 @@ impl Editor {
         for input in self.sections.iter_mut().flat_map(|section| &mut section.inputs) {
             if matches!(input.control, Control::Check(false)) && context.ticked == Some(&input.id()) {
                 input.control = Control::Check(true);
-                notice = Notice::Good(format!("“{}” is ticked for you. Nothing is saved yet.", input.label));
+                notice = Notice::Good(format!(
+                    "“{}” has been selected for you. Nothing is saved yet.",
+                    input.label
+                ));
             }
         }
         self.render(context, StatusCode::OK, revision, notice, &[], None)
@@ -205,7 +208,7 @@ impl Editor {
         let unused = without_effect(&self.sections, fields);
         if edit.step == Step::Sent && edit.problems.is_empty() && !unused.is_empty() {
             refill(&mut self.sections, fields);
-            confirm::seal(context, &mut self.sections, fields)?;
+            confirm::seal(&context.app.ports, context.visit.browser, &mut self.sections, fields)?;
             mark(&mut self.sections, &unused);
             return self.render(
                 context,
@@ -219,7 +222,7 @@ impl Editor {
         let verdict = context.propose(&edit, &self.title).await?;
         if !matches!(verdict, Verdict::Saved(_)) {
             refill(&mut self.sections, fields);
-            confirm::seal(context, &mut self.sections, fields)?;
+            confirm::seal(&context.app.ports, context.visit.browser, &mut self.sections, fields)?;
         }
         match verdict {
             Verdict::Saved(revision) => Ok(saved(path, revision)),
@@ -339,8 +342,10 @@ impl AdminContext {
         }
         let then = sign_in::rights(&self.app.ports, next, &self.staff).await?;
         Ok(match (then.is_none(), then.are_full()) {
-            (true, _) => Some("With this you yourself may not use this site any more."),
-            (false, false) => Some("With this you yourself lose the full role, and cannot take it back."),
+            (true, _) => Some("After this change you will lose access to this site."),
+            (false, false) => {
+                Some("After this change you will lose the full role, and will not be able to undo it.")
+            }
             (false, true) => None,
         })
     }

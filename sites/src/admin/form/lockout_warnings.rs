@@ -6,11 +6,11 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_sites_engine::failure::Failure;
 use passquorum_sites_engine::methods::{credential_of, credentials};
 
-const NO_PASSWORD: &str = "With this only members of the emergency groups can sign in with a password. Check in another browser that you can still sign in, before you sign out here.";
+const NO_PASSWORD: &str = "After this change only members of the emergency groups can sign in with a password. Check in another browser that you can still sign in, before you sign out here.";
 
-const NO_FACTOR: &str = "With this you lock yourself out: you need a second factor to sign in, and you have registered none that would count. Register one on the Self-Service site first.";
+const NO_FACTOR: &str = "This change will lock you out: you need a second factor to sign in, and you have registered none that would count. Register one on the Self-Service site first.";
 
-const OUTSIDE_FACTOR: &str = "With this your own sign-in depends on an outside service: you need a second factor, and you have registered none here. Check in another browser that you can still sign in, before you sign out here.";
+const OUTSIDE_FACTOR: &str = "After this change your own sign-in depends on an outside service: you need a second factor, and you have registered none here. Check in another browser that you can still sign in, before you sign out here.";
 
 /// Warns if the administrator may be unable to sign in after this edit.
 pub(in crate::admin) async fn lockout(

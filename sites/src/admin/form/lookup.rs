@@ -58,7 +58,7 @@ pub(crate) async fn suggest_among(
         Some("group") => Lookup::Objects(ObjectKind::Group, domain),
         Some("OU") => Lookup::Objects(ObjectKind::Ou, domain),
         Some("user") => Lookup::User,
-        _ => return Err(Failure::bad_input("The request names nothing that you can search for.").into()),
+        _ => return Err(Failure::bad_input("The request does not specify what to search for.").into()),
     };
     let text = form.text("text").unwrap_or("").trim();
     // The limits of a search for users suit groups and OUs too.

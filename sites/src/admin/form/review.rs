@@ -4,6 +4,7 @@
 
 mod labels;
 
+use crate::view::branding::LogoPreview;
 use labels::{FieldLabel, heading};
 use passquorum_domain::config::{
     FieldDifference, ObjectChange, ObjectDifference, PathPart, RealmConfig, differences,
@@ -18,6 +19,8 @@ pub(crate) struct ChangeReview {
     pub(crate) objects: Vec<ReviewedObject>,
     /// The same by paths, as in the tree of files and the API.
     pub(crate) differences: Vec<ObjectDifference>,
+    /// The new logos, if one of them changes.
+    pub(crate) logos: Vec<LogoPreview>,
 }
 
 pub(crate) struct ReviewedObject {
@@ -42,7 +45,10 @@ impl ChangeReview {
             wholes.any(|whole| object.path.len() > whole.path.len() && object.path.starts_with(&whole.path))
         };
         let objects = differences.iter().filter(|object| !is_in_whole(object));
-        Self { objects: objects.map(|object| reviewed(object, [present, next])).collect(), differences }
+        let objects = objects.map(|object| reviewed(object, [present, next])).collect();
+        let (before, after) = (&present.general.looks, &next.general.looks);
+        let is_same = (&before.logo, &before.dark_logo) == (&after.logo, &after.dark_logo);
+        Self { objects, differences, logos: if is_same { Vec::new() } else { LogoPreview::of(after) } }
     }
 
     pub(crate) fn is_empty(&self) -> bool {

@@ -49,7 +49,7 @@ fn too_large(parts: &Parts) -> String {
         |bytes| format!("This file has {}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
     );
     if parts.uri.path() == admin::LOOKS {
-        format!("{has}. A logo may have at most {} KiB.", Logo::MOST_BYTES / 1024)
+        format!("{has}. A logo may have at most {} KiB.", Logo::MAX_BYTES / 1024)
     } else {
         format!("{has}. This page accepts at most {} KiB.", form_limit(&parts.uri) / 1024)
     }

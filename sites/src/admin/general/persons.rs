@@ -33,7 +33,7 @@ pub(crate) fn sections(general: &GeneralSettings) -> [Section; 3] {
             "These settings are for the Self-Service site. Operators and administrators sign in with their logon names.",
             identity,
         ),
-        Section::new("Search without signing in", "Off unless you turn it on.", search),
+        Section::new("Search without signing in", "Off by default.", search),
     ]
 }
 

@@ -31,40 +31,34 @@ const LIST: &str = "/admin/mail/texts";
 /// What a mail is for.
 fn about(template: MailTemplate) -> &'static str {
     match template {
-        MailTemplate::PasswordReset => "To a user who reset the password",
-        MailTemplate::PasswordChanged => "To a user who changed the password",
-        MailTemplate::AccountUnlocked => "To a user whose account was unlocked",
-        MailTemplate::Registered => "To a user who registered",
-        MailTemplate::ProfileChanged => "To a user whose security questions were changed",
-        MailTemplate::TaskDone => "To a user who finished another task",
-        MailTemplate::TaskFailed => "To a user whose task failed",
-        MailTemplate::LockLifted => "To a user whose self-service the helpdesk unlocked",
-        MailTemplate::HelpdeskReset => "To a user whose password the helpdesk reset",
-        MailTemplate::HelpdeskUnlocked => "To a user whose account the helpdesk unlocked",
-        MailTemplate::HelpdeskEnabled => "To a user whose account the helpdesk enabled",
-        MailTemplate::MustChangePassword => {
-            "To a user who must change the password, as the helpdesk requires"
-        }
-        MailTemplate::MustUpdateProfile => {
-            "To a user who must choose new security questions, as the helpdesk requires"
-        }
-        MailTemplate::PasscodeAssigned => "To a user who got a passcode from the helpdesk",
-        MailTemplate::OneTimeCode => "To a user who needs a code to continue",
-        MailTemplate::AdministratorDone => "To administrators: a user finished a task",
-        MailTemplate::AdministratorFailed => "To administrators: a user's task failed",
-        MailTemplate::Test => "Test email to the administrators",
-        MailTemplate::RegistrationInvitation => "To a user who should register",
-        MailTemplate::RegistrationReminder => "To a user who has still not registered",
-        MailTemplate::UpdateInvitation => "To a user whose security questions no longer meet the policy",
-        MailTemplate::UpdateReminder => "To a user who has still not changed those questions",
-        MailTemplate::PasswordExpiry => "To a user whose password is about to expire",
-        MailTemplate::AddressCode => "To a private email address that a user wants to register",
-        MailTemplate::PrivateAddressChanged => {
-            "To a user whose private email address was registered, changed or removed"
-        }
-        MailTemplate::MethodAdded => "To a user who added an app, a passkey, a number or recovery codes",
-        MailTemplate::MethodRemoved => "To a user one of whose methods was removed",
-        MailTemplate::FirstPassword => "To the private address of a new employee",
+        MailTemplate::PasswordReset => "Password reset (to the user)",
+        MailTemplate::PasswordChanged => "Password changed (to the user)",
+        MailTemplate::AccountUnlocked => "Account unlocked (to the user)",
+        MailTemplate::Registered => "Registration completed (to the user)",
+        MailTemplate::ProfileChanged => "Security questions changed (to the user)",
+        MailTemplate::TaskDone => "Other task completed (to the user)",
+        MailTemplate::TaskFailed => "Task failed (to the user)",
+        MailTemplate::LockLifted => "Self-service unlocked by the helpdesk (to the user)",
+        MailTemplate::HelpdeskReset => "Password reset by the helpdesk (to the user)",
+        MailTemplate::HelpdeskUnlocked => "Account unlocked by the helpdesk (to the user)",
+        MailTemplate::HelpdeskEnabled => "Account enabled by the helpdesk (to the user)",
+        MailTemplate::MustChangePassword => "Password change required by the helpdesk (to the user)",
+        MailTemplate::MustUpdateProfile => "New security questions required by the helpdesk (to the user)",
+        MailTemplate::PasscodeAssigned => "Passcode assigned (to the user)",
+        MailTemplate::OneTimeCode => "Verification code (to the user)",
+        MailTemplate::AdministratorDone => "Task completed (to administrators)",
+        MailTemplate::AdministratorFailed => "Task failed (to administrators)",
+        MailTemplate::Test => "Test email (to administrators)",
+        MailTemplate::RegistrationInvitation => "Invitation to register (to the user)",
+        MailTemplate::RegistrationReminder => "Reminder to register (to the user)",
+        MailTemplate::UpdateInvitation => "Request to update security questions (to the user)",
+        MailTemplate::UpdateReminder => "Reminder to update security questions (to the user)",
+        MailTemplate::PasswordExpiry => "Password expires soon (to the user)",
+        MailTemplate::AddressCode => "Confirmation code (to a new private address)",
+        MailTemplate::PrivateAddressChanged => "Private email address changed (to the user)",
+        MailTemplate::MethodAdded => "Method added (to the user)",
+        MailTemplate::MethodRemoved => "Method removed (to the user)",
+        MailTemplate::FirstPassword => "First password link (to a new employee)",
     }
 }
 

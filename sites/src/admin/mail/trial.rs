@@ -12,7 +12,7 @@ use tokio::time::{Instant, sleep};
 const RESULT_TIMEOUT: Duration = Duration::from_secs(15);
 const PAUSE: Duration = Duration::from_millis(100);
 
-const WAITS: &str = "No result yet. The list of waiting emails shows why the email waits.";
+const WAITS: &str = "No result yet. The list of waiting emails shows why it has not been sent.";
 
 /// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
 fn outcome(mail: &QueuedMail) -> Option<Result<String, String>> {

@@ -53,10 +53,10 @@ fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
 pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
     let place = place_of(config, policy.id);
     let mut first = described::inputs("", settings::POLICY, policy);
-    let hint = "1 is the first. A user gets the rules of the first policy that is on and is for them, and of no other.";
+    let hint = "1 is the first. Only the first enabled policy that matches a user applies.";
     first.push(Input::number(
         PLACE,
-        "Place in the order",
+        "Priority",
         hint,
         place.unwrap_or(config.general.passwords.policies.len()) + 1,
     ));
@@ -86,7 +86,7 @@ pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &
     let mut inputs = vec![described::own("message", &settings::MESSAGE, Control::Line(message.text.clone()))];
     inputs.extend(languages.lines("message.texts", settings::MESSAGE.label, &message.texts));
     inputs.extend(described::inputs("message", &[settings::HIDES_RULES], &message));
-    let section = Section::new("Message of your own", "", inputs).in_tab("Rules");
+    let section = Section::new("Custom message", "", inputs).in_tab("Rules");
     sections.push(if policy.message.is_some() { section } else { section.folded() });
     let hint = "Before anything is saved, you see how many of its members would get which rules.";
     sections.push(Section::new(

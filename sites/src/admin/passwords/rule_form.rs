@@ -61,9 +61,9 @@ fn described(rule: &Rule) -> (&'static str, &'static [Setting]) {
         Rule::Symmetry(_) => ("Symmetry", settings::SYMMETRY),
         Rule::Dictionary(_) => ("Dictionary", settings::WORD_RULE),
         Rule::Properties(_) => ("User properties", settings::ATTRIBUTE_RULE),
-        Rule::Breached(_) => ("Passwords known from breaches", &[]),
+        Rule::Breached(_) => ("Breached passwords", &[]),
         Rule::Common(_) => ("Common passwords", &[]),
-        Rule::Similarity(_) => ("Similarity to the present password", settings::SIMILARITY),
+        Rule::Similarity(_) => ("Similarity to the current password", settings::SIMILARITY),
         Rule::History(_) => ("History", settings::HISTORY),
         Rule::Age(_) => ("Age", settings::AGE),
     }

@@ -29,7 +29,7 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
     };
     let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
     let name = Input::line(NEW_NAME, "Name of a new word list", "Lowercase letters, digits and hyphens.", "");
-    let note = "The rule Dictionary of a password policy refuses the lists that it names. All lists together may have about 50,000 words.";
+    let note = "The Dictionary rule of a password policy refuses the words in the lists that it names. All lists together may have about 50,000 words.";
     sections.push(Section::new(
         "New list",
         note,

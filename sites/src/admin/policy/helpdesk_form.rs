@@ -62,12 +62,7 @@ pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Sect
     let note = "Members of these groups may not help the users of this policy, even if they may help all others. If a group in this list no longer exists in its domain, no operator of that domain may help these users.";
     let denied =
         Section::new("Operators who may not help", note, group_inputs(DENIED, config, &helpdesk.denied));
-    [
-        groups.reserved(),
-        denied.reserved(),
-        tasks,
-        Section::new("Verification of callers", "", inputs).folded(),
-    ]
+    [groups.reserved(), denied.reserved(), tasks, Section::new("Caller verification", "", inputs).folded()]
 }
 
 /// Reads [`sections`] back, and the workflows.

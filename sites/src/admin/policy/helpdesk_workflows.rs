@@ -32,6 +32,7 @@ pub(crate) fn sections(workflows: &[HelpdeskWorkflow], languages: &Languages) ->
             |workflow| format!("Helpdesk: {}", workflow.name),
         );
         Section::new(title, NOTE, inputs(index, workflow, languages))
+            .only_with(field(index, "name"))
             .with_rare(Input::is_translation)
             .folded()
     };

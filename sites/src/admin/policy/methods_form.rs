@@ -106,7 +106,7 @@ fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
         note = format!("{note} These workflows override the list: {}.", own.join(", "));
     }
     if !starter::has_passkeys(&context.factors) {
-        note.push_str(" Passkeys need a host name for the sites; enter their address on the page Factors.");
+        note.push_str(" Passkeys need a host name for the sites; enter their address on the Factors page.");
     }
     note
 }

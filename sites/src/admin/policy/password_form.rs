@@ -108,8 +108,8 @@ pub(crate) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
         ),
         switch(
             "breached",
-            "Refuse passwords known from breaches",
-            "Each node checks passwords against its own list (site.breached_passwords in node.toml, made with passquorum breaches build). A node without a list refuses every new password.",
+            "Refuse breached passwords",
+            "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum breaches build). A node without a list refuses every new password.",
             rules.breached,
         ),
         described::inputs("repetition", settings::REPETITION, &rules.repetition.unwrap_or(NO_REPETITION)),

@@ -70,7 +70,7 @@ pub(crate) fn sections(
 ) -> Vec<Section> {
     let rules = Section::new(
         "Password rules",
-        "They apply in addition to the password rules of the domain, unless a policy on the page Passwords is for the user.",
+        "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user.",
         password_form::inputs(&policy.password_rules),
     );
     let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));

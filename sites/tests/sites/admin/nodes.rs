@@ -40,18 +40,19 @@ async fn the_url_of_an_instance_changes_once_that_is_confirmed_and_the_audit_tel
     let url = |world: &World| world.consensus.state().instances().next().unwrap().site_url.clone();
     let seen = url(&world);
     let page = browser.get("/admin/instances").await;
-    assert!(page.html.contains("Primary") && page.html.contains(&seen), "{}", page.html);
+    assert_eq!(page.heading(), "Cluster");
+    assert!(page.html.contains("href=\"/admin/instances/1\"") && page.html.contains(&seen), "{}", page.html);
     let with = |url| [("url", url), ("seen", "https://node-1.example.com"), ("confirmed", "yes")];
 
     let refused = browser.submit("/admin/instances/1", &with("http://pw.example.com/x")).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.html.contains("url-1-problem") && refused.html.contains("http://pw.example.com/x"));
+    assert!(refused.html.contains("url-problem") && refused.html.contains("http://pw.example.com/x"));
     let shown = browser.submit("/admin/instances/1", &with("https://pw.example.com")[..2]).await;
-    assert!(shown.html.contains("From now on") && shown.html.contains("https://pw.example.com"));
+    assert!(shown.html.contains("New URL") && shown.html.contains("https://pw.example.com"));
     assert_eq!(url(&world), seen, "it was not confirmed yet");
     let done = browser.submit("/admin/instances/1", &with("https://pw.example.com/")).await;
-    assert_eq!(location(&done), "/admin/instances?changed=1");
-    assert!(browser.get(location(&done)).await.html.contains("URL of node 1 was changed"));
+    assert_eq!(location(&done), "/admin/nodes?changed=1");
+    assert!(browser.get(location(&done)).await.html.contains("URL of node 1 has been changed"));
     assert_eq!(url(&world), "https://pw.example.com");
 
     let stale = browser.submit("/admin/instances/1", &with("https://other.example.com")).await;

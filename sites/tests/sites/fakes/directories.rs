@@ -3,6 +3,8 @@
 use super::{CONNECTION, FakeDirectory, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
+use passquorum_domain::directory::{Address, DistinguishedName};
+use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::ids::ConnectionId;
 use std::sync::Arc;
@@ -28,6 +30,23 @@ impl Directories for OneDomain {
             }
             _ => self.0.check().await,
         }
+    }
+
+    /// Knows `corp.example`. Its controller presents only its own certificate.
+    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+        let unreachable = || FakeDirectory::error("discover", DirectoryReason::Unreachable, Retry::Safe);
+        let found = || {
+            let chain =
+                passquorum_text::Certificates::read(include_bytes!("../authorities/other.pem")).ok()?.der;
+            let address = Address::parse("ldaps://dc1.corp.example").ok()?;
+            let controllers = vec![DiscoveredController { address, chain, is_certified_for_domain: true }];
+            Some(DiscoveredDomain {
+                base: DistinguishedName::parse("DC=corp,DC=example").ok()?,
+                controllers,
+                is_in_dns: true,
+            })
+        };
+        found().filter(|_| name.host() == "corp.example").ok_or_else(unreachable)
     }
 
     async fn points(

@@ -1,4 +1,4 @@
-//! Verification of callers by a factor and in another way: what is offered, what counts, and for whom and how long it is valid.
+//! Caller verification by a factor and in another way: what is offered, what counts, and for whom and how long it is valid.
 
 use super::*;
 use passquorum_domain::policy::workflow::{Activity, Factor, RegisterMethods, WorkflowKind};

@@ -1,4 +1,4 @@
-//! Verification of callers by their answers: how attempts count, and how long and for whom a verification is valid.
+//! Caller verification by their answers: how attempts count, and how long and for whom a verification is valid.
 
 use super::*;
 

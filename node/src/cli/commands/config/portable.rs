@@ -57,8 +57,7 @@ fn left_out(brought: &RealmConfig, present: &RealmConfig) -> Vec<String> {
         let MailLogin { user, oauth, .. } = server.login.as_ref()?;
         MailServer::kept_password(&kept, &server.host, user, oauth.as_ref()).is_none().then(|| {
             format!(
-                "mail server {}: enter the account {} and its password again, with passquorum mail set or under Mail on \
-                 the Admin site",
+                "mail server {}: enter the account {} and its password again, with passquorum mail set or under Email on the Admin site",
                 plain(&server.address()),
                 plain(user)
             )

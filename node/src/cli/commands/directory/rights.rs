@@ -31,8 +31,7 @@ fn render(report: &RightsReport) -> String {
     }
     if let Some(example) = protected.first() {
         out.push_str(&format!(
-            "  note     {} users are protected by the domain (adminCount), such as {}: they inherit no rights, as \
-             right. Leave them out of the policies' scopes.\n",
+            "  note     {} users are protected by the domain (adminCount), such as {}: they inherit no rights, as intended. Leave them out of the policies' scopes.\n",
             protected.len(),
             plain(example.as_str())
         ));

@@ -54,7 +54,7 @@ async fn last(client: &Client, now: Timestamp) -> Result<LastBackup, ClientError
 
 fn judge(last: LastBackup, now: Timestamp) -> Check {
     let found = |verdict, what| {
-        Area::Backup.found(verdict, what, "Make one, and keep it off this host: passquorum backup FILE")
+        Area::Backup.found(verdict, what, "Take one, and keep it off this host: passquorum backup FILE")
     };
     match last {
         LastBackup::At(at) => {

@@ -25,7 +25,7 @@ pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -
     let failure = if serves { CheckVerdict::Warning } else { CheckVerdict::Wrong };
     let check = |Tried { controller, reply }| {
         match reply {
-        Reply::Serves => Area::Directory.ok(format!("{alias}: {controller} answers and accepts the access account.")),
+        Reply::Serves => Area::Directory.ok(format!("{alias}: {controller} is reachable and accepts the access account.")),
         Reply::Fails { why, remedy } => {
             let remedy = remedy.replace("--alias ALIAS", &format!("--alias {alias}"));
             Area::Directory.found(failure, format!("{alias}: {controller}: {why}."), remedy)
@@ -33,7 +33,7 @@ pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -
         Reply::NotAsked => Area::Directory.found(
             CheckVerdict::Unknown,
             format!("{alias}: {controller} was not asked, because another one refused the account or took all the time."),
-            "Mend that one, then run: passquorum doctor --check",
+            "Fix that one, then run: passquorum doctor --check",
         ),
     }
     };

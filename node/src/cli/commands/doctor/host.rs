@@ -55,7 +55,7 @@ pub(super) fn disk(data: &DataDir) -> Check {
                 [disk.f_bavail, disk.f_blocks].map(|blocks| blocks.saturating_mul(disk.f_frsize));
             let what = format!("{} of {} MiB are free for {dir}.", free / MIB, size / MIB);
             let remedy = format!(
-                "Make room, but remove nothing from the node's folder store. Begin with: df -h {dir}"
+                "Free some space, but do not remove anything from the node's store folder. Start with: df -h {dir}"
             );
             match room(free, size) {
                 CheckVerdict::Ok => Area::Disk.ok(what),
@@ -81,7 +81,7 @@ fn room(free: u64, size: u64) -> CheckVerdict {
 pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) -> Vec<Check> {
     const RENEW: &str = "A running node renews it by itself while the realm has a leader. On its host, run: passquorum node renew";
     const SITE: &str = "Copy a new one to the files that site.certificate and site.key name in node.toml. Without these settings, run: passquorum node renew";
-    const AUTHORITY: &str = "It cannot be replaced. Make a new realm, and take the configuration along: passquorum config export --portable FILE";
+    const AUTHORITY: &str = "It cannot be replaced. Create a new realm, and move the configuration to it: passquorum config export --portable FILE";
     let nodes = told.cluster.members.iter().filter_map(|member| {
         let which = format!("of {} (node {})", member.name, member.id);
         Some(expiry(&which, *told.certificates.get(&member.id)?, now, CERTIFICATE_NOTICE, RENEW))
@@ -89,7 +89,7 @@ pub(super) fn certificates(data: &DataDir, told: &NodeStatus, now: Timestamp) ->
     let site = told.site_certificate.map(|end| expiry("for browsers", end, now, CERTIFICATE_NOTICE, SITE));
     let file = data.keys().join("authority.crt");
     let authority = match std::fs::read_to_string(&file).ok().as_deref().and_then(validity_of_pem) {
-        Some(valid) => expiry("of the realm's authority", valid.until, now, AUTHORITY_NOTICE, AUTHORITY),
+        Some(valid) => expiry("of the realm's CA", valid.until, now, AUTHORITY_NOTICE, AUTHORITY),
         None => {
             let what = format!("{} cannot be read as a certificate.", file.display());
             Area::Certificates.found(

@@ -51,7 +51,7 @@ pub(super) async fn check(
 }
 
 async fn servers(servers: &[MailServer], own_host: &str) -> Vec<Check> {
-    const REMEDY: &str = "See that this host may reach it, and compare its port, security and authorities: passquorum mail servers";
+    const REMEDY: &str = "Check that this host can reach it, and compare its port, encryption and CA certificates: passquorum mail servers";
     let smtp = Smtp::new(own_host.to_owned());
     let greetings = join_all(servers.iter().map(|server| greeting(&smtp, server))).await;
     // One server is enough to send the mails.
@@ -101,11 +101,11 @@ impl Outbox {
             mail.set_aside || mail.trouble.is_some() || now.since(mail.queued_at) > STUCK_AFTER
         };
         match waiting().filter(is_stuck).count() {
-            0 => Area::Mail.ok(format!("No mail is stuck in the queue; {} waiting.", waiting().count())),
+            0 => Area::Mail.ok(format!("No email is stuck in the queue; {} waiting.", waiting().count())),
             stuck => Area::Mail.found(
                 CheckVerdict::Warning,
                 format!(
-                    "Mails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."
+                    "Emails are stuck in the queue: {stuck} failed or waited for more than {STUCK_AFTER}."
                 ),
                 "See why: passquorum mail queue",
             ),

@@ -33,7 +33,7 @@ pub(super) fn unanswered(area: Area, verdict: CheckVerdict, why: &Unanswered) ->
             (format!("The node did not answer within {} s.", LIMIT.as_secs()), LOOK.to_owned())
         }
         Unanswered::Failed(ClientError::NotRunning { start, .. }) => {
-            ("The node does not run.".to_owned(), format!("Start it with: {start}"))
+            ("The node is not running.".to_owned(), format!("Start it with: {start}"))
         }
         Unanswered::Failed(ClientError::Refused(problem)) if problem.status == 404 => (
             "The running node does not have this check.".to_owned(),
@@ -45,7 +45,7 @@ pub(super) fn unanswered(area: Area, verdict: CheckVerdict, why: &Unanswered) ->
         Unanswered::Failed(error @ (ClientError::Ask(_) | ClientError::NoAnswer)) => {
             (format!("The node did not answer: {error}."), LOOK.to_owned())
         }
-        Unanswered::Failed(error) => ("The node cannot be asked.".to_owned(), error.to_string()),
+        Unanswered::Failed(error) => ("The node cannot be queried.".to_owned(), error.to_string()),
     };
     area.found(verdict, what, remedy)
 }

@@ -16,7 +16,7 @@ impl Change<'_> {
         if config.revision != base {
             return Err(Rejection::StaleRevision { current: config.revision });
         }
-        let mut next = config.changed(change).map_err(|fields| self.invalid(fields))?;
+        let mut next = config.changed(change, self.state.level).map_err(|fields| self.invalid(fields))?;
         next.revision = next.revision.max(self.first_revision());
         let unopenable = self.state.keys.as_ref().map(|keys| unopenable(keys, &next)).unwrap_or_default();
         if !unopenable.is_empty() {

@@ -3,7 +3,6 @@
 use super::Action;
 use crate::authentication::exchange::ExchangeKind;
 use crate::state::daily_task::DailyTask;
-use crate::state::token::ApiScope;
 use crate::types::document::Document;
 use crate::types::feature_level::FeatureLevel;
 
@@ -20,8 +19,8 @@ impl Action {
             // This cannot require the new level. Instead, the leader asks every node whether it supports it.
             Self::RaiseLevel { from, .. } => *from,
             Self::MoveWebhook { step, .. } => step.needs(),
-            Self::CreateApiToken(token) if token.scopes.contains(&ApiScope::FirstPassword) => {
-                FeatureLevel::EIGHTH
+            Self::CreateApiToken(token) => {
+                token.scopes.iter().map(|scope| scope.needs()).fold(FeatureLevel::START, Ord::max)
             }
             Self::BeginExchange { kind: ExchangeKind::MessageAfterProof, .. } => FeatureLevel::EIGHTH,
             Self::EndSession { .. }

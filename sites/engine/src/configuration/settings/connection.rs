@@ -26,7 +26,7 @@ pub const DOMAIN: &[Setting] = &[
 pub const CONTROLLERS: &[Setting] = &[setting(
     "servers",
     "Servers",
-    "In order of preference: ldaps://host or ldaps://host:port for one controller, dns://domain or dns://domain/site for all that DNS names, those of the AD site first; client for the one that the visitor's computer uses, default for all of this connection's domain, those of the node's AD site first.",
+    "In order of preference. Use ldaps://host or ldaps://host:port for one controller, and dns://domain or dns://domain/site for all that DNS lists. The entry default means all controllers of this domain, and client the one that the user's computer uses.",
     Entry::Lines,
 )];
 
@@ -42,7 +42,7 @@ pub const SITES: &[Setting] = &[setting(
 pub const TRUST: &[Setting] = &[setting(
     "authorities",
     "Trusted CAs",
-    "PEM certificates of the CAs that sign the domain controllers' certificates.",
+    "PEM certificates of the CAs that sign the domain controllers' certificates, or the controllers' own certificates.",
     Entry::Block,
 )];
 

@@ -6,13 +6,13 @@ use super::{Entry, Setting, named, setting};
 pub const SITES: &[Setting] = &[
     setting(
         "sites",
-        "Addresses of the sites",
+        "Site URLs",
         "Where browsers reach the sites, such as https://reset.corp.example. Passkeys work only there, and identity providers send users back there.",
         Entry::Lines,
     ),
     setting(
         "passkey_domain",
-        "Domain of passkeys",
+        "Passkey domain",
         "Every site must be in it. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.",
         Entry::LineOrNone,
     ),
@@ -82,14 +82,14 @@ pub const PROVIDER: &[Setting] = &[
 pub const PASSWORD: Setting = setting(
     "password",
     "Password or key",
-    "Requests contain it as %PASS%. It is stored for the servers of these requests only. Write no key into a request: other administrators and the history would show it.",
+    "Requests contain it as %PASS%. It is stored for the servers of these requests only. Do not put a key into a request: other administrators and the history would show it.",
     Entry::Own,
 );
 
 pub const RECIPIENTS: &[Setting] = &[
     setting(
         "user_attribute",
-        "Attribute by which the provider knows a user",
+        "Attribute that identifies the user at the provider",
         "Requests contain its value as %ACCOUNT%.",
         Entry::Line,
     ),
@@ -134,7 +134,7 @@ pub const CODES: &[Setting] = &[
         "Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.",
         Entry::Line,
     ),
-    setting("digits", "Digits of a code", "6 to 10.", Entry::Number),
+    setting("digits", "Code length", "6 to 10.", Entry::Number),
     setting("life", "A code or notification is valid for", "", Entry::Seconds),
 ];
 
@@ -145,12 +145,12 @@ pub const REQUEST: &[Setting] = &[
         "",
         Entry::Choice(&[named("POST", "POST"), named("GET", "GET"), named("PUT", "PUT")]),
     ),
-    setting("url", "Address", "Parameters such as %TO% may stand in its path and query.", Entry::Line),
+    setting("url", "Address", "You can use placeholders such as %TO% in the path and query.", Entry::Line),
     setting("headers", "Headers", "Each as Name: value.", Entry::Lines),
     setting("body", "Body", "", Entry::Block),
     setting(
         "encoding",
-        "Format of the body",
+        "Body format",
         "It decides the content type, and how values are escaped.",
         Entry::Choice(&[
             named("form", "Form"),
@@ -167,19 +167,19 @@ pub const REQUEST: &[Setting] = &[
     ),
     setting(
         "accepted",
-        "Pattern of a successful response",
+        "Success pattern",
         "A regular expression. It matches if the message was sent, the user approved or the code is right.",
         Entry::Line,
     ),
     setting(
         "refused",
-        "Pattern of a refusal",
+        "Refusal pattern",
         "A regular expression. It matches if the provider or the user refused.",
         Entry::Line,
     ),
     setting(
         "reference",
-        "Pattern of the provider's id",
+        "Reference ID pattern",
         "A regular expression. Later requests contain its first group as %REFERENCE%.",
         Entry::Line,
     ),
@@ -191,12 +191,12 @@ pub const ISSUER: &[Setting] = &[
     setting(
         "url",
         "Issuer",
-        "Its address, exactly as its tokens have it. Discovery starts there.",
+        "Its URL, exactly as it appears in its tokens. Discovery starts there.",
         Entry::Line,
     ),
-    setting("client", "Client id", "The id under which you registered this service there.", Entry::Line),
+    setting("client", "Client ID", "The ID under which you registered this service there.", Entry::Line),
     CLIENT_SECRET,
-    setting("scopes", "Scopes", "Those besides openid, such as email.", Entry::Lines),
+    setting("scopes", "Scopes", "In addition to openid, such as email.", Entry::Lines),
     setting("claim", "Claim that names the user", "Choose one that users cannot change there.", Entry::Line),
     setting(
         "attribute",
@@ -223,13 +223,13 @@ pub const ASSURANCE: &[Setting] = &[
     setting(
         "independent",
         "This provider is independent of the domain password",
-        "That password alone signs no user in there.",
+        "Users cannot sign in there with that password alone.",
         Entry::Check,
     ),
     setting(
         "sign_in_only",
-        "Use it only for the sign-in of staff",
-        "Then it is no factor, and no second factor of staff.",
+        "Use it only for staff sign-in",
+        "It then does not count as a factor, for users or for staff.",
         Entry::Check,
     ),
 ];
@@ -250,7 +250,7 @@ pub const GROUPS_CLAIM: Setting = setting(
 
 pub const CLAIMED_GROUPS: Setting = setting(
     "groups",
-    "Groups that its values stand for",
+    "Group mapping",
     "A member of staff with such a value gets the roles of the group.",
     Entry::Own,
 );
@@ -311,15 +311,15 @@ pub const FIRST_FACTOR: Setting = setting(
 
 pub const FRESH_FOR: Setting = setting(
     "fresh_for",
-    "A sign-in is fresh for",
-    "After this time an administrator must prove again who they are before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.",
+    "Require reauthentication after",
+    "After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.",
     Entry::Seconds,
 );
 
 pub const BULK_APPROVAL: Setting = setting(
     "bulk_approval",
     "A second administrator approves each bulk task",
-    "Two-person approval for the tasks of full administrators on the page After a breach. Tasks of responders always need an approval.",
+    "Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.",
     Entry::Check,
 );
 
@@ -327,14 +327,14 @@ pub const REQUIREMENT: &[Setting] = &[
     setting("methods", "Methods to pass", "How many different methods a user has to pass.", Entry::Number),
     setting(
         "strong",
-        "Factors among them",
+        "Of which factors",
         "Questions, the password and a code by email are not factors.",
         Entry::Number,
     ),
     setting(
         "phishing_resistant",
         "One of them must be a passkey",
-        "A passkey does not work on a forged site.",
+        "A passkey does not work on a phishing site.",
         Entry::Check,
     ),
     setting(
@@ -354,7 +354,7 @@ pub const QUESTIONS_FADE: Setting = setting(
 
 pub const PRIVILEGED: Setting = setting(
     "privileged",
-    "Demand more of privileged users",
+    "Require more from privileged users",
     "These are administrators, operators and the members of the privileged groups.",
     Entry::Own,
 );

@@ -14,7 +14,7 @@ pub const ORGANISATION: &[Setting] = &[
 
 pub const NODES: &[Setting] = &[setting(
     "certificate_life",
-    "Validity of a node's certificate",
+    "Node certificate lifetime",
     "Applies to new certificates. Each node renews its certificate after about two thirds of this time.",
     Entry::Seconds,
 )];
@@ -36,7 +36,7 @@ pub const MONITORING: &[Setting] = &[
 
 pub const PERSONAL_DATA: &[Setting] = &[setting(
     "personal_data",
-    "Name that pages show of the user",
+    "User name shown on pages",
     "A hidden name shows only its first letters: Sam Smith (CORP\\SSmith) becomes S** S**** (CORP\\S*****). A display name appears only after the user has proved who they are.",
     Entry::Choice(&[
         named("shown", "The name as it was typed"),
@@ -54,16 +54,16 @@ pub const DAILY_TASKS: Setting = setting(
 
 /// The lockout settings, for users and for network addresses.
 pub const LOCKOUT: &[Setting] = &[
-    setting("threshold", "Attempts before the lock", "", Entry::Number),
-    setting("duration", "Lock lasts", "", Entry::Seconds),
+    setting("threshold", "Lockout threshold", "", Entry::Number),
+    setting("duration", "Lockout duration", "", Entry::Seconds),
     setting("reset_after", "Reset the counter after", "", Entry::Seconds),
 ];
 
 pub const ATTEMPTS: &[Setting] = &[
     setting(
         "source_counts_only_failures",
-        "Right attempts do not count against an address",
-        "An office that shares one address is then limited only by its wrong attempts.",
+        "Successful attempts do not count against an address",
+        "An office that shares one address is then limited only by its failed attempts.",
         Entry::Check,
     ),
     setting(
@@ -113,8 +113,8 @@ pub const OFFLINE: &[Setting] = &[
 
 pub const HISTORY: &[Setting] = &[setting(
     "retention_days",
-    "Days that the history keeps entries",
-    "1 to 3660. Older entries, and users whom no census has found since then, are deleted for good.",
+    "History retention in days",
+    "1 to 3660. Older entries, and users whom no census has found since then, are permanently deleted.",
     Entry::Number,
 )];
 
@@ -155,7 +155,7 @@ pub const PERSON_SEARCH: &[Setting] = &[
         "1 to 20. If more users match, the search shows none.",
         Entry::Number,
     ),
-    setting("shown", "Shown of each user", "Besides the name.", Entry::Several(SHOWN)),
+    setting("shown", "Details shown for each user", "Besides the name.", Entry::Several(SHOWN)),
 ];
 
 const SHOWN: &[Named] = &[
@@ -168,10 +168,13 @@ const SHOWN: &[Named] = &[
 ];
 
 /// How the pages look.
-pub const LOGO: Setting = setting(
-    "logo",
-    "Logo",
-    "PNG, JPEG or SVG, at most 24 KiB. Pages show it 32 pixels high, on light and dark backgrounds.",
+pub const LOGO: Setting =
+    setting("logo", "Logo", "PNG, JPEG or SVG, at most 200 KiB. Pages show it 32 pixels high.", Entry::Own);
+
+pub const DARK_LOGO: Setting = setting(
+    "dark_logo",
+    "Logo for dark pages",
+    "Optional. Use it if the logo is hard to see on a dark background.",
     Entry::Own,
 );
 
@@ -184,7 +187,7 @@ pub const FOOTER: &[Setting] = &[
     setting("product", "Product name", "Leave empty for passquorum.", Entry::Line),
     setting(
         "help",
-        "Address for help",
+        "Help URL",
         "https://, http:// or mailto:. The link is not shown in the small window of a logon screen.",
         Entry::Line,
     ),

@@ -3,7 +3,7 @@
 use super::{Entry, Named, Setting, explained, named, setting};
 
 pub const TASKS: &[Setting] = &[
-    setting("tasks", "Tasks that operators may do one by one", "", Entry::Several(EACH_TASK)),
+    setting("tasks", "Individual tasks that operators may perform", "", Entry::Several(EACH_TASK)),
     setting(
         "must_change",
         "After an operator has set a password",
@@ -43,7 +43,7 @@ const EACH_TASK: &[Named] = &[
     explained(
         "force-change",
         "Require a new password at the next logon",
-        "A user who cannot change a password at logon cannot sign in any more.",
+        "A user who cannot change a password at logon can no longer sign in.",
     ),
     explained(
         "unlock-account",
@@ -63,7 +63,7 @@ const EACH_TASK: &[Named] = &[
     explained(
         "send-first-password-link",
         "Send a link for a first password",
-        "Only for new accounts, and only if the tab Methods turns these links on. The operator chooses the address.",
+        "Only for new accounts, and only if the Methods tab turns these links on. The operator chooses the address.",
     ),
 ];
 
@@ -94,8 +94,8 @@ pub const VERIFICATION: &[Setting] = &[
         "Questions for the caller",
         "",
         Entry::Choice(&[
-            named("mandatory", "Mandatory ones"),
-            named("helpdesk", "Helpdesk ones"),
+            named("mandatory", "Mandatory questions"),
+            named("helpdesk", "Helpdesk questions"),
             named("both", "Both"),
         ]),
     ),

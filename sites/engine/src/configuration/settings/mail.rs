@@ -51,18 +51,17 @@ pub const PASSWORD: Setting = setting("password", "Password", "", Entry::Own);
 /// Where the realm gets OAuth tokens for a mail server that accepts no passwords.
 pub const TOKEN_URL: Setting = setting(
     "token_url",
-    "Token address",
-    "Where the server takes tokens only, as Exchange Online does: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. The password of the account is the client's secret then.",
+    "Token URL",
+    "For servers that accept only OAuth tokens, such as Exchange Online: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret as the account's password.",
     Entry::Own,
 );
 pub const CLIENT: Setting = setting(
     "client",
-    "Client id",
+    "Client ID",
     "The ID of the application that you registered for this service.",
     Entry::Own,
 );
-pub const SCOPE: Setting =
-    setting("scope", "Scope", "That of Exchange Online if you leave it out.", Entry::Own);
+pub const SCOPE: Setting = setting("scope", "Scope", "Defaults to the scope of Exchange Online.", Entry::Own);
 
 pub const WEBHOOK: &[Setting] = &[
     setting("name", "Name", "", Entry::Line),
@@ -73,7 +72,7 @@ pub const WEBHOOK: &[Setting] = &[
     setting(
         "format",
         "Format",
-        "Syslog, names and notes need another format than the native one.",
+        "Syslog, names and notes need a format other than the native one.",
         Entry::Choice(FORMATS),
     ),
     setting("details", "Personal data to send", "", Entry::Several(DETAILS)),

@@ -10,16 +10,16 @@ pub const LENGTH: &[Setting] = &[
 pub const COMPLEXITY: &[Setting] = &[
     setting(
         "min_kinds",
-        "Kinds of character",
-        "Of four: uppercase letters, lowercase letters, digits, others.",
+        "Character types",
+        "Out of four: uppercase, lowercase, numbers and symbols.",
         Entry::Number,
     ),
-    setting("forbid_names", "Refuse the user's name and user name", "", Entry::Check),
+    setting("forbid_names", "Refuse the display name and user name", "", Entry::Check),
 ];
 
 pub const REPETITION: &[Setting] = &[
-    setting("in_a_row", "Same character in a row, at most", "2 refuses AAA.", Entry::NumberOrNone),
-    setting("anywhere", "Same character anywhere, at most", "2 refuses ABACA.", Entry::NumberOrNone),
+    setting("in_a_row", "Maximum identical characters in a row", "2 refuses AAA.", Entry::NumberOrNone),
+    setting("anywhere", "Maximum occurrences of one character", "2 refuses ABACA.", Entry::NumberOrNone),
     setting(
         "case_sensitive",
         "Repetitions: treat uppercase and lowercase letters as different",
@@ -29,12 +29,7 @@ pub const REPETITION: &[Setting] = &[
 ];
 
 pub const SEQUENCE: &[Setting] = &[
-    setting(
-        "longest",
-        "Letters or digits in sequence, at most",
-        "2 refuses ABC and 321.",
-        Entry::NumberOrNone,
-    ),
+    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", Entry::NumberOrNone),
     setting(
         "case_sensitive",
         "Sequences: treat uppercase and lowercase letters as different",
@@ -52,7 +47,7 @@ pub const SYMMETRY: &[Setting] = &[
     ),
     setting(
         "ends",
-        "Characters of the beginning repeated backwards at the end, at most",
+        "Maximum characters mirrored from the start to the end",
         "2 refuses pas47sap.",
         Entry::NumberOrNone,
     ),
@@ -128,8 +123,7 @@ pub const SITES_ONLY: Setting = setting(
     Entry::Check,
 );
 
-pub const TEXT: Setting =
-    setting("text", "Own text", "Users read it instead of the built-in words.", Entry::Line);
+pub const TEXT: Setting = setting("text", "Custom text", "Shown instead of the built-in text.", Entry::Line);
 
 pub const MESSAGE: Setting =
     setting("text", "Message", "Users read it below the rules. It checks nothing.", Entry::Own);
@@ -142,21 +136,16 @@ pub const HIDES_RULES: Setting = setting(
 );
 
 pub const REQUIRED: &[Setting] = &[
-    setting("capitals", "Uppercase letters, at least", "", Entry::NumberOrNone),
-    setting("small", "Lowercase letters, at least", "", Entry::NumberOrNone),
-    setting("letters", "Letters, at least", "", Entry::NumberOrNone),
-    setting("digits", "Digits, at least", "", Entry::NumberOrNone),
-    setting("others", "Other characters, at least", "Neither letters nor digits.", Entry::NumberOrNone),
-    setting("different", "Different characters, at least", "", Entry::NumberOrNone),
-    setting(
-        "characters",
-        "List of required characters",
-        "Without anything between them, such as !?#",
-        Entry::Line,
-    ),
+    setting("capitals", "Minimum uppercase letters", "", Entry::NumberOrNone),
+    setting("small", "Minimum lowercase letters", "", Entry::NumberOrNone),
+    setting("letters", "Minimum letters", "", Entry::NumberOrNone),
+    setting("digits", "Minimum numbers", "", Entry::NumberOrNone),
+    setting("others", "Minimum symbols", "Neither letters nor digits.", Entry::NumberOrNone),
+    setting("different", "Minimum unique characters", "", Entry::NumberOrNone),
+    setting("characters", "List of required characters", "Without separators, such as !?#", Entry::Line),
     setting(
         "of_characters",
-        "Characters of that list, at least",
+        "Minimum characters from that list",
         "One, if it is not set.",
         Entry::NumberOrNone,
     ),
@@ -166,7 +155,7 @@ pub const DISALLOWED: &[Setting] = &[
     setting("capitals", "Refuse uppercase letters", "", Entry::Check),
     setting("small", "Refuse lowercase letters", "", Entry::Check),
     setting("digits", "Refuse digits", "", Entry::Check),
-    setting("others", "Refuse characters other than letters and digits", "", Entry::Check),
+    setting("others", "Refuse symbols", "", Entry::Check),
     setting("spaces", "Refuse spaces", "", Entry::Check),
     setting(
         "non_ascii",
@@ -174,22 +163,17 @@ pub const DISALLOWED: &[Setting] = &[
         "Such as ä and €, which many keyboards lack.",
         Entry::Check,
     ),
-    setting(
-        "characters",
-        "List of refused characters",
-        "Without anything between them, such as <>&",
-        Entry::Line,
-    ),
+    setting("characters", "List of refused characters", "Without separators, such as <>&", Entry::Line),
     setting(
         "tolerated",
         "Tolerated characters",
-        "So many of each kind, and of the list, are accepted.",
+        "This many of each type, and from the list, are accepted.",
         Entry::Number,
     ),
 ];
 
 pub const KEYBOARD: &[Setting] = &[
-    setting("longest", "Keys in a straight line, at most", "3 refuses qwer and 1qaz.", Entry::Number),
+    setting("longest", "Maximum adjacent keys", "3 refuses qwer and 1qaz.", Entry::Number),
     setting("layouts", "Keyboards", "", Entry::Several(LAYOUTS)),
 ];
 
@@ -201,14 +185,14 @@ const LAYOUTS: &[Named] = &[
 
 const REVERSED: Setting = setting("reversed", "Also when written backwards", "", Entry::Check);
 const SUBSTITUTIONS: Setting =
-    setting("substitutions", "Also with other characters for letters", "Such as p@ssw0rd.", Entry::Check);
+    setting("substitutions", "Also with character substitutions", "Such as p@ssw0rd.", Entry::Check);
 
 pub const WORD_RULE: &[Setting] = &[
     Setting { entry: Entry::Lines, ..WORDS },
     setting("lists", "Word lists to refuse", "By their names.", Entry::Lines),
     setting(
         "beginning",
-        "First characters of a word, at most",
+        "Maximum leading characters of a word",
         "5 accepts passw and refuses passwo. Otherwise only whole words count.",
         Entry::NumberOrNone,
     ),
@@ -231,14 +215,14 @@ pub const ATTRIBUTE_RULE: &[Setting] = &[
 
 pub const SIMILARITY: &[Setting] = &[setting(
     "longest",
-    "Characters in a row from the present password, at most",
-    "Forwards or backwards. A reset has no present password, so this holds for changes only.",
+    "Maximum consecutive characters from the current password",
+    "Forwards or backwards. A reset does not know the current password, so this applies only to changes.",
     Entry::Number,
 )];
 
 pub const HISTORY: &[Setting] = &[setting(
     "remembered",
-    "Earlier passwords to refuse",
+    "Previous passwords to refuse",
     "At most 50. The realm knows only those that were set at its sites.",
     Entry::Number,
 )];
@@ -253,7 +237,7 @@ pub const AGE: &[Setting] = &[
     setting(
         "most_days",
         "Days until a user must change it",
-        "A daily task then makes the domain demand a change. It does so at once for all older passwords.",
+        "A daily task then makes the domain require a change. It does so at once for all older passwords.",
         Entry::NumberOrNone,
     ),
 ];

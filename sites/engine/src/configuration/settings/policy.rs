@@ -22,7 +22,7 @@ pub const SAFEGUARDS: &[Setting] = &[
     setting(
         "require_notification",
         "No reset unless the user can be notified",
-        "It takes a mail server, Notify the user, and an email address in the directory.",
+        "This requires a mail server, Notify the user, and an email address in the directory.",
         Entry::Check,
     ),
     setting(
@@ -59,7 +59,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "enabled",
         "New employees can get a link for their first password",
-        "A token with the scope first-password sends it, or an operator if the tab Helpdesk allows that task.",
+        "A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that task.",
         Entry::Check,
     ),
     setting(
@@ -72,7 +72,7 @@ pub const FIRST_PASSWORD: &[Setting] = &[
     setting(
         "provider",
         "Provider for links to phones",
-        "The name of a provider of text messages on the page Factors. Without it links go by email only.",
+        "The name of a provider of text messages on the Factors page. Without it links go by email only.",
         Entry::LineOrNone,
     ),
     setting(
@@ -102,8 +102,8 @@ pub const QUESTIONS: &[Setting] = &[
         "Shown to anyone who enters the user name, so it reveals who has registered. 0 avoids this.",
         Entry::Number,
     ),
-    setting("min_question_length", "Shortest own question", "Characters.", Entry::Number),
-    setting("min_answer_length", "Shortest answer", "Characters.", Entry::Number),
+    setting("min_question_length", "Minimum length of a user's own question", "Characters.", Entry::Number),
+    setting("min_answer_length", "Minimum answer length", "Characters.", Entry::Number),
     setting("reject_same_answer", "Refuse the same answer to two questions", "", Entry::Check),
     setting("reject_answer_in_question", "Refuse an answer that its question contains", "", Entry::Check),
     setting(
@@ -117,13 +117,13 @@ pub const QUESTIONS: &[Setting] = &[
 /// Whom a policy invites and reminds.
 pub const REGISTRATION: Setting = setting(
     "registration",
-    "Invite people to register or to update their questions",
+    "Invite users to register or to update their questions",
     "Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.",
     Entry::Own,
 );
 pub const PASSWORD_EXPIRY: Setting = setting(
     "password_expiry",
-    "Remind people to change their password",
+    "Remind users to change their password",
     "The password rules of the domain decide when a password expires. Fine-grained password policies count too.",
     Entry::Own,
 );

@@ -81,7 +81,7 @@ impl Lookup {
         if let Some((_, text)) = &self.own {
             return PhoneNumber::for_provider(text, &self.provider).map_err(|error| error.to_string());
         }
-        let mut cause = "the user has no telephone number".to_owned();
+        let mut cause = "the user has no phone number".to_owned();
         for attribute in &self.provider.phone_attributes {
             match found.get(attribute).map(|text| PhoneNumber::for_provider(text, &self.provider)) {
                 Some(Ok(number)) => return Ok(number),

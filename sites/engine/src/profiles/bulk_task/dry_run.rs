@@ -94,7 +94,7 @@ pub async fn dry_run(
             listed.extend(page.into_iter().map(|user| (user.user.guid, user)));
             if listed.len() > BulkTask::MOST_USERS {
                 let most = BulkTask::MOST_USERS;
-                let why = format!("These are more than {most} users. Make one task for each part of them.");
+                let why = format!("These are more than {most} users. Split them into several tasks.");
                 return Err(Failure::bad_input(why));
             }
         }
@@ -118,7 +118,7 @@ async fn named(
     typed: &str,
 ) -> Result<Result<ListedUser, &'static str>, DirectoryError> {
     let Ok(name) = LoginName::parse(typed) else {
-        return Ok(Err("This is not a logon name, user principal name or mail address."));
+        return Ok(Err("This is not a logon name, user principal name or email address."));
     };
     let is_meant = |domain| config.connections_called(domain).iter().any(|one| one.id == connection.id);
     if !name.domain().is_none_or(is_meant) {

@@ -24,7 +24,7 @@ use std::sync::Arc;
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Brought {
-    /// A logon name, UPN or mail address.
+    /// A logon name, UPN or email address.
     user: String,
     answers: Vec<BroughtAnswer>,
 }
@@ -82,7 +82,7 @@ async fn one(
     let Brought { user: typed, answers } = brought;
     let failed = |code, why: String| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
     let Ok(name) = LoginName::parse(&typed) else {
-        return failed(ErrorCode::BadInput, "this is not a logon name, UPN or mail address".to_owned());
+        return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address".to_owned());
     };
     let matches = match users::find(&context.ports, config, &name).await? {
         UserMatch::One(matches) => matches,

@@ -263,7 +263,7 @@ async fn named(
 ) -> Result<Plan, Stopped> {
     let failed = |code, why: &str| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
     let Ok(name) = LoginName::parse(&typed) else {
-        return failed(ErrorCode::BadInput, "this is not a logon name, UPN or mail address");
+        return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address");
     };
     if let Some(domain) = name.domain()
         && !passquorum_text::same(domain, &connection.alias)

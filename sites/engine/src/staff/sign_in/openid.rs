@@ -1,4 +1,4 @@
-//! The sign-in of staff at an OpenID Connect issuer.
+//! Staff sign-in at an OpenID Connect issuer.
 //!
 //! Invariants: a trip gives one session at most, so a repeated return cannot get round a sign-out; a session is only as fresh as the
 //! sign-in at the issuer.
