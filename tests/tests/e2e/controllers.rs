@@ -120,6 +120,8 @@ async fn operators_see_it(domain: &Domain) {
     browser.submit().await.unwrap();
     browser.wait_for_text(FINDING).await.unwrap();
     look(&browser, "controllers-cluster").await;
+    browser.press("Self-service").await.unwrap();
+    browser.wait_for_text("Passwords").await.unwrap();
     browser.press("Passwords").await.unwrap();
     browser.wait_for_text("Which rules apply to a user?").await.unwrap();
     browser.fill("User name", "c-length-2").await.unwrap();
