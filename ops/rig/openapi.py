@@ -70,11 +70,21 @@ class Operation:
         return f"{self.id} ({self.method} {self.path})"
 
 
+class StrictLoader(yaml.SafeLoader):
+    """Refuses a key that occurs twice, as generators of clients do."""
+
+    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict:
+        keys = [key.value for key, _ in node.value]
+        if len(keys) != len(set(keys)):
+            raise yaml.constructor.ConstructorError(None, None, "a key occurs twice", node.start_mark)
+        return super().construct_mapping(node, deep)
+
+
 class Document:
     """The document, its references followed."""
 
     def __init__(self, text):
-        self.raw = yaml.safe_load(text)
+        self.raw = yaml.load(text, StrictLoader)
         self.resolver = RefResolver("", self.raw)
         self.operations = {}
         for path, item in self.raw["paths"].items():
@@ -259,6 +269,8 @@ class Driver:
             untrue(f"one of {sorted(operation.responses)}")
         for name, header in told.get("headers", {}).items():
             header, value = self.document.resolved(header), answer.headers.get(name)
+            if value is None and header.get("required") is False:
+                continue
             if value is None or self.document.problem(header["schema"], value):
                 untrue(f"the header {name} as {header['schema']}, and it is {value}")
         content = told.get("content")

@@ -1728,7 +1728,7 @@ paths:
         '200':
           description: The report.
           headers:
-            Passquorum-Names-Outdated: {description: 'With a file, if the directory could not be read and users may be missing or outdated.', schema: {const: 'yes'}}
+            Passquorum-Names-Outdated: {description: 'With a file, if the directory could not be read and users may be missing or outdated.', required: false, schema: {type: string, enum: ['yes']}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/ReportTable'}}
             text/csv: {schema: {type: string}}
@@ -1968,10 +1968,10 @@ components:
     Consistency: {name: consistency, in: query, description: '`linearizable` sees every write that was acknowledged before, and costs a round to a quorum; `local` is what the node has.', schema: {enum: [linearizable, local], default: linearizable}}
     IfMatch: {name: If-Match, in: header, required: true, description: 'The revision that the change is based on, as an ETag gave it.', schema: {type: string, pattern: '^"[0-9]+"$'}}
     IfMatchLabel: {name: If-Match, in: header, description: Only if the label has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
-    IfNoneMatch: {name: If-None-Match, in: header, description: Only if there is no such label., schema: {const: '*'}}
+    IfNoneMatch: {name: If-None-Match, in: header, description: Only if there is no such label., schema: {type: string, enum: ['*']}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same method and label, is carried out once and answered alike.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
     TaskOnce: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same operator, person and task, is carried out once within a day. What is done already, or may be, is refused with 409, but for unlock-profile, which lifts the lock that there is.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
-    Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {const: 'yes'}}
+    Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {type: string, enum: ['yes']}}
 
   responses:
     LabelWritten: {description: Done. The revision is the one of this write., headers: {ETag: {$ref: '#/components/headers/ETag'}}, content: {application/json: {schema: {$ref: '#/components/schemas/LabelRevision'}}}}
@@ -2138,7 +2138,7 @@ components:
         person: {type: string}
         operator: {type: string}
         note: {type: string}
-        truncated: {const: true}
+        truncated: {type: boolean}
         previous: {type: string, pattern: '^[0-9a-f]{64}$'}
         hash: {type: string, pattern: '^[0-9a-f]{64}$'}
     AuditRecord:
@@ -2434,8 +2434,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count from the invitation., title: 'Invite users to register or to update their questions', description: 'Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.'}
-        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], description: The days count to the end of the password., title: 'Remind users to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
+        registration: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Invite users to register or to update their questions', description: 'Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.'}
+        password_expiry: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/ReminderRule'}], title: 'Remind users to change their password', description: 'The password rules of the domain decide when a password expires. Fine-grained password policies count too.'}
     ReminderRule:
       type: object
       additionalProperties: false
@@ -2494,7 +2494,7 @@ components:
         min_answer_length: {type: integer, title: 'Minimum answer length', description: 'Characters.'}
         reject_same_answer: {type: boolean, title: 'Refuse the same answer to two questions'}
         reject_answer_in_question: {type: boolean, title: 'Refuse an answer that its question contains'}
-        keep_mandatory_answers: {type: boolean, default: false, description: 'Operators may be shown them.', title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.'}
+        keep_mandatory_answers: {type: boolean, default: false, title: 'Store the answers to mandatory questions for the helpdesk', description: 'Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.'}
     Translations: {type: object, maxProperties: 50, additionalProperties: {type: string}, description: 'The same text in other languages, by language tag such as de or pt-br.'}
     PasswordRule:
       type: object
@@ -2974,7 +2974,7 @@ components:
         certificate_life: {$ref: '#/components/schemas/Span', title: 'Node certificate lifetime', description: 'Applies to new certificates. Each node renews its certificate after about two thirds of this time.'}
         mail: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Mail'}]}
         daily_tasks: {$ref: '#/components/schemas/DailyTime', title: 'Default start time', description: '03:00 means UTC. 03:00+01:00 means a clock that is one hour ahead of UTC. Daylight saving time is not applied.'}
-        personal_data: {enum: [shown, display-name, hidden], description: 'How pages show the name of the user.', title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
+        personal_data: {enum: [shown, display-name, hidden], title: 'User name shown on pages', description: 'A hidden name shows only its first letters: Sam Smith (CORP\SSmith) becomes S** S**** (CORP\S*****). A display name appears only after the user has proved who they are.'}
         logon: {$ref: '#/components/schemas/Logon'}
         looks: {$ref: '#/components/schemas/Looks'}
         webhooks: {type: array, maxItems: 8, items: {$ref: '#/components/schemas/Webhook'}}
@@ -4195,7 +4195,7 @@ components:
       properties:
         state: {enum: [not-asked, verified, to-verify, to-compare, shown, locked, impossible, to-choose], description: '`to-choose`: there are no questions to ask, but `methods` or `another_way`.'}
         methods: {type: array, minItems: 1, items: {type: object, additionalProperties: false, required: [method, label], properties: {method: {type: string}, label: {type: string}}}, description: The methods that can verify this caller now.}
-        another_way: {const: true, description: The operator may verify the caller in another way.}
+        another_way: {type: boolean, description: The operator may verify the caller in another way.}
         until: {$ref: '#/components/schemas/Time'}
         day: {type: integer}
         questions: {type: array, items: {type: object, additionalProperties: false, required: [name, label], properties: {name: {type: string}, label: {type: string}, characters: {type: array, minItems: 1, items: {type: integer, minimum: 1}, description: 'Only these characters of the answer, counted from 1 without its spaces.'}}}}
