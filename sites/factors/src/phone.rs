@@ -1,11 +1,13 @@
 //! Telephone numbers as people and directories write them.
 
+mod numbering_plan;
+
 use passquorum_domain::config::factors::{NumberFormat, Parameter, Provider};
 
 const LONGEST_TEXT: usize = 64;
-/// Italian numbers keep their leading zero after the country code.
-const ITALY: u16 = 39;
-const NORTH_AMERICA: u16 = 1;
+/// Words that address books put beside a number.
+const LABELS: [&str; 11] =
+    ["tel", "phone", "mobile", "mobil", "cell", "handy", "work", "office", "home", "private", "privat"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PhoneNumber {
@@ -18,8 +20,12 @@ pub struct PhoneNumber {
 /// Why a provider cannot contact a number. It does not contain the number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum BadNumber {
-    #[error("it is not a telephone number of 7 to 15 digits")]
+    #[error("it is not a single telephone number")]
     Malformed,
+    #[error("its country has no number of this length that begins with these digits")]
+    Impossible,
+    #[error("it could be a national or an international number; write it with + and the country code")]
+    Ambiguous,
     #[error("it has no country code, and the provider has no country_code")]
     NoCountry,
     #[error("it begins with none of the provider's allowed_prefixes")]
@@ -31,44 +37,59 @@ pub enum BadNumber {
 impl PhoneNumber {
     /// Reads a number that this provider may contact.
     pub fn for_provider(text: &str, provider: &Provider) -> Result<Self, BadNumber> {
-        let number = Self::parse(text, provider.country_code)?;
-        let (prefixes, full) = (&provider.allowed_prefixes, number.formatted(NumberFormat::Plus));
+        Self::parse(text, provider.country_code)?.allowed_by(provider)
+    }
+
+    /// Reads [`Self::canonical`] back. A code has reached a registered number, so no numbering plan overrules it.
+    pub fn registered(canonical: &str, provider: &Provider) -> Result<Self, BadNumber> {
+        let number = canonical.strip_prefix('+').ok_or(BadNumber::Malformed)?;
+        let (digits, extension) = number.split_once('x').unwrap_or((number, ""));
+        Self { digits: digits.to_owned(), extension: extension.to_owned(), written: canonical.to_owned() }
+            .allowed_by(provider)
+    }
+
+    fn allowed_by(self, provider: &Provider) -> Result<Self, BadNumber> {
+        let (prefixes, full) = (&provider.allowed_prefixes, self.formatted(NumberFormat::Plus));
         if !prefixes.is_empty() && !prefixes.iter().any(|prefix| full.starts_with(prefix)) {
             return Err(BadNumber::NotAllowed);
         }
         // Without its extension the code would go to a switchboard.
         let dials = provider.number_format == NumberFormat::Raw || provider.uses(Parameter::Extension);
-        if number.extension.is_empty() || dials { Ok(number) } else { Err(BadNumber::Extension) }
+        if self.extension.is_empty() || dials { Ok(self) } else { Err(BadNumber::Extension) }
     }
 
     pub(crate) fn parse(text: &str, country: Option<u16>) -> Result<Self, BadNumber> {
-        let written = text.trim();
-        let lower = written.to_ascii_lowercase();
+        let folded = passquorum_text::folded(text);
+        let lower = without_labels(&folded);
         let marked = [";ext=", "ext.", "ext", "x", "#"].into_iter().find_map(|mark| lower.split_once(mark));
-        let (main, extension) = marked.map_or((lower.as_str(), ""), |(main, after)| (main, after.trim()));
+        let (main, extension) = marked.map_or((lower, ""), |(main, after)| (main, after.trim()));
         let is_extension =
             (1..=8).contains(&extension.len()) && extension.bytes().all(|byte| byte.is_ascii_digit());
         let brackets: String = main.matches(['(', ')']).collect();
-        let bare: String = main.chars().filter(|letter| !" \u{a0}-./()".contains(*letter)).collect();
-        let (has_plus, bare) = bare.strip_prefix('+').map_or((false, bare.as_str()), |rest| (true, rest));
-        if written.len() > LONGEST_TEXT
+        let bare = |text: &str| text.replace([' ', '-', '.', '/', '(', ')'], "");
+        // A slash follows an area code, or else it separates two numbers.
+        let is_list = main.split_once('/').is_some_and(|(first, _)| bare(first).len() > 9);
+        let dialled = bare(main);
+        let digits = dialled.strip_prefix('+').unwrap_or(&dialled);
+        if lower.len() > LONGEST_TEXT
+            || is_list
             || (marked.is_some() && !is_extension)
             || !["", "()"].contains(&brackets.as_str())
-            || !bare.bytes().all(|byte| byte.is_ascii_digit())
+            || digits.is_empty()
+            || !digits.bytes().all(|byte| byte.is_ascii_digit())
         {
             return Err(BadNumber::Malformed);
         }
-        let digits = if has_plus || bare.starts_with("00") {
-            // The zero in `+49 (0)30` is dialled only within the country.
-            let digits: String =
-                main.replacen("(0)", "", 1).matches(|one: char| one.is_ascii_digit()).collect();
-            digits.strip_prefix("00").filter(|_| !has_plus).unwrap_or(&digits).to_owned()
-        } else {
-            with_country(bare, country)?
+        let read = |dialled: &str| match dialled.strip_prefix('+') {
+            Some(digits) => numbering_plan::international(digits).ok_or(BadNumber::Impossible),
+            None => numbering_plan::dialled(dialled, country),
         };
-        if !(7..=15).contains(&digits.len()) || digits.starts_with('0') {
-            return Err(BadNumber::Malformed);
+        // People write `+34 (0)` out of habit, although Spain has no trunk prefix.
+        let digits = read(&dialled).or_else(|_| read(&bare(&main.replacen("(0)", "", 1))))?;
+        if !(7..=15).contains(&digits.len()) {
+            return Err(BadNumber::Impossible);
         }
+        let written = if text.trim().eq_ignore_ascii_case(lower) { text.trim() } else { lower };
         Ok(Self { digits, extension: extension.to_owned(), written: written.to_owned() })
     }
 
@@ -101,15 +122,11 @@ impl PhoneNumber {
     }
 }
 
-fn with_country(national: &str, country: Option<u16>) -> Result<String, BadNumber> {
-    match country {
-        None | Some(NORTH_AMERICA) if national.len() == 11 && national.starts_with('1') => {
-            Ok(national.to_owned())
-        }
-        None => Err(BadNumber::NoCountry),
-        Some(ITALY) => Ok(format!("{ITALY}{national}")),
-        Some(code) => Ok(format!("{code}{}", national.strip_prefix('0').unwrap_or(national))),
-    }
+fn without_labels(text: &str) -> &str {
+    let before = LABELS.iter().find_map(|label| text.strip_prefix(label));
+    let text = before.map_or(text, |rest| rest.trim_start_matches([':', '.', ' ']));
+    let after = LABELS.iter().find_map(|label| text.trim_end_matches(')').strip_suffix(label));
+    after.map_or(text, |rest| rest.trim_end_matches(['(', ' ']))
 }
 
 #[cfg(test)]
@@ -128,20 +145,59 @@ mod tests {
             ("1 (202) 555-0143", None, "+12025550143"),
             ("202.555.0143 Ext. 12", Some(1), "+12025550143x12"),
             ("138 0013 8000", Some(86), "+8613800138000"),
+            ("+49 (0171) 5550108", Some(49), "+491715550108"),
+            ("0049 0171 5550108", None, "+491715550108"),
+            ("171 5550108", Some(49), "+491715550108"),
+            ("447700900123", Some(44), "+447700900123"),
+            ("011 44 7700 900123", Some(1), "+447700900123"),
+            ("0011 44 7700 900123", Some(61), "+447700900123"),
+            ("0049 171 5550108", Some(61), "+491715550108"),
+            ("8 (912) 555-01-23", Some(7), "+79125550123"),
+            ("+7 812 555-01-23", Some(7), "+78125550123"),
+            ("06 30 555 0123", Some(36), "+36305550123"),
+            ("07 55 55 01 23", Some(225), "+2250755550123"),
+            ("011 15-2345-6789", Some(54), "+5491123456789"),
+            ("+39 (0)35 1234567", Some(49), "+390351234567"),
+            ("+34 (0)612 345 678", Some(49), "+34612345678"),
+            ("656 234 5678", Some(1), "+16562345678"),
+            ("\u{202a}+49\u{202f}171\u{2011}5550108\u{202c}", None, "+491715550108"),
+            ("+٤٩١٧١٥٥٥٠١٩٩", None, "+491715550199"),
+            ("tel:+49-171-5550108", None, "+491715550108"),
+            ("Mobile: 0171 5550108 (private)", Some(49), "+491715550108"),
         ] {
             assert_eq!(PhoneNumber::parse(text, country).unwrap().canonical(), expected);
         }
         assert_eq!(PhoneNumber::parse("030 123456", None), Err(BadNumber::NoCountry));
-        for text in [
-            "",
-            "+49",
-            "+049301234",
-            "+49 (30) (1)23456",
-            "+49 30+123456",
-            "+4930123456x",
-            "+4930123456&to=1",
+    }
+
+    #[test]
+    fn what_could_reach_another_person_is_refused_with_the_cause() {
+        use BadNumber::{Ambiguous, Impossible, Malformed};
+        for (text, country, cause) in [
+            ("", 49, Malformed),
+            ("+49 (30) (1)23456", 49, Malformed),
+            ("+49 30+123456", 49, Malformed),
+            ("+4930123456x", 49, Malformed),
+            ("+4930123456&to=1", 49, Malformed),
+            ("030 1234567 / 1234568", 49, Malformed),
+            ("0171 5550108, 0172 5550109", 49, Malformed),
+            ("0800 1234 TAXI", 49, Malformed),
+            ("+49", 49, Impossible),
+            ("+049301234", 49, Impossible),
+            ("555-0143", 1, Impossible),
+            ("491715550110", 44, Impossible),
+            ("491715550110", 49, Ambiguous),
+            ("447700900123", 49, Ambiguous),
         ] {
-            assert_eq!(PhoneNumber::parse(text, Some(49)), Err(BadNumber::Malformed), "{text}");
+            assert_eq!(PhoneNumber::parse(text, Some(country)), Err(cause), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_registered_number_stays_as_it_was_confirmed() {
+        let provider = ProviderTemplate::TwilioSms.provider("sms".parse().unwrap());
+        for stored in ["+5215512345678", "+4901715550108"] {
+            assert_eq!(PhoneNumber::registered(stored, &provider).unwrap().canonical(), stored);
         }
     }
 

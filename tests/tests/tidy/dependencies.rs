@@ -31,7 +31,7 @@ const OURS: &[(&str, &[&str])] = &[
     ),
     ("passquorum-history", &["passquorum-domain"]),
     ("passquorum-reports", &["passquorum-domain"]),
-    ("passquorum-factors", &["passquorum-domain"]),
+    ("passquorum-factors", &["passquorum-domain", "passquorum-text"]),
     (
         "passquorum-sites-engine",
         &[

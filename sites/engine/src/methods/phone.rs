@@ -61,11 +61,11 @@ impl<'s> NewPhone<'s> {
     async fn send(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
         let pressed = self.others.iter().copied().find(|provider| form.text(&button(provider)).is_some());
         let provider = pressed.unwrap_or(self.first);
-        match PhoneNumber::for_provider(&passquorum_text::folded(form.text(NUMBER).unwrap_or("")), provider) {
+        match PhoneNumber::for_provider(form.text(NUMBER).unwrap_or(""), provider) {
             Ok(number) => Messages(provider).send(claim, Some(number.canonical())).await,
-            Err(BadNumber::Malformed | BadNumber::NoCountry) => {
-                Ok(MethodOutcome::wrong(NUMBER, Key("new-phone-wrong")))
-            }
+            Err(
+                BadNumber::Malformed | BadNumber::Impossible | BadNumber::Ambiguous | BadNumber::NoCountry,
+            ) => Ok(MethodOutcome::wrong(NUMBER, Key("new-phone-wrong"))),
             Err(BadNumber::NotAllowed | BadNumber::Extension) => {
                 Ok(MethodOutcome::wrong(NUMBER, Key("new-phone-not-allowed")))
             }
@@ -79,7 +79,7 @@ impl Dialogue for NewPhone<'_> {
         if let Some(sender) = self.sender(claim).await?
             && let Some(id) = sender.open_message(claim).await?
         {
-            let mut page = sender.second_page(claim, id).await?;
+            let mut page = sender.second_page(claim, id, |recipient| recipient.number).await?;
             page.buttons.push(Button::new(OTHER, claim.texts.text("new-phone-other")));
             return Ok(StepForm {
                 kind: REGISTRATION.to_owned(),

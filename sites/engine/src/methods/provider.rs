@@ -61,7 +61,7 @@ impl Dialogue for Messages<'_> {
         let Some(id) = self.open_message(claim).await? else {
             return noting_refusal(self.first_page(Reader::of(claim), &claim.texts), claim);
         };
-        let mut page = self.second_page(claim, id).await?;
+        let mut page = self.second_page(claim, id, |recipient| recipient.masked).await?;
         if self.0.poll.is_none() {
             page.buttons.push(Button::new(SEND, claim.texts.text("send-another-code")));
         }
@@ -121,14 +121,19 @@ impl Messages<'_> {
             .ending_with([Button::new(SEND, self.send_label(texts))])
     }
 
-    /// The page after a message.
-    pub(super) async fn second_page(self, claim: &Claim<'_>, id: ExchangeId) -> Result<StepForm, Failure> {
+    /// The page after a message. `shown` is how much of the number the reader may see.
+    pub(super) async fn second_page(
+        self,
+        claim: &Claim<'_>,
+        id: ExchangeId,
+        shown: fn(Recipient) -> Option<String>,
+    ) -> Result<StepForm, Failure> {
         let (texts, reader) = (&claim.texts, Reader::of(claim));
         let news = if claim.is_stranger {
             texts.text("provider-maybe-sent").into()
         } else {
-            match self.sent(claim, id).await?.recipient.ok().and_then(|recipient| recipient.masked) {
-                Some(masked) => Paragraph::about(texts.text("provider-sent-to"), masked),
+            match self.sent(claim, id).await?.recipient.ok().and_then(shown) {
+                Some(number) => Paragraph::about(texts.text("provider-sent-to"), number),
                 None => texts.text("provider-sent").into(),
             }
         };

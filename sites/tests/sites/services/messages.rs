@@ -90,7 +90,7 @@ async fn a_number_is_registered_by_its_code_and_then_comes_before_that_of_the_di
     browser.post(STEP, &[("add-phone", "on")]).await;
     says(&browser.post(STEP, &[("number", "0171 3920099")]).await, "not a complete phone number");
     says(&browser.post(STEP, &[("number", "+44 7700 900123")]).await, "We cannot contact this number.");
-    says(&browser.post(STEP, &[("number", "0049 (0)171 3920099")]).await, "•••099");
+    says(&browser.post(STEP, &[("number", "0049 (0)171 3920099")]).await, "+491713920099");
     let code = played.code(0).await;
     says(&browser.post(STEP, &[("code", other_than(&code))]).await, "This code is incorrect");
     assert_eq!(world.consensus.state().all_credentials().count(), 0);

@@ -40,7 +40,7 @@ impl Lookup {
         // Another provider may have confirmed a number that this one cannot contact.
         let own = registered
             .filter(|(_, text)| {
-                provider.takes_registered_numbers() && PhoneNumber::for_provider(text, provider).is_ok()
+                provider.takes_registered_numbers() && PhoneNumber::registered(text, provider).is_ok()
             })
             .map(|(credential, text)| (Some(credential.id), text));
         Ok(Self { ports, provider: provider.clone(), user: claim.user.cloned(), own })
@@ -79,7 +79,7 @@ impl Lookup {
 
     fn number(&self, found: &BTreeMap<UserAttribute, String>) -> Result<PhoneNumber, String> {
         if let Some((_, text)) = &self.own {
-            return PhoneNumber::for_provider(text, &self.provider).map_err(|error| error.to_string());
+            return PhoneNumber::registered(text, &self.provider).map_err(|error| error.to_string());
         }
         let mut cause = "the user has no phone number".to_owned();
         for attribute in &self.provider.phone_attributes {

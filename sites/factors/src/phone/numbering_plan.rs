@@ -1,0 +1,133 @@
+//! Finds the one international number that dialled digits mean, by the numbering plans of libphonenumber.
+//!
+//! Only the data of the crate `phonenumber` is used. Its parser removes the home country's trunk prefix from foreign numbers too, and
+//! guesses where digits have two meanings.
+
+use super::BadNumber;
+use phonenumber::metadata::{DATABASE, Descriptor, Metadata};
+use regex_lite::Regex;
+
+const NORTH_AMERICA: u16 = 1;
+
+/// The plans of all regions that share a country code.
+struct NumberingPlan {
+    code: u16,
+    main: &'static Metadata,
+    regions: Vec<&'static Metadata>,
+}
+
+/// The digits after a plus sign, without a trunk prefix that was left in.
+pub(super) fn international(digits: &str) -> Option<String> {
+    let (plan, rest) = (1..=3).find_map(|length| {
+        let (code, rest) = digits.split_at_checked(length).filter(|(code, _)| !code.starts_with('0'))?;
+        Some((NumberingPlan::of(code.parse().ok()?)?, rest))
+    })?;
+    let national = if plan.allows(rest) { rest.to_owned() } else { plan.without_trunk_prefix(rest)? };
+    Some(format!("{}{national}", plan.code))
+}
+
+/// The number that these digits reach from a country.
+pub(super) fn dialled(digits: &str, country: Option<u16>) -> Result<String, BadNumber> {
+    let home = country.and_then(NumberingPlan::of);
+    let abroad = [home.as_ref().and_then(|home| home.after_exit_code(digits)), digits.strip_prefix("00")];
+    match abroad.map(|rest| rest.and_then(international)) {
+        [Some(one), Some(other)] if one != other => return Err(BadNumber::Ambiguous),
+        [Some(number), _] | [_, Some(number)] => return Ok(number),
+        [None, None] if digits.starts_with("00") => return Err(BadNumber::Impossible),
+        [None, None] => {}
+    }
+    let Some(home) = home else {
+        let american = international(digits).filter(|number| number.starts_with(&NORTH_AMERICA.to_string()));
+        return american.ok_or(BadNumber::NoCountry);
+    };
+    let at_home = |national: &str| format!("{}{national}", home.code);
+    if let Some(national) = home.without_trunk_prefix(digits) {
+        return Ok(at_home(&national));
+    }
+    // A spreadsheet drops a leading plus sign as well as a leading zero.
+    match (home.allows(digits), international(digits)) {
+        (true, Some(_)) if !home.has(digits, |region| region.descriptors().mobile()) => {
+            Err(BadNumber::Ambiguous)
+        }
+        (true, _) => Ok(at_home(digits)),
+        (false, Some(number)) if number.starts_with(&home.code.to_string()) => Ok(number),
+        (false, _) => Err(BadNumber::Impossible),
+    }
+}
+
+impl NumberingPlan {
+    fn of(code: u16) -> Option<Self> {
+        let regions = DATABASE.by_code(&code)?;
+        let main = *regions.iter().find(|region| region.is_main_country_for_code()).or(regions.first())?;
+        Some(Self { code, main, regions })
+    }
+
+    /// Only length and first digits count, so that numbers of a newly opened range work.
+    fn allows(&self, national: &str) -> bool {
+        self.has(national, |region| Some(region.descriptors().general()))
+    }
+
+    fn has(&self, national: &str, kind: fn(&Metadata) -> Option<&Descriptor>) -> bool {
+        let patterns = self.regions.iter().filter_map(|region| kind(region));
+        patterns
+            .filter_map(|kind| regex(kind.national_number().as_str(), "$"))
+            .any(|whole| whole.is_match(national))
+    }
+
+    fn after_exit_code<'d>(&self, digits: &'d str) -> Option<&'d str> {
+        digits.get(regex(self.main.international_prefix()?.as_str(), "")?.find(digits)?.end()..)
+    }
+
+    fn without_trunk_prefix(&self, digits: &str) -> Option<String> {
+        let plain = self.main.national_prefix().and_then(|prefix| digits.strip_prefix(prefix));
+        let readings = [self.without_carrier_prefix(digits), plain.map(str::to_owned)];
+        readings.into_iter().flatten().find(|national| self.allows(national))
+    }
+
+    fn without_carrier_prefix(&self, digits: &str) -> Option<String> {
+        let prefix = regex(self.main.national_prefix_for_parsing()?.as_str(), "")?;
+        let found = prefix.captures(digits)?;
+        // Some prefixes stand for other digits, as Argentina's 15 does for 9.
+        let rule =
+            self.main.national_prefix_transform_rule().filter(|_| found.get(found.len() - 1).is_some());
+        Some(prefix.replace(digits, rule.unwrap_or_default()).into_owned())
+    }
+}
+
+fn regex(pattern: &str, end: &str) -> Option<Regex> {
+    let pattern: String = pattern.split_whitespace().collect();
+    Regex::new(&format!("^(?:{pattern}){end}")).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_example_of_a_mobile_number_of_every_region_is_read_in_each_form() {
+        let examples =
+            DATABASE.iter().filter_map(|region| Some((region, region.descriptors().mobile()?.example()?)));
+        let mut count = 0;
+        for (region, national) in examples {
+            let (code, trunk) = (region.country_code(), region.national_prefix().unwrap_or_default());
+            let whole = format!("{code}{national}");
+            assert_eq!(international(&whole).as_ref(), Some(&whole), "{}", region.id());
+            assert_eq!(dialled(&format!("00{whole}"), Some(49)).as_ref(), Ok(&whole), "{}", region.id());
+            assert_eq!(
+                dialled(&format!("{trunk}{national}"), Some(code)).as_ref(),
+                Ok(&whole),
+                "{}",
+                region.id()
+            );
+            for digits in [national, &whole] {
+                let read = dialled(digits, Some(code));
+                assert!(
+                    read.as_ref().is_ok_and(|read| *read == whole) || read.is_err(),
+                    "{digits}: {read:?}"
+                );
+            }
+            count += 1;
+        }
+        assert!(count > 200, "{count}");
+    }
+}
