@@ -15,6 +15,34 @@ const ZEROS: [u32; 58] = [
 /// digits, and typographic quotation marks and dashes do not count.
 #[must_use]
 pub fn folded(text: &str) -> String {
+    let lowered = lowercased(&visible(text));
+    if lowered.is_ascii() {
+        return lowered;
+    }
+    // The way through uppercase joins ß with ss, the two sigmas, and the Turkish i's.
+    let caseless = lowered.nfd().flat_map(char::to_uppercase).flat_map(char::to_lowercase);
+    let mut base = ' ';
+    let kept = caseless.filter(|character| match (base, *character) {
+        // The dot of İ, and the Greek accent, which uppercase text omits.
+        ('i', '\u{307}') | ('α'..='ω', '\u{301}') => false,
+        (_, '\u{300}'..='\u{36f}') => true,
+        (_, letter) => {
+            base = letter;
+            true
+        }
+    });
+    kept.nfc().collect()
+}
+
+/// Drops invisible marks and composes accents. Nothing that a reader sees changes.
+#[must_use]
+pub fn visible(text: &str) -> String {
+    text.chars().filter(|character| !is_invisible(*character) && *character != '\u{61c}').nfc().collect()
+}
+
+/// As [`folded`], but in plain lowercase, so ß stays one letter. Feature level 7 hashes answers in this form: do not change it.
+#[must_use]
+pub fn lowercased(text: &str) -> String {
     let mut folded = String::with_capacity(text.len());
     // `plain` must come first: NFKC turns a single accent into a space and a combining accent.
     let plain =
@@ -79,9 +107,20 @@ mod tests {
             ("é", "e\u{301}"),
             ("rex", "\u{200e}r\u{ad}ex\u{200b}"),
             ("i\u{307}", "\u{130}"),
+            ("Hauptstraße", "HAUPTSTRASSE"),
+            ("Weiß", "WEIẞ"),
+            ("istanbul", "İstanbul"),
+            ("ışık", "IŞIK"),
+            ("Οδός Ελλάδας", "ΟΔΟΣ ΕΛΛΑΔΑΣ"),
+            ("علي", "\u{61c}علي"),
         ] {
             assert!(same(typed, saved), "{typed:?} and {saved:?}: {:?}, {:?}", folded(typed), folded(saved));
         }
+    }
+
+    #[test]
+    fn only_what_nobody_sees_is_dropped_from_a_name() {
+        assert_eq!(visible("\u{feff}\u{202a}JMu\u{308}ller–ß\u{200b}\u{202c}"), "JMüller–ß");
     }
 
     #[test]

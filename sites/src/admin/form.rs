@@ -17,3 +17,4 @@ pub(super) mod review;
 pub(super) mod scope_form;
 pub(super) mod translations;
 pub(super) mod upload;
+pub(super) mod word_list;

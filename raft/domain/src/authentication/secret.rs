@@ -78,6 +78,12 @@ impl Answer {
         Zeroizing::new(passquorum_text::folded(self.0.expose_secret()))
     }
 
+    /// The normalisation of feature level 7. Each letter stays one letter, as a caller counts them.
+    #[must_use]
+    pub fn lowercased(&self) -> Zeroizing<String> {
+        Zeroizing::new(passquorum_text::lowercased(self.0.expose_secret()))
+    }
+
     /// The normalisation used below feature level 7: NFKC, lower case, runs of white space as one space.
     #[must_use]
     pub fn formerly_normalized(&self) -> Zeroizing<String> {

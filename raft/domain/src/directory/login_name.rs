@@ -30,8 +30,9 @@ impl LoginName {
     /// The most characters that are accepted (a UPN may have 1,024; none in use is near that).
     pub const MAX: usize = 320;
 
-    /// Derives the kind of name from its form.
+    /// Derives the kind of name from its form. Only the directory decides which visible differences count.
     pub fn parse(text: &str) -> Result<Self, NameError> {
+        let text = passquorum_text::visible(text);
         let text = text.trim();
         if text.is_empty() {
             return Err(NameError::Empty);
@@ -117,6 +118,16 @@ pub fn implicit_upn(account: &str, dn: &DistinguishedName) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_that_was_copied_with_invisible_marks_is_the_same_name() {
+        for (copied, typed) in
+            [("\u{feff} CORP\\bob\u{200b}", "CORP\\bob"), ("\u{202a}jmu\u{308}ller@x\u{202c}", "jmüller@x")]
+        {
+            assert_eq!(LoginName::parse(copied).unwrap(), LoginName::parse(typed).unwrap());
+        }
+        assert_eq!(LoginName::parse("\u{200b}"), Err(NameError::Empty));
+    }
 
     #[test]
     fn login_names_are_told_by_their_form() {

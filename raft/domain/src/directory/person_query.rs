@@ -2,6 +2,7 @@
 
 use super::NameError;
 use crate::types::time::Span;
+use passquorum_text::{unaccented, visible};
 
 /// A search for users.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,9 +38,9 @@ impl PersonQuery {
     pub fn parse(text: &str) -> Result<Self, NameError> {
         let text = Self::checked(text)?;
         if text.contains('@') {
-            return Ok(Self::Mail(text.to_owned()));
+            return Ok(Self::Mail(text));
         }
-        Ok(Self::Names(text.split_whitespace().take(Self::MOST_WORDS).map(str::to_owned).collect()))
+        Ok(Self::Names(Self::words(&text)))
     }
 
     /// The two searches for what an operator typed: the quick one, then the slow one, which finds more.
@@ -48,13 +49,19 @@ impl PersonQuery {
     /// As for [`Self::parse`].
     pub fn for_operator(text: &str) -> Result<[Self; 2], NameError> {
         let text = Self::checked(text)?;
-        // Many directories write names as "Stone, Carol", and operators copy them.
-        let words = text.split(|c: char| c.is_whitespace() || c == ',').filter(|word| !word.is_empty());
-        let words: Vec<_> = words.take(Self::MOST_WORDS).map(str::to_owned).collect();
-        Ok([Self::Beginnings(words.clone()), Self::Parts { words, digits: telephone_digits(text) }])
+        let words = Self::words(&text);
+        Ok([Self::Beginnings(words.clone()), Self::Parts { words, digits: telephone_digits(&text) }])
     }
 
-    fn checked(text: &str) -> Result<&str, NameError> {
+    /// Address books write names as "Stone, Carol", and users copy them.
+    fn words(text: &str) -> Vec<String> {
+        let words =
+            text.split(|c: char| c.is_whitespace() || matches!(c, ',' | '\u{60c}' | '\u{3001}' | '\u{ff0c}'));
+        words.filter(|word| !word.is_empty()).take(Self::MOST_WORDS).map(str::to_owned).collect()
+    }
+
+    fn checked(text: &str) -> Result<String, NameError> {
+        let text = visible(text);
         let text = text.trim();
         if text.chars().nth(Self::MAX).is_some() {
             return Err(NameError::TooLong { max: Self::MAX });
@@ -65,7 +72,7 @@ impl PersonQuery {
         if text.chars().filter(|c| c.is_alphanumeric()).count() < 2 {
             return Err(NameError::Empty);
         }
-        Ok(text)
+        Ok(text.to_owned())
     }
 
     /// Whether it matches a user, for directories that have no search of their own and know only these two attributes.
@@ -82,14 +89,14 @@ impl PersonQuery {
     #[must_use]
     pub fn matches<'v>(&self, value: impl Fn(&str) -> Option<&'v str>) -> bool {
         let lower = |attributes: &[&str]| -> Vec<String> {
-            attributes.iter().filter_map(|attribute| value(attribute)).map(str::to_lowercase).collect()
+            attributes.iter().filter_map(|attribute| value(attribute)).map(unaccented).collect()
         };
-        let names = || value("displayName").unwrap_or_default().split_whitespace().map(str::to_lowercase);
+        let names = || value("displayName").unwrap_or_default().split_whitespace().map(unaccented);
         let each = |words: &[String], own: Vec<String>, has: fn(&str, &str) -> bool| {
-            words.iter().all(|word| own.iter().any(|own| has(own, &word.to_lowercase())))
+            words.iter().all(|word| own.iter().any(|own| has(own, &unaccented(word))))
         };
         match self {
-            Self::Mail(wanted) => lower(&["mail"]).contains(&wanted.to_lowercase()),
+            Self::Mail(wanted) => lower(&["mail"]).contains(&unaccented(wanted)),
             Self::Names(words) => each(words, names().collect(), |own, word| own.starts_with(word)),
             Self::Beginnings(words) => {
                 each(words, names().chain(lower(&Self::INDEXED)).collect(), |own, word| own.starts_with(word))
@@ -130,6 +137,8 @@ mod tests {
         let names = |words: &[&str]| PersonQuery::Names(words.iter().map(ToString::to_string).collect());
         assert_eq!(query(" Sam  Smi "), names(&["Sam", "Smi"]));
         assert_eq!(query("sam@corp.example"), PersonQuery::Mail("sam@corp.example".into()));
+        assert_eq!(query("\u{202a}Marsh, Alice\u{202c}"), names(&["Marsh", "Alice"]));
+        assert!(query("WEISS, rene").means("René Weiß", None));
         assert_eq!(query("田中"), names(&["田中"]));
         for (bad, why) in
             [("", NameError::Empty), ("s *", NameError::Empty), ("sa\0m", NameError::BadCharacter)]

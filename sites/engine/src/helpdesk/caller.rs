@@ -169,7 +169,7 @@ impl CallerQuestion {
 
 /// The letters of an answer as a caller counts them: normalized, without spaces.
 pub fn letters(answer: &Answer) -> Zeroizing<String> {
-    Zeroizing::new(answer.normalized().chars().filter(|letter| *letter != ' ').collect())
+    Zeroizing::new(answer.lowercased().chars().filter(|letter| *letter != ' ').collect())
 }
 
 /// How a policy verifies a caller. For staff the caller always says whole answers and the operator never sees them: with these answers an

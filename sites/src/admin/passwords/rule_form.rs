@@ -5,6 +5,7 @@ use super::indexed;
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Control, Input, Section};
 use crate::admin::form::translations::Languages;
+use crate::admin::form::word_list;
 use crate::admin::form::{described, translations};
 use crate::admin::policy::password_form::{DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use passquorum_domain::policy::password_policy::PolicyRule;
@@ -138,7 +139,12 @@ pub(super) fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, 
         let build = |values| {
             serde_json::from_value(Value::Object(Map::from_iter([(kind.clone(), Value::Object(values))])))
         };
-        let mut rule = described::read_as(fields, &at, described(&before).1, values, build).unwrap_or(before);
+        let mut rule = described::read_as(fields, &at, described(&before).1, values, build)
+            .unwrap_or_else(|| before.clone());
+        if let (Rule::Dictionary(rule), Rule::Dictionary(before)) = (&mut rule, &before) {
+            let words = word_list::words(fields.raw(&format!("{at}.words")), before.words.iter());
+            rule.words = words.iter().map(String::as_str).collect();
+        }
         if let Rule::Age(age) = &mut rule {
             age.by_length = fields.read_lines(&format!("{at}.by_length"), longer_age);
         }

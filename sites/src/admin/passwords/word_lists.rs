@@ -5,6 +5,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::edit::{Edit, Editor, Notice};
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::word_list;
 use crate::extract::Checked;
 use crate::page_error::PageError;
 use axum::response::Response;
@@ -39,9 +40,12 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
 }
 
 fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
-    let stored = present.keys().map(|name| (name.clone(), Words::of_lines(fields.raw(&field(name)))));
+    let typed = |input: &str, stored: &Words| -> Words {
+        word_list::words(fields.raw(input), stored.iter()).iter().map(String::as_str).collect()
+    };
+    let stored = present.iter().map(|(name, words)| (name.clone(), typed(&field(name), words)));
     let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();
-    let (name, words) = (fields.text(NEW_NAME), Words::of_lines(fields.raw(NEW_WORDS)));
+    let (name, words) = (fields.text(NEW_NAME), typed(NEW_WORDS, &Words::default()));
     match (name.is_empty(), words.is_empty()) {
         (true, true) => {}
         (true, false) => fields.refuse(NEW_NAME, "give the list a name"),

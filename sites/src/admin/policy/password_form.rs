@@ -5,6 +5,7 @@ use super::beyond_the_first;
 use crate::admin::form::described;
 use crate::admin::form::fields::Fields;
 use crate::admin::form::inputs::{Control, Input};
+use crate::admin::form::word_list;
 use passquorum_domain::policy::password_rules::{
     BreachedRule, CommonRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule,
     RepetitionRule, SequenceRule, SymmetryRule,
@@ -156,8 +157,9 @@ pub(crate) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<Passwor
     if symmetry.refuse_whole || symmetry.ends.or(symmetry.part).is_some() {
         rules.push(PasswordRule::Symmetry(symmetry));
     }
+    let stored = before.dictionary.iter().flat_map(|rule| &rule.words).map(String::as_str);
     let dictionary = DictionaryRule {
-        words: words(&fields.lines("dictionary.words"), before.dictionary),
+        words: word_list::words(fields.raw("dictionary.words"), stored).into_iter().collect(),
         anywhere: fields.is_checked("dictionary.anywhere"),
     };
     if !dictionary.words.is_empty() {
@@ -175,17 +177,6 @@ pub(crate) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<Passwor
     }
     rules.extend(beyond_the_first(present, name));
     rules
-}
-
-/// Splits lines into words. A line that is already a stored word is not split, since an imported word may contain a
-/// comma.
-fn words(lines: &[String], present: Option<&DictionaryRule>) -> BTreeSet<String> {
-    let is_there = |line: &str| present.is_some_and(|rule| rule.words.contains(line));
-    let words = lines.iter().flat_map(|line| {
-        let whole = is_there(line);
-        line.split(move |letter| !whole && matches!(letter, ',' | ';' | '\u{60c}' | '\u{3001}' | '\u{ff0c}'))
-    });
-    words.map(str::trim).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
 /// Maps a problem with a rule to its input. `path` is the part after `password_rules`.
@@ -218,15 +209,6 @@ mod tests {
     use crate::admin::form::fields::posted;
     use crate::admin::form::inputs::Section;
     use passquorum_domain::policy::password_rules::UserProperty;
-
-    #[test]
-    fn words_in_one_line_are_several_and_one_that_is_there_stays_whole() {
-        let lines = ["winter, summer;Herbst".to_owned(), "a, b c".to_owned(), " ,".to_owned()];
-        let all = |words: BTreeSet<String>| words.into_iter().collect::<Vec<_>>().join("|");
-        assert_eq!(all(words(&lines, None)), "Herbst|a|b c|summer|winter");
-        let present = DictionaryRule { words: ["a, b c".to_owned()].into(), anywhere: true };
-        assert_eq!(all(words(&lines, Some(&present))), "Herbst|a, b c|summer|winter");
-    }
 
     #[test]
     fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {

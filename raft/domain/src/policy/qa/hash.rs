@@ -28,8 +28,8 @@ impl HashCost {
 
 /// Argon2id hash of a normalised answer.
 ///
-/// The hash does not record which normalisation was used. Verification tries the current one, and also the one from
-/// before feature level 7 if its result differs. So the time taken depends only on the typed text. It is the same for
+/// The hash does not record which normalisation was used. Verification tries the current one, and also those of
+/// earlier feature levels if their results differ. So the time taken depends only on the typed text. It is the same for
 /// an old profile, a new profile and an unknown user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerHash {
@@ -40,7 +40,7 @@ pub struct AnswerHash {
 }
 
 impl AnswerHash {
-    /// Hashes an answer. Below feature level 7 it uses the old normalisation, since nodes of the previous release must
+    /// Hashes an answer. It uses the normalisation of the feature level, since nodes of the previous release must
     /// be able to verify it.
     pub fn new(
         answer: &Answer,
@@ -49,8 +49,13 @@ impl AnswerHash {
         salt: [u8; 16],
     ) -> Result<Self, HashError> {
         let HashCost { memory_kib, passes } = cost;
-        let compared =
-            if level < FeatureLevel::SEVENTH { answer.formerly_normalized() } else { answer.normalized() };
+        let compared = if level >= FeatureLevel::EIGHTH {
+            answer.normalized()
+        } else if level >= FeatureLevel::SEVENTH {
+            answer.lowercased()
+        } else {
+            answer.formerly_normalized()
+        };
         Ok(Self { memory_kib, passes, salt, hash: derive(&compared, &salt, memory_kib, passes)? })
     }
 
@@ -72,10 +77,11 @@ impl AnswerHash {
     }
 }
 
-/// The texts to hash for a typed answer: two if the former comparison would have normalised it differently.
+/// The texts to hash for a typed answer: one for each normalisation that gives another result.
 fn ways_to_compare(answer: &Answer) -> Vec<Zeroizing<String>> {
-    let (now, formerly) = (answer.normalized(), answer.formerly_normalized());
-    if now == formerly { vec![now] } else { vec![now, formerly] }
+    let mut ways = vec![answer.normalized(), answer.lowercased(), answer.formerly_normalized()];
+    ways.dedup();
+    ways
 }
 
 fn derive(compared: &str, salt: &[u8; 16], memory_kib: u32, passes: u32) -> Result<[u8; 32], HashError> {
@@ -122,6 +128,22 @@ mod tests {
         {
             assert!(opens(FeatureLevel::SEVENTH, kept, typed), "{kept:?} and {typed:?}");
             assert!(opens(FeatureLevel::SEVENTH, typed, kept), "{typed:?} and {kept:?}");
+        }
+    }
+
+    #[test]
+    fn uppercase_opens_an_answer_from_level_8_on_and_earlier_answers_open_as_before() {
+        for (kept, typed) in [("Hauptstraße", "HAUPTSTRASSE"), ("Işık", "IŞIK"), ("Αθήνα", "ΑΘΗΝΑ")]
+        {
+            assert!(
+                opens(FeatureLevel::EIGHTH, kept, typed) && opens(FeatureLevel::EIGHTH, typed, kept),
+                "{kept}"
+            );
+            assert!(!opens(FeatureLevel::SEVENTH, kept, typed), "a node of level 7 must verify {kept}");
+            assert!(
+                opens(FeatureLevel::SEVENTH, kept, kept) && opens(FeatureLevel::SIXTH, kept, kept),
+                "{kept}"
+            );
         }
     }
 
