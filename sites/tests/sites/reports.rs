@@ -144,11 +144,13 @@ async fn a_report_is_narrowed_by_ou_policy_and_user_and_no_name_enters_an_addres
     for (field, value, says) in [
         ("name", "nobody", "No user has this name"),
         ("from", "31.03.2026", "From: enter the date as YYYY-MM-DD"),
-        ("to", "2001-01-01", "The period ends before it begins"),
+        ("to", "2000-01-01", "The period ends before it begins"),
         ("unit", "Sale", "OU: no OU has the name Sale"),
         ("person", "é0", "the URL does not refer to a user"),
     ] {
-        let page = root.submit(SHOW, &[("report", "user-actions"), (field, value)]).await;
+        let from = (field == "to").then_some(("from", "2001-01-01"));
+        let fields: Vec<_> = [("report", "user-actions"), (field, value)].into_iter().chain(from).collect();
+        let page = root.submit(SHOW, &fields).await;
         assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{field}");
         assert!(page.html.contains(says), "{field}: {}", page.html);
     }
@@ -249,5 +251,19 @@ async fn auditors_get_resets_alone_one_action_each_users_methods_and_the_whole_a
             root.get(&format!("{SHOW}?report={query}")).await.status,
             StatusCode::UNPROCESSABLE_ENTITY
         );
+    }
+}
+
+#[tokio::test]
+async fn a_date_that_is_given_alone_has_thirty_days_beside_it() {
+    let world = World::raised();
+    let mut root = administrator(&world).await;
+    for (query, period) in [
+        ("user-actions&to=2001-01-30", "2001-01-01 to 2001-01-30"),
+        ("user-actions&from=2090-01-01", "2090-01-01 to 2090-01-30"),
+        ("expiring-passwords&from=2090-01-01", "2090-01-01 to 2090-01-30"),
+    ] {
+        let page = root.get(&format!("{SHOW}?report={query}")).await;
+        assert!(page.html.contains(period), "{query}: {}", page.html);
     }
 }

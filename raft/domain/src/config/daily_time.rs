@@ -99,11 +99,11 @@ impl FromStr for DailyTime {
 /// Parses `HH:MM` into minutes. The hour must be less than `hours`.
 fn minutes(text: &str, hours: i64) -> Option<i64> {
     let (hour, minute) = text.split_once(':')?;
-    let number = |digits: &str, less_than: i64| {
-        let is_two = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_digit());
-        digits.parse().ok().filter(|number: &i64| is_two && *number < less_than)
+    let number = |digits: &str, shortest: usize, less_than: i64| {
+        let fits = (shortest..=2).contains(&digits.len()) && digits.bytes().all(|byte| byte.is_ascii_digit());
+        digits.parse().ok().filter(|number: &i64| fits && *number < less_than)
     };
-    Some(number(hour, hours)? * 60 + number(minute, 60)?)
+    Some(number(hour, 1, hours)? * 60 + number(minute, 2, 60)?)
 }
 
 impl TryFrom<String> for DailyTime {
@@ -129,8 +129,9 @@ mod tests {
         for text in ["00:00", "23:59", "03:00+01:00", "03:00-11:30", "12:00+14:00"] {
             assert_eq!(text.parse::<DailyTime>().unwrap().to_string(), text);
         }
+        assert_eq!("3:00+1:00".parse::<DailyTime>().unwrap().to_string(), "03:00+01:00");
         for bad in
-            ["", "3:00", "24:00", "03:60", "03", "03:00Z", "03:00+1", "03:00+15:00", "03:00 +01:00", "é"]
+            ["", "3:0", "24:00", "03:60", "03", "03:00Z", "03:00+1", "03:00+15:00", "03:00 +01:00", "é"]
         {
             assert_eq!(bad.parse::<DailyTime>(), Err(NotADailyTime), "{bad}");
         }

@@ -201,7 +201,7 @@ mod tests {
             assert_eq!(text.parse::<Schedule>().unwrap().to_string(), written);
         }
         for bad in
-            ["", " ", "7:00", "07:00 mon", "07:00 08:00", "monday", "mon-", "-", "mon,tue", "mon never", "é"]
+            ["", " ", "7:0", "07:00 mon", "07:00 08:00", "monday", "mon-", "-", "mon,tue", "mon never", "é"]
         {
             assert_eq!(bad.parse::<Schedule>(), Err(NotASchedule), "{bad}");
         }

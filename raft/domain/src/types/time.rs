@@ -62,6 +62,9 @@ impl Span {
 
 /// The units of written spans.
 const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
+/// Other spellings of the units. Each may end with an s.
+const SPELLINGS: [(&str, &str); 7] =
+    [("day", "d"), ("hour", "h"), ("hr", "h"), ("minute", "m"), ("min", "m"), ("second", "s"), ("sec", "s")];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a length of time; use a number with its unit: 90s, 15m, 24h or 30d")]
@@ -79,8 +82,12 @@ impl fmt::Display for Span {
 impl FromStr for Span {
     type Err = NotASpan;
     fn from_str(text: &str) -> Result<Self, NotASpan> {
+        let text = text.trim();
         let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
         let (number, name) = text.split_at(end);
+        let name = name.trim_start().to_lowercase();
+        let spelled = SPELLINGS.iter().find(|(long, _)| *long == name.strip_suffix('s').unwrap_or(&name));
+        let name = spelled.map_or(name.as_str(), |(_, short)| short);
         let unit = UNITS.iter().find(|(unit, _)| *unit == name).map(|(_, unit)| *unit);
         let length = unit.zip(number.parse::<u64>().ok()).and_then(|(unit, number)| number.checked_mul(unit));
         length.map(Self).ok_or(NotASpan)
@@ -98,6 +105,15 @@ mod tests {
         {
             assert_eq!(Span(length).to_string(), text);
             assert_eq!(text.parse(), Ok(Span(length)));
+        }
+        for (typed, text) in [
+            ("15 min", "15m"),
+            (" 1\u{a0}Hour ", "1h"),
+            ("90 days", "90d"),
+            ("2 secs", "2s"),
+            ("5 MS", "5ms"),
+        ] {
+            assert_eq!(typed.parse::<Span>().unwrap().to_string(), text);
         }
         for bad in ["", "15", "m", "1.5h", "-1s", "99999999999999999999s", "9999999999999999999d", "1w", "1é"]
         {

@@ -49,9 +49,14 @@ impl ReportFilters {
             given(text).map(str::parse::<Day>).transpose().map_err(|why| FilterError::new(field, label, why))
         };
         let (first, last) = (day("from", "From", &self.from)?, day("to", "To", &self.to)?);
-        let mut query = Query::around(kind, Calendar::of(config).day(now), USUAL_DAYS);
-        query.period.first = first.unwrap_or(query.period.first);
-        query.period.last = last.unwrap_or(query.period.last);
+        let today = Calendar::of(config).day(now);
+        let mut query = Query::around(kind, today, USUAL_DAYS);
+        let (usual, length) = (query.period, i64::from(USUAL_DAYS) - 1);
+        // A date that is given alone moves the other end, unless the report begins today and can go on doing so.
+        let moved = last.filter(|last| usual.first < today || *last < today).map(|last| last.plus(-length));
+        query.period.first = first.or(moved.filter(|first| *first < usual.first)).unwrap_or(usual.first);
+        let moved = first.filter(|first| *first > usual.last).map(|first| first.plus(length));
+        query.period.last = last.or(moved).unwrap_or(usual.last);
         if query.period.last < query.period.first {
             let message = "The period ends before it begins. Change one of its dates.".to_owned();
             return Err(FilterError { field: "to", message });
