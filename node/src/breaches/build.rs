@@ -3,6 +3,7 @@
 //!
 //! Before the file gets its final name, a sample of the list is looked up in it, as nodes will do.
 
+mod line_form;
 pub(super) mod words;
 
 use super::BreachFile;
@@ -10,6 +11,7 @@ use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
 use passquorum_text::{Line, LineError, Lines, NotText};
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek as _, SeekFrom, Write as _};
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 const BUFFER: usize = 1 << 20;
@@ -54,6 +56,8 @@ pub struct Built {
     pub unread: u64,
     /// Whether the list is long but lacks the most common passwords.
     pub is_odd: bool,
+    /// How the lines of a list of words were read, unless they were plain passwords.
+    pub reading: Option<&'static str>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -77,6 +81,8 @@ pub enum BuildError {
     /// The written file lacks passwords of the list.
     #[error("{}: passwords of the list are missing in the written file; check the disk", .0.display())]
     Lost(PathBuf),
+    #[error("{}: the new file would replace this list; name another file with --to", .0.display())]
+    SameFile(PathBuf),
 }
 
 impl BuildError {
@@ -98,16 +104,21 @@ pub fn build(
 ) -> Result<Built, BuildError> {
     let mut source = Source::open(list, tell)?;
     let beside = to.with_added_extension("new");
+    let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));
+    if [identity(to), identity(&beside)].contains(&identity(list)) {
+        return Err(BuildError::SameFile(list.to_owned()));
+    }
     let made = match form {
         ListForm::Hashes => hashes(&mut source, &beside),
         ListForm::Words => words::read(&mut source, &beside),
     };
     let kept = made.and_then(|made| {
-        let Made { writer, sample, unread } = made.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
+        let Made { writer, sample, unread, reading } =
+            made.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
         let head = writer.end()?;
         let is_odd = look_again(list, &beside, &sample)? && head.entries >= LONG;
         std::fs::rename(&beside, to).map_err(BuildError::io(to))?;
-        Ok(Built { passwords: head.entries, bytes: head.length(), unread, is_odd })
+        Ok(Built { passwords: head.entries, bytes: head.length(), unread, is_odd, reading })
     });
     if kept.is_err() {
         // The incomplete file is useless, and it may not exist yet.
@@ -122,6 +133,7 @@ struct Made {
     /// Hashes to look up again.
     sample: Sample,
     unread: u64,
+    reading: Option<&'static str>,
 }
 
 /// Looks the sample up in the new file. Returns whether the list lacks the most common passwords.
@@ -175,7 +187,7 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
     let mut begun: Option<(PasswordHash, u64, Writer)> = None;
     let mut sample = Sample::default();
     while let Some(line) = source.next()? {
-        if line.as_bytes().is_empty() {
+        if line.as_bytes().trim_ascii().is_empty() {
             continue;
         }
         let Some((hash, key)) = hash_of(line.as_bytes()) else { return Err(source.wrong(NOT_A_HASH)) };
@@ -190,7 +202,7 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
         writer.put(key)?;
         sample.offer(key);
     }
-    Ok(begun.map(|(.., writer)| Made { writer, sample, unread: 0 }))
+    Ok(begun.map(|(.., writer)| Made { writer, sample, unread: 0, reading: None }))
 }
 
 /// The shortest line of a published list, in bytes.

@@ -29,6 +29,8 @@ pub enum ExportError {
     NotText(NotText),
     #[error("line {0} of the export has neither the form NAME:NTHASH nor NAME:ID:LMHASH:NTHASH")]
     Line(usize),
+    #[error("the export has no user with a password hash; check that the command that wrote it succeeded")]
+    Empty,
 }
 
 /// Reads the output of `pdbedit -Lw`, or that of DSInternals in the view `HashcatNT` or `PWDump`.
@@ -44,19 +46,28 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<Findings,
             LineError::Io(error) => ExportError::Io(error),
             LineError::NotText(why) => ExportError::NotText(why),
         })?;
-        let Some(line) = line else { return Ok(findings) };
+        let Some(line) = line else {
+            return if findings.checked > 0 { Ok(findings) } else { Err(ExportError::Empty) };
+        };
         let text = line.text().ok_or(ExportError::Line(number))?;
         if text.trim().is_empty() {
             continue;
         }
         let (account, key) = entry(&text).ok_or(ExportError::Line(number))?;
         // Computers have random passwords, of which one in 65,000 would be found by mistake.
-        let Some(key) = key.filter(|_| !account.ends_with('$')) else { continue };
+        let Some(key) = key.filter(|_| !account.ends_with('$') && !is_earlier_password(account)) else {
+            continue;
+        };
         findings.checked += 1;
         if list.holds_key(key).map_err(|error| file.told(&error))? {
             findings.breached.push(account.to_owned());
         }
     }
+}
+
+/// Some exports list earlier passwords as `alice_history0`.
+fn is_earlier_password(account: &str) -> bool {
+    account.rsplit_once("_history").is_some_and(|(_, number)| number.parse::<u16>().is_ok())
 }
 
 /// The account on a line, and the first eight bytes of its hash if it has a password.
@@ -65,7 +76,7 @@ pub(super) fn entry(line: &str) -> Option<(&str, Option<u64>)> {
         [account, hash] | [account, _, _, hash, ..] => (*account, *hash),
         _ => return None,
     };
-    if hash.is_empty() || hash.starts_with("NO PASSWORD") || hash.starts_with("XXXX") {
+    if hash.is_empty() || ["NO PASSWORD", "NO NT-HASH", "XXXX"].iter().any(|none| hash.starts_with(none)) {
         return Some((account, None));
     }
     let is_hash = hash.len() == 32 && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -93,7 +104,7 @@ mod tests {
     fn each_form_of_export_names_the_users_whose_password_is_on_the_list() {
         let (other, lm) = ("0123456789abcdef0123456789abcdef", "X".repeat(32));
         let export = format!(
-            "ann:{}\r\nbob:1104:{lm}:{KNOWN}:[U          ]:LCT-6763F0A1:\r\n\r\ncy:{other}\r\nPC1$:{KNOWN}\r\nGuest:501:{lm}:{lm}:[DU]:",
+            "ann:{}\r\nbob:1104:{lm}:{KNOWN}:[U          ]:LCT-6763F0A1:\r\n\r\ncy:{other}\r\nPC1$:{KNOWN}\r\nGuest:501:{lm}:{lm}:[DU]:\r\nkiosk:502:NO LM-HASH***:NO NT-HASH***:::\r\ncy_history0:{KNOWN}",
             KNOWN.to_lowercase()
         );
         let as_powershell_saves: Vec<u8> =
@@ -111,6 +122,13 @@ mod tests {
         let wrong = checked(KNOWN, format!("ann:{KNOWN}\nbob:{KNOWN}0").as_bytes()).unwrap_err().to_string();
         assert!(wrong.starts_with("line 2 ") && !wrong.contains("8846"), "{wrong}");
         assert!(matches!(checked(&format!("{KNOWN}00000000"), b""), Err(ExportError::NotNtlm)));
+    }
+
+    #[test]
+    fn an_export_without_a_hash_is_no_clean_result() {
+        for export in ["", "\n", "Guest:\n"] {
+            assert!(matches!(checked(KNOWN, export.as_bytes()), Err(ExportError::Empty)), "{export:?}");
+        }
     }
 
     proptest! {

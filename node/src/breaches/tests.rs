@@ -136,6 +136,15 @@ fn passwords_are_found_however_their_list_was_saved() {
         ("with counts in a table", lines(|word| format!("{word}\t1\n")).into_bytes()),
         ("counted by uniq", lines(|word| format!("     12 {word}\n")).into_bytes()),
         ("with a title", format!("password,count\n{}", lines(|word| format!("{word},17\n"))).into_bytes()),
+        ("with a count after a space", lines(|word| format!("{word} 120\n")).into_bytes()),
+        ("ranked", format!("rank,password\n{}", lines(|word| format!("1,{word}\n"))).into_bytes()),
+        ("with a count before a colon", lines(|word| format!("120:{word}\n")).into_bytes()),
+        ("ranked and counted", lines(|word| format!("\"1\",\"{word}\",\"120\"\n")).into_bytes()),
+        (
+            "exported by PowerShell",
+            format!("\"word\",\"count\"\r\n{}", lines(|word| format!("\"{word}\",\"120\"\r\n"))).into_bytes(),
+        ),
+        ("with odd lines", format!("# a\n# b\n{}Total\n", lines(|word| format!("{word}:17\n"))).into_bytes()),
         ("quoted", format!("#TYPE x\n{}", lines(|word| format!("\"{word}\"\r\n"))).into_bytes()),
     ] {
         let (built, file) = made_of(&saved, ListForm::Words).unwrap();
@@ -161,6 +170,7 @@ fn what_protects_nobody_is_refused_with_the_line() {
         (&b"\x1f\x8b\x08\x08"[..], ListForm::Words, "this is a gzip file"),
         (b"one\ntw\0o", ListForm::Words, "line 2 contains a NUL byte"),
         (hashes.as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
+        (format!("hash,count\n{hashes}").as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
         (hashes.replace(':', ",").as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
         (
             long.as_bytes(),
@@ -181,12 +191,33 @@ fn what_protects_nobody_is_refused_with_the_line() {
 }
 
 #[test]
+fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let list = folder.path().join("list.new");
+    std::fs::write(&list, "dragon\n").unwrap();
+    for to in ["./list.new", "list"] {
+        let built = build(&list, ListForm::Words, &folder.path().join(to), &mut |_, _| {});
+        assert!(matches!(built, Err(BuildError::SameFile(_))), "{to}");
+    }
+    assert_eq!(std::fs::read_to_string(list).unwrap(), "dragon\n");
+}
+
+#[test]
+fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
+    let reading = |list: &str| made_of(list.as_bytes(), ListForm::Words).unwrap().0.reading;
+    assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").unwrap().starts_with("warning"));
+    assert_eq!(reading("dragon\nmonkey\nshadow\n"), None);
+    let hashes = published(&["one".into()], PasswordHash::Sha1) + "  \n";
+    assert_eq!(made_of(hashes.as_bytes(), ListForm::Hashes).unwrap().0.passwords, 1);
+}
+
+#[test]
 fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
-    let words: String = (0..2_000).map(|number| format!("word {number}\n")).collect();
+    let words: String = (0..2_000).map(|number| format!("word-{number}\n")).collect();
     let list = [words.as_bytes(), b"\x81\n", "x".repeat(300).as_bytes(), b"\nlast"].concat();
     let (built, file) = made_of(&list, ListForm::Words).unwrap();
     assert_eq!((built.passwords, built.unread), (2_001, 2));
-    assert!(["word 0", "word 1999", "last"].iter().all(|word| file.holds(&password(word)).unwrap()));
+    assert!(["word-0", "word-1999", "last"].iter().all(|word| file.holds(&password(word)).unwrap()));
 }
 
 #[test]

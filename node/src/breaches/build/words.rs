@@ -1,5 +1,6 @@
 //! Reads lists of passwords, one on each line, some with a count. The first lines show which form a list has.
 
+use super::line_form::LineForm;
 use super::{BuildError, Made, PasswordHash, Sample, Source, Writer, hash_of};
 use passquorum_domain::authentication::secret::Password;
 use std::path::Path;
@@ -16,52 +17,13 @@ const TOO_LONG: &str =
 const UNREADABLE: &str =
     "this line, like many others, is neither UTF-8 nor Windows-1252; save the list as UTF-8";
 
-/// What a line contains apart from the password.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Form {
-    Bare,
-    /// `PASSWORD:COUNT`, also with a comma, a semicolon or a tab.
-    CountAfter,
-    /// `COUNT PASSWORD`, as `uniq -c` writes it.
-    CountBefore,
-    /// `"PASSWORD"`, as PowerShell writes it.
-    Quoted,
-}
-
-impl Form {
-    /// The form that all lines have, except perhaps a title. A very short list may match by chance, so it counts as
-    /// plain.
-    fn of(lines: &[String]) -> Self {
-        let has =
-            |form: &Self| lines.len() > 2 && lines.iter().skip(1).all(|line| form.password(line).is_some());
-        [Self::Quoted, Self::CountBefore, Self::CountAfter].into_iter().find(has).unwrap_or(Self::Bare)
-    }
-
-    /// The password on a line, if the line has this form.
-    fn password(self, line: &str) -> Option<&str> {
-        let is_count = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-        let password = match self {
-            Self::Bare => line,
-            Self::CountAfter => {
-                let (password, count) = line.rsplit_once([':', ',', ';', '\t'])?;
-                Some(count.trim()).filter(is_count).map(|_| password)?
-            }
-            Self::CountBefore => {
-                let (count, password) = line.trim_start().split_once([' ', '\t'])?;
-                Some(count).filter(is_count).map(|_| password)?
-            }
-            Self::Quoted => line.strip_prefix('"')?.strip_suffix('"')?,
-        };
-        Some(password).filter(|password| !password.is_empty())
-    }
-}
-
-/// A part of a fuzz target: finds the form of a list. All lines but a title then have a password.
+/// A part of a fuzz target: finds the form of a list. Most lines then have a password.
 #[cfg(any(test, fuzzing))]
 pub(in crate::breaches) fn fuzz(text: &str) {
     let lines: Vec<_> = text.lines().filter(|line| !line.is_empty()).map(str::to_owned).collect();
-    let form = Form::of(&lines);
-    assert!(lines.iter().skip(1).all(|line| form.password(line).is_some_and(|found| line.contains(found))));
+    let (form, _) = LineForm::of(&lines);
+    let read = lines.iter().filter(|line| form.password(line).is_some_and(|found| line.contains(found)));
+    assert!(read.count() * 2 >= lines.len());
 }
 
 #[derive(Default)]
@@ -72,14 +34,16 @@ struct Reader {
     unread: usize,
     /// The first line that is not a password, and why.
     odd: Option<(usize, &'static str)>,
+    reading: Option<&'static str>,
 }
 
 impl Reader {
-    fn take(&mut self, line: &str, form: Form) {
+    fn take(&mut self, line: &str, form: LineForm) {
         let password = form.password(line).unwrap_or(line);
         // Spaces at the ends may belong to the password or come from an editor, so both versions go on the list.
         let plain = Some(password.trim()).filter(|plain| !plain.is_empty() && *plain != password);
-        for password in plain.into_iter().chain([password]) {
+        let whole = Some(line).filter(|_| form == LineForm::CountAfterSpace);
+        for password in plain.into_iter().chain(whole).chain([password]) {
             let key = PasswordHash::Sha1.key(password);
             self.keys.push(key);
             self.sample.offer(key);
@@ -118,26 +82,27 @@ pub(super) fn read(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, B
     if let Some((line, why)) = reader.odd.filter(|_| reader.unread.saturating_mul(ODD) > reader.lines) {
         return Err(source.wrong_at(line, why));
     }
-    let Reader { mut keys, sample, unread, .. } = reader;
+    let Reader { mut keys, sample, unread, reading, .. } = reader;
     if keys.is_empty() {
         return Ok(None);
     }
     keys.sort_unstable();
     let mut writer = Writer::create(to, PasswordHash::Sha1, keys.len() as u64)?;
     keys.into_iter().try_for_each(|key| writer.put(key))?;
-    Ok(Some(Made { writer, sample, unread: unread as u64 }))
+    Ok(Some(Made { writer, sample, unread: unread as u64, reading }))
 }
 
 /// Detects the form from the first lines, and reads them.
-fn begin(source: &Source<'_>, reader: &mut Reader, first: Vec<String>) -> Result<Form, BuildError> {
-    if !first.is_empty() && first.iter().all(|line| hash_of(line.as_bytes()).is_some()) {
+fn begin(source: &Source<'_>, reader: &mut Reader, first: Vec<String>) -> Result<LineForm, BuildError> {
+    if first.iter().filter(|line| hash_of(line.as_bytes()).is_some()).count() * 2 > first.len() {
         return Err(source.wrong_at(1, HASHES));
     }
     let begins = first.first().map(|line| line.trim_start().to_ascii_lowercase()).unwrap_or_default();
     if begins.starts_with("<!doctype") || begins.starts_with("<html") {
         return Err(source.wrong_at(1, PAGE));
     }
-    let form = Form::of(&first);
+    let (form, reading) = LineForm::of(&first);
+    reader.reading = reading;
     first.iter().for_each(|line| reader.take(line, form));
     Ok(form)
 }

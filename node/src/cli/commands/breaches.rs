@@ -34,6 +34,7 @@ fn make(args: &BuildArgs) -> Result<Exit, Failure> {
         let _ = write!(stderr(), "\r\x1b[K");
     }
     let built = built?;
+    built.reading.into_iter().for_each(log);
     if built.unread > 0 {
         log(&format!("{} lines are not passwords and were skipped", built.unread));
     }
