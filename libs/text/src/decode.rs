@@ -34,6 +34,16 @@ pub struct Decoded {
     pub encoding: Encoding,
 }
 
+impl Decoded {
+    /// What to tell the user if the encoding was only assumed.
+    #[must_use]
+    pub fn assumption(&self) -> Option<&'static str> {
+        (self.encoding == Encoding::Windows1252).then_some(
+            "it is not UTF-8 and was read as Windows-1252; if it has another code page, save it as UTF-8",
+        )
+    }
+}
+
 /// Why a file is not text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum NotText {
@@ -52,6 +62,10 @@ pub enum NotText {
         /// Counted from 1.
         line: usize,
     },
+    #[error(
+        "the given encoding is unknown, or the file has another; name one such as windows-1251, or save the file as UTF-8"
+    )]
+    NotAsGiven,
 }
 
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
@@ -82,6 +96,17 @@ pub fn decode(bytes: &[u8]) -> Result<Decoded, NotText> {
         return Err(NotText::Nul { line: line_of(text.as_bytes(), at) });
     }
     Ok(Decoded { text: with_plain_lines(&text), encoding })
+}
+
+/// Reads a file in the encoding that the user has named, such as `windows-1251`. A byte order mark overrides it.
+pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, NotText> {
+    refuse_packed(bytes)?;
+    let encoding =
+        encoding_rs::Encoding::for_label_no_replacement(label.as_bytes()).ok_or(NotText::NotAsGiven)?;
+    match encoding.decode(bytes) {
+        (text, _, false) if !text.contains('\0') => Ok(with_plain_lines(&text)),
+        _ => Err(NotText::NotAsGiven),
+    }
 }
 
 /// Refuses a file that begins like an archive.

@@ -17,7 +17,7 @@ mod lines;
 mod lookalike;
 
 pub use certificates::{Certificates, NoCertificate, authorities, holds_key, plain_pem};
-pub use decode::{Decoded, Encoding, NotText, decode};
-pub use fold::{folded, same, unaccented};
+pub use decode::{Decoded, Encoding, NotText, decode, decode_as};
+pub use fold::{folded, lowercased, same, unaccented, visible};
 pub use lines::{Line, LineError, Lines, raw_line};
 pub use lookalike::with_lookalike;

@@ -1,6 +1,7 @@
 //! `profiles`: tasks for many profiles at once. The node does the work, and this command shows the progress.
 
 mod answers_file;
+mod code_page;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 pub(super) mod methods;
@@ -67,7 +68,8 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
 }
 
 async fn import(args: &ImportProfilesArgs) -> Result<(), Failure> {
-    let answers = answers_file::read(&args.file)?;
+    let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
+    answers.warnings.iter().for_each(|warning| log(&format!("warning: {warning}")));
     answers.faults.iter().for_each(|fault| log(fault));
     let mut bar = Bar::new(Some(answers.people() as u64));
     bar.leave_out(answers.left_out as u64);

@@ -2,18 +2,27 @@
 //! that spreadsheets and shells write) or a workbook. The memory with the answers is wiped afterwards. An error in
 //! one line leaves out only the user of that line.
 
+use super::code_page;
 use super::separated::{self, OPEN_QUOTE, Row};
-use super::workbook;
+use super::workbook::{self, ERROR_VALUE};
 use crate::cli::commands::{Failure, plain};
-use passquorum_text::{decode, same};
+use crate::host::bounded_file;
+use passquorum_text::{same, visible};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::{Read as _, stdin};
+use std::fs::File;
+use std::io::stdin;
+use std::os::fd::AsFd as _;
 use std::path::Path;
 use zeroize::Zeroizing;
 
 /// The number of users in one request.
 const BATCH: usize = 100;
+/// A request ends after this many bytes. With one more user it still fits the API's 1 MiB.
+const BATCH_BYTES: usize = 256 * 1024;
+const MAX_FILE_MIB: u64 = 128;
+const MAX_CELL_CHARACTERS: usize = 1000;
+const MAX_ANSWERS: usize = 50;
 /// The columns. Their order does not matter, and other columns are ignored.
 const COLUMNS: [&str; 3] = ["user", "question", "answer"];
 /// How many lines may precede the line with the column names.
@@ -31,6 +40,8 @@ pub(super) struct Answers {
     pub(super) faults: Vec<String>,
     /// How many users are left out because of errors.
     pub(super) left_out: usize,
+    /// What was assumed, and which parts of the file were not read.
+    pub(super) warnings: Vec<String>,
 }
 
 impl Answers {
@@ -40,32 +51,56 @@ impl Answers {
     }
 }
 
-pub(super) fn read(file: &Path) -> Result<Answers, Failure> {
-    let mut saved = Zeroizing::new(Vec::new());
-    if file == Path::new("-") {
-        stdin().lock().read_to_end(&mut saved)?;
-        return parse(&saved, "standard input");
+pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<Answers, Failure> {
+    let (name, opened) = match file == Path::new("-") {
+        true => ("standard input".to_owned(), stdin().as_fd().try_clone_to_owned().map(File::from)),
+        false => (file.display().to_string(), File::open(file)),
+    };
+    let saved = opened.and_then(|opened| bounded_file::read_at_most(opened, MAX_FILE_MIB));
+    let saved = Zeroizing::new(saved.map_err(|error| Failure::usage(format!("{name}: {error}")))?);
+    let answers = parse(&saved, &name, encoding)?;
+    if answers.people() == 0 {
+        return Err(Failure::usage(format!("{name}: there are no answers below the names of the columns")));
     }
-    let name = file.display().to_string();
-    *saved = std::fs::read(file).map_err(|error| Failure::usage(format!("{name}: {error}")))?;
-    parse(&saved, &name)
+    Ok(answers)
 }
 
-pub(super) fn parse(saved: &[u8], name: &str) -> Result<Answers, Failure> {
-    let wrong = |why: String| Failure::usage(format!("{name}: {why}"));
-    if workbook::is_one(saved) {
-        let sheets = workbook::sheets(saved).map_err(wrong)?;
-        let table = sheets.into_iter().find_map(|rows| table(rows.into_iter()));
-        return table.map(people).ok_or_else(|| wrong(no_columns()));
+pub(super) fn parse(saved: &[u8], name: &str, encoding: Option<&str>) -> Result<Answers, Failure> {
+    let read = if workbook::is_one(saved) { of_workbook(saved) } else { of_text(saved, encoding) };
+    let mut answers = read.map_err(|why| Failure::usage(format!("{name}: {why}")))?;
+    answers.warnings.iter_mut().for_each(|warning| *warning = format!("{name}: {warning}"));
+    Ok(answers)
+}
+
+fn of_workbook(saved: &[u8]) -> Result<Answers, String> {
+    let sheets = workbook::sheets(saved)?;
+    let found = sheets.iter().find_map(|sheet| Some((sheet, table(sheet.rows())?)));
+    let (sheet, (columns, rows)) = found.ok_or_else(no_columns)?;
+    // A cell beside the table is a note, not a sign of a wrong separator.
+    let mut answers = people((ColumnPositions { width: usize::MAX, ..columns }, rows));
+    for other in sheets.iter().filter(|other| other.name != sheet.name) {
+        let (read, other) = (plain(&sheet.name), plain(&other.name));
+        answers.warnings.push(format!(
+            "only the sheet {read} was read; if {other} has answers too, save it as a file of its own"
+        ));
     }
-    let text = Zeroizing::new(decode(saved).map_err(|why| wrong(why.to_string()))?.text);
+    if sheet.has_unformatted_numbers {
+        answers.warnings.push("numbers were read without their format, such as leading zeros; save the workbook as xlsx to keep it".to_owned());
+    }
+    Ok(answers)
+}
+
+fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<Answers, String> {
+    let (text, assumption) = code_page::text(saved, encoding)?;
     let separators = separated::separators(&text);
     let mut tables = separators.into_iter().filter_map(|separator| {
         let (columns, _) = table(separated::rows(&text, separator, COLUMNS.len()))?;
         // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
         table(separated::rows(&text, separator, columns.width))
     });
-    tables.next().map(people).ok_or_else(|| wrong(no_columns()))
+    let mut answers = tables.next().map(people).ok_or_else(no_columns)?;
+    answers.warnings.extend(assumption);
+    Ok(answers)
 }
 
 fn no_columns() -> String {
@@ -77,16 +112,24 @@ fn no_columns() -> String {
 struct ColumnPositions {
     columns: [usize; 3],
     width: usize,
+    /// A name that two columns have.
+    repeated: Option<&'static str>,
 }
 
 /// Finds the line that names the columns. Titles may precede it.
 fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
     let places = rows.by_ref().take(TITLES).find_map(|row| {
-        let is = |column: &str| {
-            row.cells.iter().position(|cell| cell.as_ref().is_ok_and(|cell| same(cell, column)))
+        let named = |column: &'static str| {
+            let cells = row.cells.iter().enumerate();
+            cells
+                .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| same(cell, column)))
+                .map(|(place, _)| place)
         };
-        let [Some(user), Some(question), Some(answer)] = COLUMNS.map(is) else { return None };
-        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len() })
+        let [Some(user), Some(question), Some(answer)] = COLUMNS.map(|column| named(column).next()) else {
+            return None;
+        };
+        let repeated = COLUMNS.into_iter().find(|column| named(column).count() > 1);
+        Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len(), repeated })
     })?;
     Some((places, rows))
 }
@@ -102,8 +145,15 @@ fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answe
                     people.push((user, Vec::new()));
                     people.len().saturating_sub(1)
                 });
-                if let Some((_, answers)) = people.get_mut(place) {
+                let Some((user, answers)) = people.get_mut(place) else { continue };
+                if answers.len() < MAX_ANSWERS {
                     answers.push(json!({ "question": question, "answer": answer }));
+                } else if faulty.insert(user.to_lowercase()) {
+                    faults.push(format!(
+                        "line {}: a user has at most {MAX_ANSWERS} answers; {} was skipped",
+                        row.line,
+                        plain(user)
+                    ));
                 }
             }
             Err((Some(user), why)) => {
@@ -118,16 +168,47 @@ fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answe
     }
     // A user with an error is left out completely: some of the answers would otherwise count as all of them.
     people.retain(|(user, _)| !faulty.contains(&user.to_lowercase()));
-    let people: Vec<Value> =
-        people.into_iter().map(|(user, answers)| json!({ "user": user, "answers": answers })).collect();
-    let batches = people.chunks(BATCH).map(<[Value]>::to_vec).collect();
-    Answers { batches, faults, left_out: faulty.len().saturating_add(nameless) }
+    let batches =
+        batches(people.into_iter().map(|(user, answers)| json!({ "user": user, "answers": answers })));
+    let repeated = places
+        .repeated
+        .map(|column| format!("several columns are named {column}, and only the first was read"));
+    Answers {
+        batches,
+        faults,
+        left_out: faulty.len().saturating_add(nameless),
+        warnings: Vec::from_iter(repeated),
+    }
+}
+
+fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
+    let (mut batches, mut bytes): (Vec<Vec<Value>>, _) = (Vec::new(), 0);
+    for person in people {
+        let size = person.to_string().len();
+        match batches.last_mut() {
+            Some(batch) if batch.len() < BATCH && bytes < BATCH_BYTES => batch.push(person),
+            _ => {
+                bytes = 0;
+                batches.push(vec![person]);
+            }
+        }
+        bytes += size;
+    }
+    batches
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.
 fn answer_of(places: ColumnPositions, row: &Row) -> Result<[String; 3], (Option<String>, String)> {
-    let cell = |place: usize| row.cells.get(place).cloned().unwrap_or(Ok(String::new()));
+    let cell = |place: usize| match row.cells.get(place) {
+        Some(Ok(text)) if text.chars().nth(MAX_CELL_CHARACTERS).is_some() => {
+            Err("a cell has more than 1,000 characters")
+        }
+        Some(Ok(text)) if is_error_value(text) => Err(ERROR_VALUE),
+        other => other.cloned().unwrap_or(Ok(String::new())),
+    };
     let [user, question, answer] = places.columns.map(cell);
+    // Otherwise a mark on one line would make two users of one, each with a part of the answers.
+    let user = user.map(|user| visible(&user).trim().to_owned());
     let named = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();
     let wrong = |why: &str| (named.clone(), why.to_owned());
     if let Some(why) = row.cells.iter().find_map(|cell| cell.as_ref().err().filter(|why| **why == OPEN_QUOTE))
@@ -159,6 +240,16 @@ fn is_shortened(answer: &str) -> bool {
     let is_scientific =
         answer.split_once("E+").is_some_and(|(number, power)| is_number(number) && is_number(power));
     is_scientific || (answer.len() > 1 && answer.bytes().all(|byte| byte == b'#'))
+}
+
+/// Whether a text is what a failed formula leaves, in any language of Excel or LibreOffice: `#N/A`, `#BEZUG!`, `Err:502`.
+fn is_error_value(text: &str) -> bool {
+    let of_excel = text.strip_prefix('#').is_some_and(|name| {
+        let is_uppercase = name.chars().any(char::is_alphabetic) && !name.chars().any(char::is_lowercase);
+        is_uppercase
+            && (name.ends_with(['!', '?']) || name.contains('/') || ["NV", "YOK", "HIÁNYZIK"].contains(&name))
+    });
+    of_excel || text.strip_prefix("Err:").is_some_and(|code| code.parse::<u16>().is_ok())
 }
 
 #[cfg(test)]

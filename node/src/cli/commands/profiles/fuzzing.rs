@@ -44,12 +44,12 @@ pub(crate) fn answers_files(data: &[u8]) {
     if workbook::is_one(data) {
         return;
     }
-    if let Ok(answers) = parse(data, "file") {
+    if let Ok(answers) = parse(data, "file", None) {
         taken_again(&answers);
     }
     let Ok(decoded) = decode(data) else { return };
     let text = format!("{COLUMNS}{}", decoded.text);
-    let answers = parse(text.as_bytes(), "file").expect("the columns are named");
+    let answers = parse(text.as_bytes(), "file", None).expect("the columns are named");
     let taken = taken_again(&answers);
     let rows = rows(&text, ',', 3).skip(1).filter(|row| !row.is_empty()).count();
     // With the row that is reported, the other answers of its person are left out.
@@ -69,8 +69,9 @@ fn taken_again(answers: &Answers) -> usize {
             count += 1;
         }
     }
-    let again = parse(table.as_bytes(), "file").expect("the columns are named");
-    let expected = Answers { batches: answers.batches.clone(), faults: Vec::new(), left_out: 0 };
+    let again = parse(table.as_bytes(), "file", None).expect("the columns are named");
+    let expected =
+        Answers { batches: answers.batches.clone(), faults: Vec::new(), left_out: 0, warnings: Vec::new() };
     assert_eq!(again, expected);
     count
 }

@@ -1,40 +1,128 @@
 //! Reads workbooks of spreadsheets. A cell that displays something other than its contents, such as a date, is
-//! refused, because no user could type it.
+//! refused, because no user could type it. Memory follows the cells that are filled, not their position.
 
 use super::separated::Row;
-use calamine::{Data, Reader as _, open_workbook_auto_from_rs};
+use calamine::{
+    Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
+};
+use std::collections::BTreeMap;
 use std::io::Cursor;
 
 const SHOWN_OTHERWISE: &str = "the spreadsheet stores this as a date or a number and displays it differently; \
  format the column as text and type it again, or save as CSV";
+pub(super) const ERROR_VALUE: &str =
+    "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 /// Spreadsheets round numbers above this.
 const EXACT: f64 = 1e15;
+/// The width of an Excel sheet.
+const MAX_COLUMNS: u32 = 16_384;
+
+type Cell = Result<String, &'static str>;
+
+#[derive(Default)]
+pub(super) struct Sheet {
+    pub(super) name: String,
+    /// The cells that are not blank, by row and column.
+    cells: BTreeMap<u32, Vec<(u32, Cell)>>,
+    /// Whether it has numbers whose format is unknown. The library reads formats only from xlsx files.
+    pub(super) has_unformatted_numbers: bool,
+}
 
 /// Whether a file may be a workbook: a ZIP file, or the older format.
 pub(super) fn is_one(saved: &[u8]) -> bool {
     saved.starts_with(b"PK\x03\x04") || saved.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
-pub(super) fn sheets(saved: &[u8]) -> Result<Vec<Vec<Row>>, String> {
-    let mut book = open_workbook_auto_from_rs(Cursor::new(saved))
-        .map_err(|error| format!("this workbook cannot be read ({error}); save it as CSV"))?;
-    let sheets = book.worksheets().into_iter().map(|(_, cells)| {
-        let first = cells.start().map_or(0, |(row, _)| row as usize);
-        let row = |(place, cells): (usize, &[Data])| Row {
-            line: first.saturating_add(place).saturating_add(1),
-            cells: cells.iter().map(text).collect(),
-        };
-        cells.rows().enumerate().map(row).collect()
-    });
-    Ok(sheets.collect())
+pub(super) fn sheets(saved: &[u8]) -> Result<Vec<Sheet>, String> {
+    read(saved).map_err(|error| match has_password(saved) {
+        true => "this workbook is protected by a password; save a copy without one, and delete it after the import".to_owned(),
+        false => format!("this workbook cannot be read ({error}); save it as xlsx or CSV"),
+    })
 }
 
-fn text(cell: &Data) -> Result<String, &'static str> {
-    match cell {
-        Data::Empty => Ok(String::new()),
-        Data::String(text) => Ok(text.replace(['\r', '\n'], " ").trim().to_owned()),
-        Data::Int(number) => Ok(number.to_string()),
-        Data::Float(number) if number.fract() == 0.0 && number.abs() < EXACT => Ok(format!("{number:.0}")),
-        _ => Err(SHOWN_OTHERWISE),
+fn has_password(saved: &[u8]) -> bool {
+    matches!(Xlsx::new(Cursor::new(saved)), Err(XlsxError::Password))
+        || matches!(Xls::new(Cursor::new(saved)), Err(XlsError::Password))
+        || matches!(Ods::new(Cursor::new(saved)), Err(OdsError::Password))
+}
+
+fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
+    let mut book = open_workbook_auto_from_rs(Cursor::new(saved))?;
+    let tables = book.sheets_metadata().iter().filter(|sheet| sheet.typ == calamine::SheetType::WorkSheet);
+    let mut sheets: Vec<_> =
+        tables.map(|sheet| Sheet { name: sheet.name.clone(), ..Sheet::default() }).collect();
+    for sheet in &mut sheets {
+        let name = sheet.name.clone();
+        match &mut book {
+            Sheets::Xlsx(book) => {
+                let mut cells = book.worksheet_cells_reader(&name)?;
+                while let Some((cell, style)) = cells.next_cell_with_style_id()? {
+                    let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
+                    let format = format.map_or("General", |format| &format.format_code);
+                    sheet.add(cell.get_position(), &cell.get_value().clone().into(), Some(format));
+                }
+            }
+            Sheets::Xlsb(book) => {
+                let mut cells = book.worksheet_cells_reader(&name)?;
+                while let Some(cell) = cells.next_cell()? {
+                    sheet.add(cell.get_position(), &cell.get_value().clone().into(), None);
+                }
+            }
+            other => {
+                let range = other.worksheet_range(&name)?;
+                let (top, left) = range.start().unwrap_or_default();
+                for (row, column, value) in range.used_cells() {
+                    sheet.add(
+                        (top.saturating_add(row as u32), left.saturating_add(column as u32)),
+                        value,
+                        None,
+                    );
+                }
+            }
+        }
     }
+    sheets.retain(|sheet| !sheet.cells.is_empty());
+    Ok(sheets)
+}
+
+impl Sheet {
+    fn add(&mut self, (row, column): (u32, u32), value: &Data, format: Option<&str>) {
+        self.has_unformatted_numbers |= format.is_none() && matches!(value, Data::Int(_) | Data::Float(_));
+        let text = shown(value, format.unwrap_or("General"));
+        if column < MAX_COLUMNS && !text.as_ref().is_ok_and(String::is_empty) {
+            self.cells.entry(row).or_default().push((column, text));
+        }
+    }
+
+    /// The rows that are not empty.
+    pub(super) fn rows(&self) -> impl Iterator<Item = Row> {
+        self.cells.iter().map(|(row, filled)| {
+            let width = filled.iter().map(|(column, _)| *column as usize + 1).max().unwrap_or_default();
+            let mut cells = vec![Ok(String::new()); width];
+            for (column, text) in filled {
+                if let Some(cell) = cells.get_mut(*column as usize) {
+                    cell.clone_from(text);
+                }
+            }
+            Row { line: *row as usize + 1, cells }
+        })
+    }
+}
+
+fn shown(value: &Data, format: &str) -> Cell {
+    let number = match value {
+        Data::Empty => return Ok(String::new()),
+        Data::String(text) => return Ok(text.replace(['\r', '\n'], " ").trim().to_owned()),
+        Data::Error(_) => return Err(ERROR_VALUE),
+        Data::Int(number) => number.to_string(),
+        Data::Float(number) if number.fract() == 0.0 && number.abs() < EXACT => format!("{number:.0}"),
+        _ => return Err(SHOWN_OTHERWISE),
+    };
+    if format.eq_ignore_ascii_case("General") || ["@", "0"].contains(&format) {
+        return Ok(number);
+    }
+    // Postcodes and employee numbers get their leading zeros from a format such as 00000.
+    let is_padding =
+        format.len() <= 20 && format.bytes().all(|byte| byte == b'0') && !number.starts_with('-');
+    if is_padding { Ok(format!("{number:0>width$}", width = format.len())) } else { Err(SHOWN_OTHERWISE) }
 }

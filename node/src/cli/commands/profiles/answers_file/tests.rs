@@ -5,13 +5,13 @@ use super::*;
 const TABLE: &str = "user,question,answer\nbob,First school?,Köln\nbob,First pet?,\"Rex, the dog\"\ncarol,First school?,\"O\"\"Hara\"\n";
 
 fn people_of(saved: &[u8]) -> Vec<Value> {
-    let Answers { batches, faults, left_out } = parse(saved, "f").unwrap();
+    let Answers { batches, faults, left_out, .. } = parse(saved, "f", None).unwrap();
     assert!(faults.is_empty() && left_out == 0, "{faults:?}");
     batches.concat()
 }
 
 fn told(text: &str) -> (Vec<String>, Vec<String>, usize) {
-    let Answers { batches, faults, left_out } = parse(text.as_bytes(), "f").unwrap();
+    let Answers { batches, faults, left_out, .. } = parse(text.as_bytes(), "f", None).unwrap();
     let users = batches.concat().iter().map(|person| person["user"].as_str().unwrap().to_owned()).collect();
     (users, faults, left_out)
 }
@@ -96,7 +96,7 @@ fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
 
 #[test]
 fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
-    let Answers { batches, faults, left_out } = parse(include_bytes!("answers.xlsx"), "f").unwrap();
+    let Answers { batches, faults, left_out, .. } = parse(include_bytes!("answers.xlsx"), "f", None).unwrap();
     let answer = |question: &str, answer: &str| json!({ "question": question, "answer": answer });
     assert_eq!(
         batches,
@@ -110,14 +110,14 @@ fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
     );
     assert_eq!((faults.len(), left_out), (1, 1));
     assert!(faults[0].starts_with("line 8: the spreadsheet stores this as a date"), "{faults:?}");
-    let error = parse(b"PK\x03\x04 and no more", "f.zip").unwrap_err();
+    let error = parse(b"PK\x03\x04 and no more", "f.zip", None).unwrap_err();
     assert!(error.message.starts_with("f.zip: this workbook cannot be read"), "{error:?}");
 }
 
 #[test]
 fn a_file_without_the_columns_is_refused() {
     for text in ["", "user,answer\nbob,x\n", "bob,First pet?,Rex\n"] {
-        let failure = parse(text.as_bytes(), "file.csv").unwrap_err();
+        let failure = parse(text.as_bytes(), "file.csv", None).unwrap_err();
         assert_eq!(failure.message, "file.csv: the first line must name the columns user, question, answer");
     }
 }
@@ -125,7 +125,77 @@ fn a_file_without_the_columns_is_refused() {
 #[test]
 fn many_people_come_in_batches() {
     let many: String = (0..250).map(|number| format!("q,u{number},a\n")).collect();
-    let answers = parse(format!("question,user,answer\n{many}").as_bytes(), "f").unwrap();
+    let answers = parse(format!("question,user,answer\n{many}").as_bytes(), "f", None).unwrap();
     assert_eq!(answers.batches.iter().map(Vec::len).collect::<Vec<_>>(), [100, 100, 50]);
     assert_eq!(answers.people(), 250);
+}
+
+#[test]
+fn another_code_page_is_read_when_it_is_named_and_never_guessed_in_silence() {
+    let table = |answer: &[u8]| [b"user,question,answer\nbob,Town?,", answer, b"\n"].concat();
+    let (russian, western) = (table(b"\xcc\xee\xf1\xea\xe2\xe0"), table(b"K\xf6ln"));
+    assert_eq!(
+        parse(&russian, "f", Some("windows-1251")).unwrap().batches[0][0]["answers"][0]["answer"],
+        "Москва"
+    );
+    assert!(parse(&western, "f", None).unwrap().warnings[0].contains("read as Windows-1252"));
+    assert!(parse(&western, "f", Some("windows-1252")).unwrap().warnings.is_empty());
+    let mixed = [western.as_slice(), "eve,Town?,Köln\n".as_bytes()].concat();
+    for (saved, encoding, cause) in [
+        (&russian, None, "line 2 is neither UTF-8 nor Western text"),
+        (&mixed, None, "line 3 is UTF-8, but other lines are not"),
+        (&russian, Some("utf-8"), "the given encoding"),
+        (&russian, Some("klingon"), "the given encoding"),
+    ] {
+        let message = parse(saved, "f", encoding).unwrap_err().message;
+        assert!(message.contains(cause), "{message}");
+    }
+}
+
+#[test]
+fn error_values_long_cells_and_too_many_lines_cost_only_their_user() {
+    let failed = ["#N/A", "#BEZUG!", "#Н/Д", "#NV", "Err:502", &"x".repeat(1001)]
+        .map(|answer| format!("bob,Town?,{answer}\n"));
+    for lines in failed.into_iter().chain(["bob,Town?,Lakeford\n".repeat(60)]) {
+        let (users, faults, left_out) =
+            told(&format!("user,question,answer\n{lines}eve,Team?,#1 FAN\neve\u{200b},Pet?,Rex\n"));
+        assert_eq!((users, faults.len(), left_out), (vec!["eve".to_owned()], 1, 1), "{faults:?}");
+        assert!(faults[0].ends_with("bob was skipped"), "{faults:?}");
+    }
+}
+
+#[test]
+fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_named() {
+    use rust_xlsxwriter::{Format, Workbook};
+    let mut book = Workbook::new();
+    let sheet = book.add_worksheet();
+    sheet.write_row(0, 0, ["user", "question", "answer", "Answer"]).unwrap();
+    for (row, format) in (1..).zip(["00000", "0%", "$#,##0.00"]) {
+        sheet.write_number_with_format(row, 0, row, &Format::new().set_num_format("000")).unwrap();
+        sheet.write(row, 1, "Postcode?").unwrap();
+        sheet.write_number_with_format(row, 2, 1067, &Format::new().set_num_format(format)).unwrap();
+    }
+    sheet.write(1, 9, "a note").unwrap().write(1_048_575, 16_383, " ").unwrap();
+    book.add_worksheet().set_name("Sales").unwrap().write(0, 0, "user").unwrap();
+    let Answers { batches, faults, warnings, .. } =
+        parse(&book.save_to_buffer().unwrap(), "f", None).unwrap();
+    assert_eq!(
+        batches,
+        [[json!({ "user": "001", "answers": [{ "question": "Postcode?", "answer": "01067" }] })]]
+    );
+    assert!(
+        faults.len() == 2 && faults.iter().all(|fault| fault.contains("displays it differently")),
+        "{faults:?}"
+    );
+    assert!(
+        warnings[0].contains("several columns are named answer")
+            && warnings[1].contains("if Sales has answers")
+    );
+}
+
+#[test]
+fn a_table_without_answers_is_no_success() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, "user,question,answer\n,,\n").unwrap();
+    assert!(read(file.path(), None).unwrap_err().message.contains("there are no answers"));
 }

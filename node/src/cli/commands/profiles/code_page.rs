@@ -1,0 +1,38 @@
+//! Decodes a file of answers. Answers are hashed, so nobody could see later that they were read in the wrong code page.
+
+use passquorum_text::{decode, decode_as};
+use zeroize::Zeroizing;
+
+/// No Western word has this many accented letters in a row.
+const GARBLED: usize = 4;
+
+/// Returns the text, and a warning if its code page was assumed.
+pub(super) fn text(
+    saved: &[u8],
+    encoding: Option<&str>,
+) -> Result<(Zeroizing<String>, Option<String>), String> {
+    if let Some(label) = encoding {
+        return decode_as(saved, label)
+            .map(|text| (Zeroizing::new(text), None))
+            .map_err(|why| why.to_string());
+    }
+    let decoded = decode(saved).map_err(|why| format!("{why}, or name its code page with --encoding"))?;
+    let (assumption, text) = (decoded.assumption(), Zeroizing::new(decoded.text));
+    let Some(assumption) = assumption else { return Ok((text, None)) };
+    let is_utf8 = |line: &[u8]| !line.is_ascii() && str::from_utf8(line).is_ok();
+    if let Some(index) = saved.split(|byte| *byte == b'\n').position(is_utf8) {
+        return Err(format!(
+            "line {} is UTF-8, but other lines are not; save the whole file as UTF-8",
+            index + 1
+        ));
+    }
+    let is_garbled =
+        |line: &str| line.split(|letter: char| letter.is_ascii()).any(|run| run.chars().count() >= GARBLED);
+    match text.lines().position(is_garbled) {
+        Some(index) => Err(format!(
+            "line {} is neither UTF-8 nor Western text; save the file as UTF-8, or name its code page, such as --encoding windows-1251",
+            index + 1
+        )),
+        None => Ok((text, Some(format!("{assumption} or use --encoding")))),
+    }
+}
