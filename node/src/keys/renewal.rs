@@ -226,7 +226,7 @@ impl Renewal {
     }
 
     fn reload_site(&self) {
-        match self.site.reload() {
+        match self.site.reload(self.clock.now()) {
             Ok(true) => tracing::info!("reloaded the site certificate"),
             Ok(false) => {}
             Err(error) => {

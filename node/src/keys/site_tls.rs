@@ -5,10 +5,11 @@
 //! its token. If a site certificate is configured, all other clients get that one.
 
 use crate::config::SiteCertificate;
+use crate::host::bounded_file;
 use crate::host::secret_file::{self, SecretFileError};
 use crate::keys::authority::{Validity, validity_of};
 use crate::keys::pkcs12::Pkcs12;
-use arc_swap::ArcSwap;
+use arc_swap::{ArcSwap, ArcSwapOption};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
 use passquorum_text::{Certificates, plain_pem};
@@ -33,6 +34,8 @@ pub enum SiteTlsError {
     /// The certificate or the key is not valid.
     #[error("{what} cannot be used for TLS: {message}")]
     Certificate { what: String, message: String },
+    #[error("{0} has expired or is not valid yet; check its dates and this node's clock")]
+    NotValidNow(PathBuf),
     #[error(transparent)]
     File(#[from] SecretFileError),
     #[error("{path}: {source}")]
@@ -49,6 +52,8 @@ struct Site {
     used: ArcSwap<CertifiedKey>,
     /// The contents of the files when they were last read.
     read: Mutex<Content>,
+    /// A certificate from the files that is not valid now, while the one in use is.
+    waiting: ArcSwapOption<CertifiedKey>,
 }
 
 #[derive(PartialEq, Eq)]
@@ -77,7 +82,12 @@ impl SiteTls {
             .map(|files| {
                 let content = Content::read(files)?;
                 let used = ArcSwap::new(content.certified(files)?);
-                Ok::<_, SiteTlsError>(Site { files: files.clone(), used, read: Mutex::new(content) })
+                Ok::<_, SiteTlsError>(Site {
+                    files: files.clone(),
+                    used,
+                    read: Mutex::new(content),
+                    waiting: ArcSwapOption::empty(),
+                })
             })
             .transpose()?;
         Ok(Arc::new(Self { node, site }))
@@ -105,18 +115,33 @@ impl SiteTls {
     }
 
     /// Reads the site's files again, and presents a changed certificate from the next handshake on. Returns whether
-    /// the files have changed. Unusable files leave the old certificate in use and are reported as an error only
-    /// once.
-    pub fn reload(&self) -> Result<bool, SiteTlsError> {
+    /// it has changed. Unusable files leave the old certificate in use and are reported as an error only once.
+    pub fn reload(&self, now: Timestamp) -> Result<bool, SiteTlsError> {
         let Some(site) = &self.site else { return Ok(false) };
         let content = Content::read(&site.files)?;
         let mut read = site.read.lock().unwrap_or_else(PoisonError::into_inner);
-        if *read == content {
-            return Ok(false);
+        let is_new = *read != content;
+        if is_new {
+            *read = content;
+            site.waiting.store(None);
+            site.waiting.store(Some(read.certified(&site.files)?));
         }
-        let certified = content.certified(&site.files);
-        *read = content;
-        site.used.store(certified?);
+        let Some(next) = site.waiting.load_full() else { return Ok(false) };
+        let is_valid = |key: &CertifiedKey| {
+            key.cert
+                .first()
+                .and_then(validity_of)
+                .is_some_and(|valid| (valid.from..=valid.until).contains(&now))
+        };
+        if !is_valid(&next) && is_valid(&site.used.load()) {
+            return if is_new {
+                Err(SiteTlsError::NotValidNow(site.files.certificate.clone()))
+            } else {
+                Ok(false)
+            };
+        }
+        site.waiting.store(None);
+        site.used.store(next);
         Ok(true)
     }
 
@@ -150,7 +175,7 @@ impl ResolvesServerCert for SiteTls {
 
 impl Content {
     fn read(files: &SiteCertificate) -> Result<Self, SiteTlsError> {
-        let chain = std::fs::read(&files.certificate)
+        let chain = bounded_file::read(&files.certificate)
             .map_err(|source| SiteTlsError::Unreadable { path: files.certificate.clone(), source })?;
         let password = files.key_password_file.as_deref().map(secret_file::read).transpose()?;
         Ok(Self { chain, key: secret_file::read(&files.key)?, password: password.unwrap_or_default() })
@@ -215,11 +240,14 @@ pub(crate) mod tests {
 
     /// A certificate that expires at this time, and its key.
     fn pair(until: Timestamp) -> (String, String) {
+        pair_valid(Validity { from: Timestamp(0), until })
+    }
+
+    fn pair_valid(valid: Validity) -> (String, String) {
         let realm = RealmId(uuid::Uuid::from_u128(1));
         let new = NewAuthority::create(realm, Timestamp(0)).unwrap();
         let key = rcgen::KeyPair::generate().unwrap();
         let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: Role::Voter };
-        let valid = Validity { from: Timestamp(0), until };
         let signer = Authority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&key).unwrap();
         (signer.sign(&csr, &identity, &[], [1; 16], valid).unwrap(), key.serialize_pem())
@@ -325,15 +353,25 @@ pub(crate) mod tests {
         let (chain, key) = pair(Timestamp(5 * MINUTE));
         let tls = SiteTls::open(&chain, &key, Some(&files)).unwrap();
         assert_eq!(tls.ends_at(), Some(Timestamp(MINUTE)));
-        assert!(!tls.reload().unwrap());
+        assert!(!tls.reload(Timestamp(0)).unwrap());
 
         let next = pair(Timestamp(2 * MINUTE));
         secret_file::write(&files.certificate, next.0.as_bytes()).unwrap();
-        assert!(tls.reload().is_err(), "the key is still the old one's");
-        assert!(!tls.reload().unwrap());
+        assert!(tls.reload(Timestamp(0)).is_err(), "the key is still the old one's");
+        assert!(!tls.reload(Timestamp(0)).unwrap());
         assert_eq!(tls.ends_at(), Some(Timestamp(MINUTE)));
         write(&next);
-        assert!(tls.reload().unwrap());
+        assert!(tls.reload(Timestamp(0)).unwrap());
         assert_eq!(tls.ends_at(), Some(Timestamp(2 * MINUTE)));
+
+        let now = Timestamp(MINUTE + 1000);
+        write(&pair(Timestamp(MINUTE)));
+        assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
+        assert!(!tls.reload(now).unwrap());
+        write(&pair_valid(Validity { from: Timestamp(2 * MINUTE), until: Timestamp(9 * MINUTE) }));
+        assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
+        assert_eq!(tls.ends_at(), Some(Timestamp(2 * MINUTE)));
+        assert!(tls.reload(Timestamp(2 * MINUTE)).unwrap(), "it is used once its time has come");
+        assert_eq!(tls.ends_at(), Some(Timestamp(9 * MINUTE)));
     }
 }
