@@ -93,7 +93,7 @@ impl<'s> NewAccount<'s> {
             return Ok(Err(Key("link-account-too-old")));
         };
         let subject = users::subject(ports, user.guid)?;
-        let stored = profile_store::open(ports, user.guid, &directory.read_profile(user).await?);
+        let stored = profile_store::read(ports, &**directory, user).await?;
         if state.credentials(subject).next().is_some()
             || matches!(stored, Stored::Profile(_) | Stored::Rewritten(_))
         {

@@ -26,7 +26,7 @@ use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::profile::{HeldProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::workflow::{MailCodeAuthentication, RegisterPrivateAddress};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason};
+use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
@@ -178,11 +178,9 @@ async fn choose(
 
 async fn present_address(context: &Context<'_>) -> Result<Option<MailAddress>, Failure> {
     let user = context.known_user()?;
-    let held = match context.directory(user).await?.read_profile(user).await {
-        Err(error) if error.reason == DirectoryReason::ForeignValue => return Ok(None),
-        held => held?,
-    };
-    Ok(profile_store::open(&context.app.ports, user.guid, &held).private_address())
+    Ok(profile_store::read(&context.app.ports, &*context.directory(user).await?, user)
+        .await?
+        .private_address())
 }
 
 /// Whether the user may continue without a change.

@@ -225,8 +225,7 @@ async fn called(
 ) -> Result<Option<MailTemplate>, DirectoryError> {
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;
-    let held = matched.directory.read_profile(user).await?;
-    let stored = profile_store::open(ports, user.guid, &held);
+    let stored = profile_store::read(ports, &*matched.directory, user).await?;
     let (state, subject) = (ports.consensus.local(), person.subject);
     let has_enough = user_methods::are_enough(policy, &state, subject, stored.has_private_address());
     let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());

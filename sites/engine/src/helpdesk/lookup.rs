@@ -109,8 +109,7 @@ async fn status_of(
     let DirectoryMatch { record, directory } = matched;
     let subject = users::subject(ports, record.user.guid)?;
     let guid = record.user.guid;
-    let held = directory.read_profile(&record.user).await?;
-    let stored = profile_store::open(ports, guid, &held);
+    let stored = profile_store::read(ports, &**directory, &record.user).await?;
     // An issuer's claim may make an operator of a user whom the directory does not show as staff.
     let is_own = subject == context.staff.subject;
     let is_staff = is_own || roles::is_staff(config, matches).await?;

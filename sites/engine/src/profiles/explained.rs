@@ -100,8 +100,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let record = &matched.record;
     let verdict = match policies.iter().find(|one| one.serves).and_then(|one| config.policy(one.id)) {
         Some(policy) if !is_undecided => {
-            let held = matched.directory.read_profile(&record.user).await?;
-            let stored = profile_store::open(ports, matches.guid(), &held);
+            let stored = profile_store::read(ports, &*matched.directory, &record.user).await?;
             ResetVerdict::of(ports, &state, policy, matched, &stored).await?
         }
         _ => ResetObstacle::NoPolicy.into(),

@@ -11,7 +11,7 @@ use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest, Stamp};
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::ports::{Directory, DirectoryError, Vault};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Vault};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use serde::{Deserialize, Serialize};
@@ -111,6 +111,18 @@ pub(crate) async fn write(
 pub fn is_older(value: &ProfileValue, sealing: Option<u32>) -> bool {
     let Some((_, sealed)) = value.sealed.as_bytes().split_first() else { return true };
     Sealed(Blob::from(sealed)).generation() != sealing
+}
+
+/// Reads a profile that the caller will not write. A note in the attribute counts as [`Stored::Foreign`], so it blocks only questions.
+pub async fn read(
+    ports: &Ports,
+    directory: &dyn Directory,
+    user: &UserRef,
+) -> Result<Stored, DirectoryError> {
+    match directory.read_profile(user).await {
+        Err(error) if error.reason == DirectoryReason::ForeignValue => Ok(Stored::Foreign),
+        held => Ok(open(ports, user.guid, &held?)),
+    }
 }
 
 /// Opens the value of the attribute.

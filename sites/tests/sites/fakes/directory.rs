@@ -42,6 +42,8 @@ pub(crate) struct FakeUser {
     pub(crate) profile_version: u32,
     /// Whether the former attribute holds a profile.
     pub(crate) has_former: bool,
+    /// Whether the profile attribute holds a note.
+    pub(crate) has_note: bool,
     /// The attribute that another program uses.
     pub(crate) foreign_in: Option<String>,
     /// When the account was made, and when its password expires.
@@ -446,7 +448,12 @@ impl Directory for FakeDirectory {
     }
 
     async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {
-        self.get("read profile", user).map(|user| user.held_profile())
+        let user = self.get("read profile", user)?;
+        if user.has_note {
+            Err(Self::error("read profile", DirectoryReason::ForeignValue, Retry::Pointless))
+        } else {
+            Ok(user.held_profile())
+        }
     }
 
     async fn write_profile(

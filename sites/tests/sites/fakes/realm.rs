@@ -46,6 +46,7 @@ pub(super) fn user(
         profile: None,
         profile_version: 0,
         has_former: false,
+        has_note: false,
         foreign_in: None,
         created: None,
         password_expires: None,

@@ -125,3 +125,14 @@ async fn a_typed_password_is_never_replaced_by_a_generated_one() {
     assert!(page.html.contains("You typed a password but chose to generate one"), "{}", page.html);
     assert_eq!(world.directory.user("alice").password, "Alice-0ld-Secret");
 }
+
+#[tokio::test]
+async fn a_note_in_the_profile_attribute_blocks_no_other_method_and_no_page_of_staff() {
+    let world = world(Preset::Standard);
+    world.directory.edit("alice", |user| user.has_note = true);
+    add_app(&world, &mut alice(&world).await, 0).await;
+    let of_operator = find(&mut hilda(&world).await, "alice").await;
+    for page in [of_operator, look_up(&mut administrator(&world).await, "alice").await] {
+        assert!(page.html.contains("Can reset with an authenticator app"), "{}", page.html);
+    }
+}

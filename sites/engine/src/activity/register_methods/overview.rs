@@ -36,8 +36,8 @@ impl<'s> MethodOverview<'s> {
     pub(super) async fn read(context: &Context<'_>, settings: &'s RegisterMethods) -> Result<Self, Failure> {
         let (ports, user) = (&context.app.ports, context.known_user()?);
         let credentials = credentials::list(ports, &*ports.current().await?, context.subject());
-        let held = context.directory(user).await?.read_profile(user).await?;
-        let profile = profile_store::open(ports, user.guid, &held).profile().unwrap_or_default();
+        let stored = profile_store::read(ports, &*context.directory(user).await?, user).await?;
+        let profile = stored.profile().unwrap_or_default();
         Ok(Self { settings, credentials, profile })
     }
 
