@@ -1,6 +1,7 @@
 //! What a node uses of its host: time, randomness and the network, its data directory, files that only their owner
 //! can read, the lock that allows one process at a time, and the signal to stop.
 
+pub(crate) mod bounded_file;
 pub mod data_dir;
 pub mod env;
 #[cfg(test)]

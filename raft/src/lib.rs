@@ -51,6 +51,7 @@ pub use gateway::{Gateway, GatewayError, Repeat};
 pub use integrity::evidence::{Evidence, EvidenceReport};
 pub use member::certifier::{Certified, Certifier};
 pub use member::history::HistorySource;
+pub use member::size_limits::{ConfigTooLarge, check_config_size};
 pub use member::tuning::{Tuning, TuningError};
 pub use passquorum_domain::ports::Leadership;
 pub use replication::state_machine::Replica;

@@ -8,7 +8,7 @@ pub(crate) mod internal;
 pub(crate) mod leader_contact;
 pub(crate) mod proposals;
 pub(crate) mod read_index;
-mod size_limits;
+pub(crate) mod size_limits;
 pub(crate) mod status;
 pub(crate) mod tuning;
 

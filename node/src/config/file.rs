@@ -11,6 +11,7 @@ use super::{
     AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming, SiteCertificate,
     SiteConnections, SiteUrl, VoterPolicy, span,
 };
+use crate::host::bounded_file;
 use crate::host::data_dir::DataDir;
 use passquorum_text::with_lookalike;
 use std::collections::BTreeMap;
@@ -63,7 +64,7 @@ fn list(problems: &[KeyProblem]) -> String {
 
 pub fn load(data: &DataDir) -> Result<NodeConfig, FileError> {
     let path = data.settings();
-    let saved = std::fs::read(&path).map_err(|source| match source.kind() {
+    let saved = bounded_file::read(&path).map_err(|source| match source.kind() {
         std::io::ErrorKind::NotFound => FileError::Absent(path.clone()),
         _ => FileError::Unreadable { path: path.clone(), source },
     })?;

@@ -51,7 +51,7 @@ pub fn write(folder: &Path, tree: &Tree) -> Result<(), FolderError> {
     at(folder, std::fs::create_dir_all(folder))?;
     if folder.join(HEAD).is_file() {
         let is_former = |path: &String| !tree.0.contains_key(path) && may_be_of_a_tree(path);
-        for path in files(folder)?.into_iter().filter(is_former) {
+        for path in files(folder)?.into_iter().filter(|path| is_toml(path)).filter(is_former) {
             let path = folder.join(path);
             at(&path, std::fs::remove_file(&path))?;
             remove_empty(folder, &path);
@@ -93,23 +93,38 @@ fn remove_empty(folder: &Path, file: &Path) {
     above.take_while(|above| std::fs::remove_dir(above).is_ok()).for_each(drop);
 }
 
-/// Reads a tree.
-pub fn read(folder: &Path) -> Result<Tree, FolderError> {
+/// Reads a tree. `warn` is told what was left out or assumed.
+pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<Tree, FolderError> {
     let mut tree = BTreeMap::new();
     let mut left = MOST_BYTES;
-    for name in files(folder)? {
+    let (names, mut ignored): (Vec<_>, Vec<_>) = files(folder)?.into_iter().partition(|name| is_toml(name));
+    for name in names {
         let path = folder.join(&name);
         let size = at(&path, std::fs::metadata(&path))?.len();
         left = left.checked_sub(size).ok_or_else(|| FolderError::TooLarge(folder.to_owned()))?;
         let saved = at(&path, std::fs::read(&path))?;
         // Editors and version control on Windows save the same lines otherwise.
         let decoded = decode(&saved).map_err(|why| FolderError::NotText { path, why })?;
+        if let Some(assumption) = decoded.assumption() {
+            warn(format!("{name}: {assumption}"));
+        }
         tree.insert(name, decoded.text);
     }
-    if tree.contains_key(HEAD) { Ok(Tree(tree)) } else { Err(FolderError::NoTree(folder.to_owned())) }
+    if !tree.contains_key(HEAD) {
+        return Err(FolderError::NoTree(folder.to_owned()));
+    }
+    if !ignored.is_empty() {
+        ignored.sort();
+        warn(format!("ignored, because the name does not end with .toml: {}", ignored.join(", ")));
+    }
+    Ok(Tree(tree))
 }
 
-/// The `.toml` files below a folder, as paths with `/`.
+fn is_toml(name: &str) -> bool {
+    Path::new(name).extension().is_some_and(|extension| extension == "toml")
+}
+
+/// The files below a folder, as paths with `/`.
 fn files(folder: &Path) -> Result<Vec<String>, FolderError> {
     let mut found = Vec::new();
     let mut folders = vec![(folder.to_owned(), String::new())];
@@ -124,7 +139,7 @@ fn files(folder: &Path) -> Result<Vec<String>, FolderError> {
             }
             if kind.is_dir() {
                 folders.push((path, format!("{prefix}{name}/")));
-            } else if path.extension().is_some_and(|extension| extension == "toml") {
+            } else {
                 found.push(format!("{prefix}{name}"));
             }
         }
@@ -159,7 +174,9 @@ mod tests {
         write(&dir, &next).unwrap();
         assert!(dir.join("ci/lint.toml").exists() && !dir.join("mail.toml").exists());
         std::fs::remove_file(dir.join("ci/lint.toml")).unwrap();
-        assert_eq!(read(&dir).unwrap(), next);
+        let mut warnings = Vec::new();
+        assert_eq!(read(&dir, |warning| warnings.push(warning)).unwrap(), next);
+        assert_eq!(warnings, ["ignored, because the name does not end with .toml: README.md"]);
         assert!(!dir.join("policies/a").exists());
         assert!(dir.join(".git/x.toml").exists() && dir.join("README.md").exists());
     }
@@ -174,11 +191,14 @@ mod tests {
         let utf16 = format!("\u{feff}{windows}").encode_utf16().flat_map(u16::to_le_bytes).collect();
         for saved in [windows.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16] {
             std::fs::write(folder.path().join(HEAD), saved).unwrap();
-            assert_eq!(read(folder.path()).unwrap(), tree);
+            assert_eq!(read(folder.path(), drop).unwrap(), tree);
         }
         std::fs::write(folder.path().join(HEAD), "one = \0 1").unwrap();
         assert!(
-            read(folder.path()).unwrap_err().to_string().contains("tree.toml: line 1 contains a NUL byte")
+            read(folder.path(), drop)
+                .unwrap_err()
+                .to_string()
+                .contains("tree.toml: line 1 contains a NUL byte")
         );
     }
 
@@ -187,7 +207,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("other.toml"), "").unwrap();
         assert!(matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::Foreign(_))));
-        assert!(matches!(read(folder.path()), Err(FolderError::NoTree(_))));
-        assert!(matches!(read(&folder.path().join("none")), Err(FolderError::Io { .. })));
+        assert!(matches!(read(folder.path(), drop), Err(FolderError::NoTree(_))));
+        assert!(matches!(read(&folder.path().join("none"), drop), Err(FolderError::Io { .. })));
     }
 }

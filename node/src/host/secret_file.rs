@@ -1,5 +1,6 @@
 //! Files that only their owner may read. After a crash a file has either the old or the new content.
 
+use super::bounded_file;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_text::{NotText, decode};
 use secrecy::SecretString;
@@ -45,7 +46,7 @@ fn whose_turn(path: &Path, owner: u32, user: u32) -> String {
 
 pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
     let user = rustix::process::geteuid().as_raw();
-    let mut file = File::open(path).map_err(|error| match path.metadata() {
+    let file = File::open(path).map_err(|error| match path.metadata() {
         Ok(found) if error.kind() == io::ErrorKind::PermissionDenied && found.uid() != user => {
             SecretFileError::NotOurs { path: path.to_owned(), owner: found.uid(), user }
         }
@@ -53,9 +54,7 @@ pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
     })?;
     let metadata = file.metadata().map_err(SecretFileError::io(path))?;
     check(path, metadata.permissions().mode() & 0o777, metadata.uid(), user)?;
-    let mut content = Zeroizing::new(Vec::new());
-    io::Read::read_to_end(&mut file, &mut content).map_err(SecretFileError::io(path))?;
-    Ok(content)
+    bounded_file::read_open(file).map(Zeroizing::new).map_err(SecretFileError::io(path))
 }
 
 /// The secret in a file: its first line, without byte order mark and line end.

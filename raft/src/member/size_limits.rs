@@ -35,13 +35,23 @@ fn config_has_room(state: &State, change: &ConfigChange) -> bool {
     let Some(present) = state.config() else { return true };
     // An invalid change is refused later, with the reasons, when it is applied.
     let Ok(next) = present.with(change.clone()) else { return true };
-    config_size(Arc::new(next)).is_some_and(|next| {
-        next <= MAX_CONFIG || config_size(Arc::clone(present)).is_some_and(|present| next <= present)
-    })
+    check_config_size(present, next).is_ok()
 }
 
-fn config_size(config: Arc<RealmConfig>) -> Option<usize> {
-    cell_size(&Cell::ConfigDocument(Document(config)))
+#[derive(Debug, thiserror::Error)]
+#[error("the configuration would have {} KiB, and the maximum is {} KiB; remove policies, long texts, word lists or logos", .0.div_ceil(1024), MAX_CONFIG / 1024)]
+pub struct ConfigTooLarge(usize);
+
+/// # Errors
+/// The leader would refuse to replace `present` by `next`.
+pub fn check_config_size(present: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLarge> {
+    let size = |config| cell_size(&Cell::ConfigDocument(Document(Arc::new(config))));
+    match size(next) {
+        Some(next) if next <= MAX_CONFIG || size(present.clone()).is_some_and(|present| next <= present) => {
+            Ok(())
+        }
+        next => Err(ConfigTooLarge(next.unwrap_or(usize::MAX))),
+    }
 }
 
 #[cfg(test)]

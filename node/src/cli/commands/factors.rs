@@ -85,11 +85,7 @@ fn take_over(settings: &mut FactorSettings, mut written: FactorSettings, name: &
 }
 
 fn read(file: &Path, present: &RealmConfig) -> Result<FactorSettings, Failure> {
-    let name = file.display().to_string();
-    let refused = |why: String| Failure::usage(format!("{name}: {why}"));
-    let saved = std::fs::read(file).map_err(|error| refused(error.to_string()))?;
-    let text = passquorum_text::decode(&saved).map_err(|why| refused(why.to_string()))?.text;
-    Ok(config_tree::factors_from_text(&name, text, present)?)
+    Ok(config_tree::factors_from_text(&file.display().to_string(), super::input_file::text(file)?, present)?)
 }
 
 async fn set_secret(args: &SetSecretArgs) -> Result<(), Failure> {

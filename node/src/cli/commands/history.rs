@@ -4,6 +4,7 @@
 use super::{Failure, confirm, data_dir, day, log, print, secret_input};
 use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, Output};
 use crate::cli::client::Client;
+use crate::host::bounded_file;
 use passquorum_domain::ports::history_admin::{
     ChainFinding, ChainFindingKind, Extent, HistoryStatus, MoveStep, StoreStatus, StoreVerification,
 };
@@ -114,7 +115,7 @@ async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), Failur
 
 fn authorities(file: &Path) -> Result<String, Failure> {
     let refused = |why: String| Failure::usage(format!("--authorities {}: {why}", file.display()));
-    let saved = std::fs::read(file).map_err(|error| refused(error.to_string()))?;
+    let saved = bounded_file::read(file).map_err(|error| refused(error.to_string()))?;
     Ok(Certificates::read(&saved).map_err(|error| refused(error.to_string()))?.to_pem())
 }
 

@@ -1,17 +1,26 @@
 //! Reads files that operators pass to a command: text in any common encoding, and certificates in any common form.
 
-use super::{Failure, log};
+use super::{Failure, log, plain};
+use crate::config_tree::{Tree, folder};
+use crate::host::bounded_file;
 use passquorum_text::{Certificates, decode};
 use std::path::Path;
 
 fn bytes(file: &Path) -> Result<Vec<u8>, Failure> {
-    std::fs::read(file).map_err(|error| Failure::usage(format!("{}: {error}", file.display())))
+    bounded_file::read(file).map_err(|error| Failure::usage(format!("{}: {error}", file.display())))
 }
 
 pub(super) fn text(file: &Path) -> Result<String, Failure> {
     let decoded =
         decode(&bytes(file)?).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
+    if let Some(assumption) = decoded.assumption() {
+        log(&format!("warning: {}: {assumption}", file.display()));
+    }
     Ok(decoded.text)
+}
+
+pub(super) fn tree(folder: &Path) -> Result<Tree, Failure> {
+    Ok(folder::read(folder, |warning| log(&format!("warning: {}", plain(&warning))))?)
 }
 
 /// The certificates of a file as PEM. A private key in the file is ignored, and the operator gets a warning.

@@ -3,7 +3,6 @@
 use super::{Failure, answer, connection_of, data_dir, plain, print};
 use crate::cli::args::{AgentSettingsArgs, ExplainArgs, Output, PasswordsCommand, WhatIfArgs};
 use crate::cli::client::Client;
-use crate::config_tree::folder;
 use crate::keys::authority::public_key_of_pem;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -67,7 +66,7 @@ async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), 
         DistinguishedName::parse(group).map_err(|error| Failure::usage(format!("--group: {error}")))?;
     let client = Client::of(data_dir(&output.local.dir)?);
     let present: RealmConfig = client.get("/api/v1/config").await?;
-    let config = folder::read(tree)?.parse(&present)?.config;
+    let config = super::input_file::tree(tree)?.parse(&present)?.config;
     let answered =
         client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
     print(output, answered, |Effects { effects }| {

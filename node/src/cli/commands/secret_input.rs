@@ -6,9 +6,11 @@ use crate::host::secret_file;
 use passquorum_text::raw_line;
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
 use secrecy::{ExposeSecret as _, SecretString};
-use std::io::{IsTerminal as _, Stdin};
+use std::io::{IsTerminal as _, Read as _, Stdin};
 use std::path::Path;
 use zeroize::Zeroizing;
+
+const MAX_LINE: u64 = 1 << 20;
 
 /// Reads one line from standard input. At a terminal, it asks the question first.
 pub(super) fn line(question: &str) -> Result<SecretString, Failure> {
@@ -58,8 +60,13 @@ fn typed(question: &str) -> Result<Zeroizing<Vec<u8>>, Failure> {
         log(question);
         Hidden::begin(&input)
     });
-    let line = Zeroizing::new(raw_line(&mut input.lock())?);
+    let line = Zeroizing::new(raw_line(&mut input.lock().take(MAX_LINE + 1))?);
     drop(hidden);
+    if line.len() as u64 > MAX_LINE {
+        return Err(Failure::usage(
+            "standard input: its first line is longer than 1 MiB; check what you pass",
+        ));
+    }
     Ok(line)
 }
 

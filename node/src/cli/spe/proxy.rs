@@ -2,6 +2,7 @@
 
 use super::connect::{Net, Notes};
 use super::report::{DiagnosisReport, Fault, Stage};
+use crate::host::bounded_file;
 use passquorum_client::proxy::{Route, Script, Way};
 use passquorum_client::settings::ProxySettings;
 use passquorum_client::target::Target;
@@ -42,7 +43,7 @@ pub(super) async fn ways(
 
 async fn read(script: &str, net: &Net) -> Result<String, String> {
     let Some(target) = Target::parse(script) else {
-        let saved = std::fs::read(Path::new(script)).map_err(|error| error.to_string())?;
+        let saved = bounded_file::read(Path::new(script)).map_err(|error| error.to_string())?;
         return passquorum_text::decode(&saved).map(|decoded| decoded.text).map_err(|why| why.to_string());
     };
     let answer = net.get(&target, &Way::Direct, &mut Notes::new()).await.map_err(|problem| problem.saw)?;

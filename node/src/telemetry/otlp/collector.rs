@@ -2,6 +2,7 @@
 
 use super::queue::Signal;
 use crate::config::OtlpSettings;
+use crate::host::bounded_file;
 use crate::host::secret_file::{self, SecretFileError};
 use crate::http::client::{self, SendError, Server, TrustError};
 use crate::http::connection::{Answer, AskError};
@@ -180,7 +181,7 @@ fn trusted(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
         });
     };
     let bad = |why: String| CollectorError::Authorities { path: path.clone(), why };
-    let pem = std::fs::read(path).map_err(|error| bad(error.to_string()))?;
+    let pem = bounded_file::read(path).map_err(|error| bad(error.to_string()))?;
     client::authorities(&pem).map_err(|error| bad(error.to_string()))
 }
 

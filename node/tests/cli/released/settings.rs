@@ -68,7 +68,7 @@ fn each_released_configuration_is_read_and_written_as_before() {
         let config: RealmConfig = serde_json::from_str(&exported).unwrap_or_else(|error| {
             panic!("The configuration that release {release} exported can no longer be imported: {error}")
         });
-        let trees = ["full", "least"].map(|name| folder::read(&place.join(name)).unwrap());
+        let trees = ["full", "least"].map(|name| folder::read(&place.join(name), drop).unwrap());
         let problems =
             trees.iter().filter_map(|tree| tree.parse(&config).err()).flat_map(|problems| problems.0);
         report(&release, "config", problems.map(|problem| problem.to_string()).collect());

@@ -18,6 +18,8 @@ pub enum LocaleError {
     Mistake { path: PathBuf, mistake: Mistake },
 }
 
+const MAX_MIB: u64 = 16;
+
 impl Locales {
     /// Reads every `.ftl` file of a directory. Its texts take precedence over those of the program. A file may have only some of the texts.
     pub fn with_directory(directory: &Path) -> Result<Self, LocaleError> {
@@ -26,7 +28,9 @@ impl Locales {
         for entry in std::fs::read_dir(directory).map_err(unreadable)? {
             paths.push(entry.map_err(unreadable)?.path());
         }
-        paths.retain(|path| path.extension().is_some_and(|extension| extension == "ftl"));
+        for path in paths.extract_if(.., |path| path.extension().is_none_or(|extension| extension != "ftl")) {
+            tracing::warn!(path = %path.display(), "ignored a file among the languages, because its name does not end with .ftl");
+        }
         // A general language comes before its regions, which fall back to it.
         paths.sort_by(|one, other| one.file_stem().cmp(&other.file_stem()));
         let mut locales = Self::built_in();
@@ -42,9 +46,16 @@ fn read(path: &Path) -> Result<(Language, Catalogue), LocaleError> {
     let stem = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     let language: Language = stem.parse().map_err(|_| LocaleError::Name(path.to_owned()))?;
     let unreadable = |error| LocaleError::Unreadable { path: path.to_owned(), error };
+    if std::fs::metadata(path).map_err(unreadable)?.len() > MAX_MIB << 20 {
+        return Err(unreadable(std::io::Error::other(format!("it is larger than {MAX_MIB} MiB"))));
+    }
     let saved = std::fs::read(path).map_err(unreadable)?;
-    let decoded = passquorum_text::decode(&saved);
-    let source = decoded.map_err(|why| LocaleError::NotText { path: path.to_owned(), why })?.text;
+    let decoded =
+        passquorum_text::decode(&saved).map_err(|why| LocaleError::NotText { path: path.to_owned(), why })?;
+    if let Some(assumption) = decoded.assumption() {
+        tracing::warn!(path = %path.display(), assumption, "a language may show wrong letters");
+    }
+    let source = decoded.text;
     let english = Texts::english();
     let known = english.catalogues.first().map(AsRef::as_ref);
     Catalogue::parse(&language, &source, known)

@@ -7,7 +7,7 @@
 use super::{Exit, Failure, answer, data_dir, history, plain, tell_warnings};
 use crate::cli::args::{ApplyArgs, Local, TreeArgs};
 use crate::cli::client::{Client, ClientError};
-use crate::cli::commands::log;
+use crate::cli::commands::{input_file, log};
 use crate::config_tree::{Described, Tree, folder};
 use passquorum_domain::config::{
     ConfigChange, FieldDifference, ObjectChange, ObjectDifference, RealmConfig, differences,
@@ -48,12 +48,13 @@ struct Compared {
 }
 
 async fn compare(client: &Client, from: &Path) -> Result<Compared, Failure> {
-    let tree = folder::read(from)?;
+    let tree = input_file::tree(from)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::holds_key(text)) {
         log(&format!("{file} contains a private key, which was ignored; remove it from the file too"));
     }
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let described = tree.parse(&present)?;
+    passquorum_raft::check_config_size(&present, described.config.clone())?;
     let found = differences(&present, &described.config);
     Ok(Compared { described, present, found })
 }
@@ -171,7 +172,8 @@ fn note_revision(folder: &Path, stated: Revision, now: Revision) {
     if stated == now {
         return;
     }
-    let noted = folder::read(folder).and_then(|tree| folder::write_head(folder, &tree.at_revision(now)));
+    let noted =
+        folder::read(folder, drop).and_then(|tree| folder::write_head(folder, &tree.at_revision(now)));
     if let Err(error) = noted {
         log(&format!("write revision = {now} into tree.toml before the next edit: {error}"));
     }

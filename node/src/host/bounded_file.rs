@@ -1,0 +1,43 @@
+//! Reads a whole file, up to a maximum size, so that a wrong file such as a disk image is refused quickly.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+/// For settings, certificates, keys and secrets.
+const USUAL_MIB: u64 = 16;
+
+pub(crate) fn read(path: &Path) -> io::Result<Vec<u8>> {
+    read_open(File::open(path)?)
+}
+
+pub(crate) fn read_open(file: File) -> io::Result<Vec<u8>> {
+    read_at_most(file, USUAL_MIB)
+}
+
+/// The file may be a pipe, which has no length.
+pub(crate) fn read_at_most(file: File, mib: u64) -> io::Result<Vec<u8>> {
+    let (max, length) = (mib << 20, file.metadata()?.len());
+    let too_large =
+        || io::Error::other(format!("it is larger than {mib} MiB; check that it is the right file"));
+    // Allocates once: growing would leave copies of a secret behind.
+    let mut content =
+        Vec::with_capacity(usize::try_from(length).ok().filter(|_| length <= max).ok_or_else(too_large)?);
+    if file.take(max + 1).read_to_end(&mut content)? as u64 > max { Err(too_large()) } else { Ok(content) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_beyond_the_maximum_is_refused_and_so_is_an_endless_one() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        file.as_file().set_len(1 << 20).unwrap();
+        assert_eq!(read_at_most(file.reopen().unwrap(), 1).unwrap().len(), 1 << 20);
+        file.as_file().set_len((1 << 20) + 1).unwrap();
+        for file in [file.reopen().unwrap(), File::open("/dev/zero").unwrap()] {
+            assert!(read_at_most(file, 1).unwrap_err().to_string().starts_with("it is larger than 1 MiB"));
+        }
+    }
+}
