@@ -529,6 +529,7 @@ passcode-assigned = Zugeteilt, gültig bis { $until }
 lift-lock = Self-Service entsperren
 no-lock = Der Self-Service war für diesen Benutzer nicht gesperrt.
 lock-lifted = Der Self-Service ist entsperrt. Der Benutzer kann es wieder versuchen.
+is-staff = Dieser Benutzer darf die Administration oder den Helpdesk verwenden, daher können Sie hier sonst nichts für ihn tun.
 own-account = Das ist Ihr eigenes Konto. Wenden Sie sich an eine andere Person im Helpdesk oder an die Administration.
 verdict-can = Kann das Passwort zurücksetzen
 verdict-can-with = Kann zurücksetzen mit: { $methods }

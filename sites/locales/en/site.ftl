@@ -506,6 +506,7 @@ passcode-assigned = Assigned, valid until { $until }
 lift-lock = Unlock self-service
 no-lock = Self-service was not locked for this user.
 lock-lifted = Self-service is unlocked. The user can try again.
+is-staff = This user may use the Admin or the Helpdesk site, so you can do nothing else for them here.
 own-account = This is your own account. Ask another operator or an administrator.
 verdict-can = Can reset their password
 verdict-can-with = Can reset with { $methods }

@@ -139,7 +139,10 @@ async fn a_policys_own_operators_help_its_people_and_nobody_else() {
         );
     }
     let page = find(&mut hilda, "bob").await;
-    assert!(page.html.contains("you cannot do this for them here"), "who helps one policy is shielded too");
+    assert!(
+        page.html.contains("you can do nothing else for them here"),
+        "who helps one policy is shielded too"
+    );
     world.directory.edit("bob", |user| user.groups.retain(|own| *own != group));
     assert_eq!(find(&mut bob, "olga").await.status, StatusCode::UNPROCESSABLE_ENTITY, "at once");
     world.directory.edit("bob", |user| user.groups.push(group.clone()));
