@@ -195,7 +195,7 @@ paths:
         - {$ref: '#/components/parameters/IfMatchLabel'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
-      requestBody: {required: false, description: 'Any bytes, none too.', content: {application/octet-stream: {}}}
+      requestBody: {required: false, description: 'Any bytes, none too.', content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         '200': {$ref: '#/components/responses/LabelWritten'}
         '400': {$ref: '#/components/responses/BadInput'}
@@ -1968,7 +1968,7 @@ components:
     Consistency: {name: consistency, in: query, description: '`linearizable` sees every write that was acknowledged before, and costs a round to a quorum; `local` is what the node has.', schema: {enum: [linearizable, local], default: linearizable}}
     IfMatch: {name: If-Match, in: header, required: true, description: 'The revision that the change is based on, as an ETag gave it.', schema: {type: string, pattern: '^"[0-9]+"$'}}
     IfMatchLabel: {name: If-Match, in: header, description: Only if the label has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
-    IfNoneMatch: {name: If-None-Match, in: header, description: Only if there is no such label., schema: {type: string, enum: ['*']}}
+    IfNoneMatch: {name: If-None-Match, in: header, description: 'With the value *, only if there is no such label.', schema: {type: string}}
     IdempotencyKey: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same method and label, is carried out once and answered alike.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
     TaskOnce: {name: Idempotency-Key, in: header, description: 'The same key from the same token, for the same operator, person and task, is carried out once within a day. What is done already, or may be, is refused with 409, but for unlock-profile, which lifts the lock that there is.', schema: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~]+$'}}
     Abandon: {name: passquorum-abandon-former-profiles, in: header, description: Profiles that are still in a former attribute are given up., schema: {type: string, enum: ['yes']}}
