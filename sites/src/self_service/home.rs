@@ -105,8 +105,8 @@ pub(super) async fn show(
         let address = passquorum_offline::record::PATH.to_owned();
         others.push(TaskLink {
             address,
-            name: page.t("offline-task"),
-            description: page.t("offline-task-about"),
+            name: page.t(Key("offline-task").0),
+            description: page.t(Key("offline-task-about").0),
         });
     }
     view::render(&HomePage { page, tiles, others })

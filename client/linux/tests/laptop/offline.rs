@@ -36,7 +36,7 @@ async fn cached(laptop: &Laptop, user: &str, attribute: &str) -> String {
 pub(crate) async fn a_sync_changes_nothing(laptop: &Laptop) {
     let text =
         laptop.run("passquorum-client sync 2>&1 || echo code $?; passquorum-client url").await.unwrap();
-    for part in ["no controller of corp.example.test is in reach", "code 75", ORIGIN] {
+    for part in ["no controller of corp.example.test is reachable", "code 75", ORIGIN] {
         shows(&text, part);
     }
 }
