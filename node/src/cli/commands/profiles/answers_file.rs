@@ -22,7 +22,8 @@ const BATCH: usize = 100;
 const BATCH_BYTES: usize = 256 * 1024;
 const MAX_FILE_MIB: u64 = 128;
 const MAX_CELL_CHARACTERS: usize = 1000;
-const MAX_ANSWERS: usize = 50;
+/// A policy may ask for hundreds of answers, so their size is limited and not their number.
+const MAX_USER_KIB: usize = 512;
 /// The columns. Their order does not matter, and other columns are ignored.
 const COLUMNS: [&str; 3] = ["user", "question", "answer"];
 /// How many lines may precede the line with the column names.
@@ -136,21 +137,23 @@ fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
 
 fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answers {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
-    let mut people: Vec<(String, Vec<Value>)> = Vec::new();
+    let mut people: Vec<(String, Vec<Value>, usize)> = Vec::new();
     let (mut faults, mut faulty, mut nameless) = (Vec::new(), BTreeSet::new(), 0_usize);
     for row in rows.filter(|row| !row.is_empty()) {
         match answer_of(places, &row) {
             Ok([user, question, answer]) => {
                 let place = *order.entry(user.to_lowercase()).or_insert_with(|| {
-                    people.push((user, Vec::new()));
+                    people.push((user, Vec::new(), 0));
                     people.len().saturating_sub(1)
                 });
-                let Some((user, answers)) = people.get_mut(place) else { continue };
-                if answers.len() < MAX_ANSWERS {
-                    answers.push(json!({ "question": question, "answer": answer }));
+                let Some((user, answers, bytes)) = people.get_mut(place) else { continue };
+                let given = json!({ "question": question, "answer": answer });
+                *bytes += given.to_string().len();
+                if *bytes <= MAX_USER_KIB * 1024 {
+                    answers.push(given);
                 } else if faulty.insert(user.to_lowercase()) {
                     faults.push(format!(
-                        "line {}: a user has at most {MAX_ANSWERS} answers; {} was skipped",
+                        "line {}: the lines of one user may have {MAX_USER_KIB} KiB; {} was skipped",
                         row.line,
                         plain(user)
                     ));
@@ -167,9 +170,9 @@ fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answe
         }
     }
     // A user with an error is left out completely: some of the answers would otherwise count as all of them.
-    people.retain(|(user, _)| !faulty.contains(&user.to_lowercase()));
+    people.retain(|(user, ..)| !faulty.contains(&user.to_lowercase()));
     let batches =
-        batches(people.into_iter().map(|(user, answers)| json!({ "user": user, "answers": answers })));
+        batches(people.into_iter().map(|(user, answers, _)| json!({ "user": user, "answers": answers })));
     let repeated = places
         .repeated
         .map(|column| format!("several columns are named {column}, and only the first was read"));

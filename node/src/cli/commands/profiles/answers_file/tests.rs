@@ -156,7 +156,7 @@ fn another_code_page_is_read_when_it_is_named_and_never_guessed_in_silence() {
 fn error_values_long_cells_and_too_many_lines_cost_only_their_user() {
     let failed = ["#N/A", "#BEZUG!", "#Н/Д", "#NV", "Err:502", &"x".repeat(1001)]
         .map(|answer| format!("bob,Town?,{answer}\n"));
-    for lines in failed.into_iter().chain(["bob,Town?,Lakeford\n".repeat(60)]) {
+    for lines in failed.into_iter().chain(["bob,Town?,Lakeford\n".repeat(30_000)]) {
         let (users, faults, left_out) =
             told(&format!("user,question,answer\n{lines}eve,Team?,#1 FAN\neve\u{200b},Pet?,Rex\n"));
         assert_eq!((users, faults.len(), left_out), (vec!["eve".to_owned()], 1, 1), "{faults:?}");
@@ -198,4 +198,13 @@ fn a_table_without_answers_is_no_success() {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, "user,question,answer\n,,\n").unwrap();
     assert!(read(file.path(), None).unwrap_err().message.contains("there are no answers"));
+}
+
+#[test]
+fn the_most_answers_that_a_policy_can_ask_for_are_read_and_no_request_exceeds_a_mebibyte() {
+    let lines = |user| format!("{user},{},{}\n", "q".repeat(300), "a".repeat(256)).repeat(520);
+    let table = format!("user,question,answer\n{}", ["a", "b", "c", "d"].map(lines).concat());
+    let answers = parse(table.as_bytes(), "f", None).unwrap();
+    assert_eq!((answers.people(), answers.left_out), (4, 0));
+    assert!(answers.batches.iter().all(|batch| json!(batch).to_string().len() < 1 << 20));
 }
