@@ -179,6 +179,25 @@ async fn a_tree_that_is_stale_or_wrong_changes_nothing_and_says_why() {
     let general = demo.shown(2, &[]).await["general"].clone();
     assert_eq!((&general["session"], &general["source_limit"]["threshold"]), (&900_000.into(), &50.into()));
 
+    let words: Vec<_> = (0..5000).map(|number| format!("{number:050}")).collect();
+    let policy = |number| {
+        format!(
+            "[[policies]]\nid = \"{}\"\nname = \"P{number}\"\nmode = \"on\"\nscope = [{{ connection = \"DEMO\" }}]\n\
+             rules = [{{ rule = {{ Dictionary = {{ words = {words:?} }} }} }}]\n",
+            uuid::Uuid::from_u128(number)
+        )
+    };
+    std::fs::write(mine.join("passwords.toml"), [1, 2, 3, 4].map(policy).concat()).unwrap();
+    for verb in ["plan", "apply"] {
+        let refused = demo.on(1, verb, &mine, &[]).await;
+        assert!(
+            refused.code == 1 && refused.err.contains("the maximum is 960 KiB"),
+            "{verb}: {}",
+            refused.err
+        );
+    }
+    std::fs::remove_file(mine.join("passwords.toml")).unwrap();
+
     edit(&mine, "general.toml", "session", "sesion");
     edit(
         &mine,

@@ -192,3 +192,21 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
     }
     assert!(!warnings.iter().any(|warning| warning.contains("Policy 2 reaches")), "it was so before");
 }
+
+#[tokio::test]
+async fn a_shared_list_and_a_rule_both_split_a_line_of_words() {
+    let world = world_with(&[policy(1, "on", &[], &[])]);
+    let mut browser = administrator(&world).await;
+    let (rule, typed) = (path(1), "contoso, \"Seattle\"");
+    for (path, entries) in [
+        (LISTS, [("new.name", "company"), ("new.words", typed)]),
+        (&rule, [("dictionary", "on"), ("dictionary.words", typed)]),
+    ] {
+        let mut fields = fields_of(&browser.get(path).await);
+        entries.iter().for_each(|(name, value)| set(&mut fields, name, value));
+        send(&mut browser, path, &fields).await;
+    }
+    let stored = stored(&world);
+    assert_eq!(stored.word_lists["company"].as_lines(), "contoso\nseattle\n");
+    assert_eq!(json!(stored.policies[0].rules[0].rule)["Dictionary"]["words"], json!(["contoso", "seattle"]));
+}
