@@ -127,6 +127,7 @@ async fn accept<F: Future<Output = ()> + Send + 'static>(
         while connections.try_join_next().is_some() {}
         match listener.accept().await {
             Ok((stream, _)) => drop(connections.spawn(serve(stream))),
+            // No file descriptor is free. Open connections get a moment to end.
             Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
         }
     }
