@@ -5,6 +5,7 @@ use crate::extract::computer::Computer;
 use crate::extract::tab::Tab;
 use crate::extract::{cookies, source};
 use crate::extract::{path_prefix, svg};
+use crate::static_files::negotiation;
 use crate::{admin, api};
 use http::{HeaderMap, HeaderValue, Request, Uri, header};
 use passquorum_domain::state::audit::Site;
@@ -59,7 +60,7 @@ pub fn cookies(data: &[u8]) {
     }
 }
 
-/// Parses the bytes as the headers that carry the caller's token, source address and preconditions, and as the request's URL.
+/// Parses the bytes as the headers that carry the caller's token, source address, codings and preconditions, and as the request's URL.
 pub fn api_headers(data: &[u8]) {
     if let Ok(uri) = Uri::try_from(data) {
         drop(path_prefix::without("/pw", &uri));
@@ -69,6 +70,8 @@ pub fn api_headers(data: &[u8]) {
         drop(Tab::of(&uri).cookie());
     }
     api::fuzzing::headers(&|name| with(name, data));
+    negotiation::preferred_coding(&with(header::ACCEPT_ENCODING, data));
+    negotiation::is_cached(&with(header::IF_NONE_MATCH, data), "\"12\"");
     let mut request = Request::new(());
     *request.headers_mut() = with(header::HeaderName::from_static("x-forwarded-for"), data);
     let mut settings = SiteSettings::new("node");
@@ -171,6 +174,7 @@ mod tests {
         let seeds = seeds([
             ("bearer", "Bearer pqa1.0190a3c4-0000-4000-8000-000000000001.s3cret"),
             ("url", "/start?task=abcd1234&computer=LAP1&challenge=3NQK8&dc=%5C%5Cdc1.corp.example"),
+            ("codings", "gzip;q=0.5, BR ; Q=1.000, *;q=0"),
             ("revision", "\"12\""),
             ("hops", "198.51.100.7, 192.0.2.1, ::ffff:192.0.2.2"),
         ]);

@@ -141,7 +141,8 @@ pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn Self
 /// The routes that need no key. `/` leads to the first site that the node serves.
 fn common_routes(app: &App, port: Arc<dyn SelfService>, served: &[ServedSite]) -> Router<App> {
     let first = served.iter().min().filter(|site| **site != ServedSite::Api);
-    let mut routes = static_files::routes().merge(self_service::issuer_return(app, Arc::clone(&port)));
+    let files = static_files::built_in().merge(view::branding::routes());
+    let mut routes = files.merge(self_service::issuer_return(app, Arc::clone(&port)));
     if let Some(site) = first {
         routes = routes.route("/", get(Redirect::temporary(&format!("/{site}/"))));
     }

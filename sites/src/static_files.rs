@@ -1,49 +1,115 @@
-//! The style sheet, the script modules and the logo, built into the program.
+//! The style sheets, the scripts and the logo, built into the program with their compressed forms.
+//!
+//! Pages name a file as `/static/NAME?v=HASH`. Only a node whose file has that hash lets browsers keep it for good.
+//! `ops/static-files.mjs` writes the compressed forms. No other response is compressed, since its length could reveal a secret.
 
-use crate::view::branding;
+pub(crate) mod negotiation;
+
+use crate::static_files::negotiation::ContentCoding;
 use axum::Router;
+use axum::response::{IntoResponse, Response};
 use axum::routing::get;
-use http::header;
-use passquorum_sites_engine::app::App;
+use http::{HeaderMap, StatusCode, Uri, header};
+use ring::digest::{SHA256, digest};
+use std::sync::OnceLock;
 
-const FILES: [(&str, &str, &[u8]); 19] = [
-    ("/static/passquorum.css", "text/css; charset=utf-8", include_bytes!("../static/passquorum.css")),
-    ("/static/passquorum.js", "text/javascript; charset=utf-8", include_bytes!("../static/passquorum.js")),
-    ("/static/rules.js", "text/javascript; charset=utf-8", include_bytes!("../static/rules.js")),
-    ("/static/rules.wasm", "application/wasm", include_bytes!("../static/rules.wasm")),
-    ("/static/strength.js", "text/javascript; charset=utf-8", include_bytes!("../static/strength.js")),
-    (
-        "/static/zxcvbn-ts/core.js",
-        "text/javascript; charset=utf-8",
-        include_bytes!("../static/zxcvbn-ts/core.js"),
-    ),
-    (
-        "/static/zxcvbn-ts/common.js",
-        "text/javascript; charset=utf-8",
-        include_bytes!("../static/zxcvbn-ts/common.js"),
-    ),
-    ("/static/captcha.js", "text/javascript; charset=utf-8", include_bytes!("../static/captcha.js")),
-    ("/static/factors.js", "text/javascript; charset=utf-8", include_bytes!("../static/factors.js")),
-    ("/static/keep.js", "text/javascript; charset=utf-8", include_bytes!("../static/keep.js")),
-    ("/static/admin.css", "text/css; charset=utf-8", include_bytes!("../static/admin.css")),
-    ("/static/admin.js", "text/javascript; charset=utf-8", include_bytes!("../static/admin.js")),
-    ("/static/forms.js", "text/javascript; charset=utf-8", include_bytes!("../static/forms.js")),
-    ("/static/lists.js", "text/javascript; charset=utf-8", include_bytes!("../static/lists.js")),
-    ("/static/lookup.js", "text/javascript; charset=utf-8", include_bytes!("../static/lookup.js")),
-    ("/static/designer.js", "text/javascript; charset=utf-8", include_bytes!("../static/designer.js")),
-    ("/static/reports.css", "text/css; charset=utf-8", include_bytes!("../static/reports.css")),
-    ("/static/tour.css", "text/css; charset=utf-8", include_bytes!("../static/tour.css")),
-    ("/static/logo.svg", "image/svg+xml", include_bytes!("../static/logo.svg")),
+/// The `Cache-Control` of a response whose URL depends on its content.
+pub(crate) const IMMUTABLE: &str = "public, max-age=31536000, immutable";
+
+const CSS: &str = "text/css; charset=utf-8";
+const SCRIPT: &str = "text/javascript; charset=utf-8";
+
+struct StaticFile {
+    name: &'static str,
+    media_type: &'static str,
+    content: &'static [u8],
+    brotli: &'static [u8],
+    gzip: &'static [u8],
+    hash: OnceLock<String>,
+}
+
+macro_rules! static_file {
+    ($name:literal, $media_type:expr) => {
+        static_file!($name, $media_type, $name)
+    };
+    ($name:literal, $media_type:expr, $source:literal) => {
+        StaticFile {
+            name: $name,
+            media_type: $media_type,
+            content: include_bytes!(concat!("../static/", $source)),
+            brotli: include_bytes!(concat!("../static/compressed/", $source, ".br")),
+            gzip: include_bytes!(concat!("../static/compressed/", $source, ".gz")),
+            hash: OnceLock::new(),
+        }
+    };
+}
+
+static FILES: [StaticFile; 19] = [
+    static_file!("passquorum.css", CSS),
+    static_file!("passquorum.js", SCRIPT),
+    static_file!("rules.js", SCRIPT),
+    static_file!("rules.wasm", "application/wasm"),
+    static_file!("strength.js", SCRIPT),
+    static_file!("zxcvbn-ts/core.js", SCRIPT),
+    static_file!("zxcvbn-ts/common.js", SCRIPT, "zxcvbn-ts/common-sorted.js"),
+    static_file!("captcha.js", SCRIPT),
+    static_file!("factors.js", SCRIPT),
+    static_file!("keep.js", SCRIPT),
+    static_file!("admin.css", CSS),
+    static_file!("admin.js", SCRIPT),
+    static_file!("forms.js", SCRIPT),
+    static_file!("lists.js", SCRIPT),
+    static_file!("lookup.js", SCRIPT),
+    static_file!("designer.js", SCRIPT),
+    static_file!("reports.css", CSS),
+    static_file!("tour.css", CSS),
+    static_file!("logo.svg", "image/svg+xml"),
 ];
 
-pub(crate) fn routes() -> Router<App> {
-    built_in().merge(branding::routes())
+impl StaticFile {
+    fn hash(&self) -> &str {
+        self.hash.get_or_init(|| {
+            digest(&SHA256, self.content).as_ref().iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+        })
+    }
+
+    fn response(&self, uri: &Uri, request: &HeaderMap) -> Response {
+        let caching = match uri.query().and_then(|query| query.strip_prefix("v=")) {
+            None => "public, max-age=300",
+            Some(hash) if hash == self.hash() => IMMUTABLE,
+            // The page is from a node of another release. This file serves it better than none.
+            Some(_) => "no-store",
+        };
+        let tag = format!("\"{}\"", self.hash());
+        let headers = [
+            (header::CACHE_CONTROL, caching.to_owned()),
+            (header::VARY, "Accept-Encoding".to_owned()),
+            // Weak, since all codings share it.
+            (header::ETAG, format!("W/{tag}")),
+        ];
+        if negotiation::is_cached(request, &tag) {
+            return (StatusCode::NOT_MODIFIED, headers).into_response();
+        }
+        let (coding, body) = match negotiation::preferred_coding(request) {
+            ContentCoding::Brotli => (Some("br"), self.brotli),
+            ContentCoding::Gzip => (Some("gzip"), self.gzip),
+            ContentCoding::Identity => (None, self.content),
+        };
+        let coding = coding.map(|coding| [(header::CONTENT_ENCODING, coding)]);
+        (headers, coding, [(header::CONTENT_TYPE, self.media_type)], body).into_response()
+    }
+}
+
+/// The URL by which pages name a file.
+pub(crate) fn url(name: &str) -> String {
+    let hash = FILES.iter().find(|file| file.name == name).map(StaticFile::hash).unwrap_or_default();
+    format!("/static/{name}?v={hash}")
 }
 
 /// The files that need no realm.
 pub fn built_in<S: Clone + Send + Sync + 'static>() -> Router<S> {
-    FILES.into_iter().fold(Router::new(), |router, (path, kind, content)| {
-        let headers = [(header::CONTENT_TYPE, kind), (header::CACHE_CONTROL, "public, max-age=300")];
-        router.route(path, get(move || async move { (headers, content) }))
+    FILES.iter().fold(Router::new(), |router, file: &'static StaticFile| {
+        let serve = move |uri: Uri, request: HeaderMap| async move { file.response(&uri, &request) };
+        router.route(&format!("/static/{}", file.name), get(serve))
     })
 }

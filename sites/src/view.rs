@@ -10,6 +10,7 @@ pub(crate) mod qr_code;
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::{Visit, cookies};
 use crate::page_error::{self, PageError};
+use crate::static_files;
 use crate::view::branding::Branding;
 use crate::view::navigation::{MenuSection, Shortcut, SiteMap};
 use askama::Template;
@@ -242,6 +243,11 @@ impl Page {
         text::field_label(field).map(|label| self.say(&label))
     }
 
+    /// The URL of a file in `sites/static`.
+    pub(crate) fn file(&self, name: &str) -> String {
+        static_files::url(name)
+    }
+
     /// The site's front page.
     pub(crate) fn home(&self) -> &'static str {
         match self.site {
@@ -274,8 +280,8 @@ fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<LanguageChoice> {
     app.locales().all().map(offer).collect()
 }
 
-/// The tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
-const RULES_SCRIPT: &str = r#"<script type="module" src="/static/rules.js">"#;
+/// The start of the tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
+const RULES_SCRIPT: &str = r#"<script type="module" src="/static/rules.js?"#;
 
 /// The same for a page that shows a logo as a `data:` URL.
 const LOGO_PREVIEW: &str = "<img data-preview ";

@@ -1,7 +1,7 @@
 // Refreshes a part of a page with a fragment from the server, unless the keyboard focus is inside that part.
 // Without scripts the cluster page reloads itself.
 
-import { labelCells } from "./lists.js";
+import { labelCells } from "./lists.js?v=4e7260e20b32c383";
 
 const PAUSE = 2000;
 const shown = new Map();

@@ -1,7 +1,7 @@
 // Makes the forms of the Admin site easier: tabs, the field that the URL names, and a warning before changes are lost.
 // Without scripts all sections stand one below the other, and the same form is sent.
 
-import { addLookup } from "./lookup.js";
+import { addLookup } from "./lookup.js?v=28ff4af1150f1392";
 
 // Puts the sections into one panel for each tab.
 function addTabs(sections) {

@@ -1,4 +1,4 @@
-// Shows how hard a new password would be to guess. The estimator and its list of common passwords are half a megabyte,
+// Shows how hard a new password would be to guess. The estimator and its list of common passwords are large,
 // so they are fetched only when the user begins to type. No input leaves the page.
 
 const shown = document.querySelector("[data-strength]");
@@ -17,7 +17,7 @@ const run = (source) =>
   });
 
 async function estimator() {
-  await Promise.all([run("zxcvbn-ts/core.js"), run("zxcvbn-ts/common.js")]);
+  await Promise.all([run("zxcvbn-ts/core.js?v=dbb38801628e8051"), run("zxcvbn-ts/common.js?v=b2d3e1d7d55da65b")]);
   const { core, "language-common": common } = globalThis.zxcvbnts;
   return new core.ZxcvbnFactory({ dictionary: common.dictionary, graphs: common.adjacencyGraphs });
 }

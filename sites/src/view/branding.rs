@@ -4,6 +4,7 @@
 //! The logo has its own Content Security Policy. If a visitor opens it directly, nothing in it is run or loaded.
 
 use crate::page_error::PageError;
+use crate::static_files::{self, IMMUTABLE};
 use axum::Router;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
@@ -16,11 +17,8 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::Failure;
 
-/// The built-in logo.
-const LOGO: &str = "/static/logo.svg";
 /// The Content Security Policy of a logo.
 const PICTURE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; sandbox";
-const KEPT: &str = "public, max-age=31536000, immutable";
 
 /// The branding that the shell of a page shows.
 pub(crate) struct Branding {
@@ -44,7 +42,7 @@ impl Branding {
         let dark_logo = looks.and_then(|looks| looks.dark_logo.as_ref());
         let served_at = |logo: &Logo| format!("/static/logo/{}", logo.hash());
         Self {
-            logo: logo.map_or_else(|| LOGO.to_owned(), served_at),
+            logo: logo.map_or_else(|| static_files::url("logo.svg"), served_at),
             dark_logo: dark_logo.map(served_at),
             own_logo: logo.or(dark_logo).is_some(),
             colours: looks.and_then(|looks| address(looks.accent)),
@@ -99,7 +97,7 @@ async fn logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Respon
     let logo =
         dark_logo.as_ref().filter(|dark| dark.hash() == hash).or(logo.as_ref()).ok_or_else(not_there)?;
     let kind = logo.kind().map_err(|_| not_there())?;
-    Ok(picture(logo, kind, if logo.hash() == hash { KEPT } else { "no-store" }))
+    Ok(picture(logo, kind, if logo.hash() == hash { IMMUTABLE } else { "no-store" }))
 }
 
 fn picture(logo: &Logo, kind: Picture, kept: &'static str) -> Response {
@@ -121,7 +119,7 @@ async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
     let accent = Accent { light: colour(light)?, dark: colour(dark)? };
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("text/css; charset=utf-8")),
-        (header::CACHE_CONTROL, HeaderValue::from_static(KEPT)),
+        (header::CACHE_CONTROL, HeaderValue::from_static(IMMUTABLE)),
     ];
     Ok((headers, sheet(accent)).into_response())
 }

@@ -46,7 +46,7 @@ async fn work_passes_at_any_node_and_in_its_own_run_only() {
     let world = world();
     let (mut browser, page) = begin(&world, "alice").await;
     assert_eq!(page.heading(), "A short check");
-    assert!(page.html.contains("src=\"/static/captcha.js\"") && page.html.contains("data-bits=\"8\""));
+    assert!(page.html.contains("src=\"/static/captcha.js?v=") && page.html.contains("data-bits=\"8\""));
     let challenge = page.hidden("challenge").unwrap();
     let work = solved(&challenge);
     let fields = [("challenge", challenge.as_str()), ("work", work.as_str())];

@@ -63,6 +63,7 @@ mod shared_activities;
 mod sign_in;
 mod staff;
 mod staff_fuzzing;
+mod static_files;
 mod translations;
 mod ways;
 mod webhooks;

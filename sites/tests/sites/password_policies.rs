@@ -57,7 +57,7 @@ pub(crate) async fn change(world: &World, name: &str, new: &str) -> Page {
 }
 
 /// The page on which a registered user resets the password.
-async fn asked_to_reset(world: &World, name: &str) -> (Browser, Page) {
+pub(crate) async fn asked_to_reset(world: &World, name: &str) -> (Browser, Page) {
     register(&world.node("n1"), name, &world.directory.user(name).password).await;
     let mut browser = Browser::new(world.node("n2"));
     start(&mut browser, "forgot-password", name).await;
@@ -153,7 +153,7 @@ async fn only_a_page_for_a_new_password_may_run_webassembly() {
     let (mut browser, page) = asked_to_reset(&world, "alice").await;
     assert!(may_run(&page) && may_run(&browser.post(STEP, &[("new", "x"), ("confirm", "x")]).await));
     assert!(!may_run(&browser.get("/self-service/").await) && !may_run(&browser.get("/admin/sign-in").await));
-    let tag = r#"<script type="module" src="/static/rules.js">"#;
+    let tag = r#"<script type="module" src="/static/rules.js?v=0">"#;
     assert!(!may_run(&start(&mut Browser::new(world.node("n1")), "forgot-password", tag).await));
 }
 

@@ -39,7 +39,7 @@ async fn search(world: &World, node: Router, words: &str) -> (Browser, Page) {
     let mut browser = Browser::new(node);
     browser.get(SEARCH).await;
     let check = browser.post(SEARCH, &[("name", words)]).await;
-    assert!(check.html.contains("src=\"/static/captcha.js\""), "{}", check.html);
+    assert!(check.html.contains("src=\"/static/captcha.js?v="), "{}", check.html);
     let challenge = check.hidden("challenge").unwrap();
     world.clock.forward(Span(5_000));
     let fields = [("name", words), ("challenge", challenge.as_str()), ("sum", &sum(&check))];

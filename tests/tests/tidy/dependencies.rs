@@ -111,7 +111,9 @@ const OURS: &[(&str, &[&str])] = &[
 const RIG: &str = "passquorum-tests";
 
 /// Restricted third-party crates, each with the packages that may use it. The domain uses none of them.
-const FOREIGN: [(&str, &[&str]); 17] = [
+const FOREIGN: [(&str, &[&str]); 19] = [
+    ("brotli-decompressor", &["passquorum-sites"]),
+    ("flate2", &["passquorum-sites"]),
     ("rusqlite", &["passquorum-history"]),
     ("tokio-postgres", &["passquorum-history"]),
     ("fluent-bundle", &["passquorum-sites-engine"]),
