@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Fuzzes one target after another: ops/fuzz.sh [--minutes M] [TARGET...]; all targets, one minute each, by default.
-# Needs nightly Rust and a C++ compiler. Prints a JSON line per target; exits 1 when one of them found something.
+# Needs a C++ compiler. Prints a JSON line per target; exits 1 when one of them found something.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-readonly fuzz_version=0.13.2
-# Exceeding a limit is a finding too: total memory (MiB), one allocation (MiB), time for one input (seconds).
-readonly memory=2048 allocation=256 patience=10
-readonly built=target/fuzz/x86_64-unknown-linux-gnu/release
+# Exceeding a limit is a finding too: allocated memory (MiB), time for one input (seconds).
+readonly memory=2048 patience=10
+host=$(rustc --print host-tuple)
+readonly built=target/fuzz/$host/release
 
 minutes=1
 if [[ ${1:-} == --minutes ]]; then
@@ -24,11 +24,13 @@ for target in "${targets[@]}"; do
     fi
 done
 
-# cargo-fuzz is built once, beside the other build products.
-if [[ $(target/tools/bin/cargo-fuzz --version 2>/dev/null) != "cargo-fuzz $fuzz_version" ]]; then
-    cargo install cargo-fuzz --version "=$fuzz_version" --locked --quiet --root target/tools
-fi
-PATH=$PWD/target/tools/bin:$PATH cargo +nightly fuzz build --fuzz-dir tests/fuzz --target-dir target/fuzz >&2
+# The counters that guide libFuzzer. With --target, build scripts and macros get none.
+coverage=(level=4 inline-8bit-counters pc-table trace-compares)
+RUSTFLAGS="--cfg fuzzing -Cpasses=sancov-module ${coverage[*]/#/-Cllvm-args=-sanitizer-coverage-}" \
+    cargo build --release --manifest-path tests/fuzz/Cargo.toml --target "$host" --target-dir target/fuzz "${targets[@]/#/--bin=}" >&2
+
+# Without a sanitizer libFuzzer sees only the memory that is touched. So the kernel refuses a larger allocation.
+ulimit -d $((memory * 1024))
 
 # The number after the last NAME in a log, or 0.
 last() {
@@ -43,10 +45,8 @@ for target in "${targets[@]}"; do
     rm -rf "$found"
     mkdir -p "$found" "$grown"
     start=$SECONDS
-    # Leak detection is off: no pointer points into a buffer that was read to its end, so it would count as a leak.
-    # The sanitizer looks for leaks once more at the exit, whatever the fuzzer's flag says.
-    ASAN_OPTIONS=detect_leaks=0 nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory -detect_leaks=0 \
-        -malloc_limit_mb=$allocation -timeout=$patience -print_final_stats=1 -artifact_prefix="$found/" \
+    nice -n 19 "$built/$target" -max_total_time=$((minutes * 60)) -rss_limit_mb=$memory \
+        -timeout=$patience -print_final_stats=1 -artifact_prefix="$found/" \
         "$grown" "tests/fuzz/corpus/$target" >"$log" 2>&1 || echo "$target stopped early: see $log and $found" >&2
     findings=$(find "$found" -type f | wc -l)
     all=$((all + findings))
