@@ -5,6 +5,7 @@
 //! the simulation never leaves half a batch, or a batch without its predecessors. Snapshots remain, since they are synced before they
 //! are used. A process that dies leaves everything that it wrote, until a power cut.
 
+use crate::plan::FaultKind;
 use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use crate::time;
@@ -111,13 +112,14 @@ impl Nemesis {
     fn begin(&mut self, sim: &mut Sim<'_>, now: Duration) {
         let Some(victim) = self.choose_victim() else { return };
         let length = self.draw_length();
-        let (description, what) = match self.rng.gen_range(0..12) {
-            0..=3 => self.crash(sim, victim),
-            4..=6 => self.cut(sim, &victim),
-            7 | 8 => self.spoil(sim, &victim),
-            9 => self.slow_disk(victim),
-            10 => self.full_disk(victim),
-            _ => self.skew(victim),
+        let Some(kind) = self.stage.plan.faults.choose(&mut self.rng).copied() else { return };
+        let (description, what) = match kind {
+            FaultKind::Crash => self.crash(sim, victim),
+            FaultKind::Partition => self.cut(sim, &victim),
+            FaultKind::BadLinks => self.spoil(sim, &victim),
+            FaultKind::SlowDisk => self.slow_disk(victim),
+            FaultKind::FullDisk => self.full_disk(victim),
+            FaultKind::WrongClock => self.skew(victim),
         };
         self.has_begun(description, now + length, what);
     }
@@ -147,11 +149,13 @@ impl Nemesis {
         let up: Vec<_> = self.stage.nodes().into_iter().filter(|node| node.is_up()).collect();
         let leader = self.stage.surroundings.watch.leader();
         let leader = up.iter().find(|node| Some(node.id) == leader).cloned();
-        leader.filter(|_| self.rng.gen_bool(0.4)).or_else(|| up.choose(&mut self.rng).cloned())
+        leader
+            .filter(|_| self.rng.gen_bool(self.stage.plan.at_leader))
+            .or_else(|| up.choose(&mut self.rng).cloned())
     }
 
     fn crash(&mut self, sim: &mut Sim<'_>, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        if self.rng.gen_bool(0.6) {
+        if self.rng.gen_bool(self.stage.plan.power_cuts) {
             return self.power_cut(sim, victim);
         }
         sim.crash(victim.host.as_str());

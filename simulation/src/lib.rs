@@ -36,6 +36,7 @@ pub mod plant;
 pub mod revisions;
 pub mod rogue;
 pub mod runner;
+pub mod safeguards;
 pub mod saved;
 pub mod script;
 pub mod stage;

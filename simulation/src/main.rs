@@ -29,11 +29,14 @@ struct Arguments {
     #[arg(long)]
     minutes: Option<u64>,
     /// Run the seeds that once found a bug.
-    #[arg(long, conflicts_with_all = ["seed", "seeds", "minutes", "plant", "domain"])]
+    #[arg(long, conflicts_with_all = ["seed", "seeds", "minutes", "plant", "unmixed", "domain"])]
     saved: bool,
     /// Plant a bug, which the run has to catch.
     #[arg(long, value_parser = plant::Plant::parse)]
     plant: Option<plant::Plant>,
+    /// Turn no fault or workload off, as when the older saved seeds found their bugs.
+    #[arg(long)]
+    unmixed: bool,
     /// How many seeds run at the same time. Default: the number of processors.
     #[arg(long)]
     jobs: Option<usize>,
@@ -52,6 +55,19 @@ struct Arguments {
     /// Simulate the replicated state alone, with this many commands.
     #[arg(long)]
     domain: Option<u32>,
+}
+
+impl Arguments {
+    fn plan(&self, seed: u64) -> Plan {
+        let plan = if self.unmixed { Plan::unmixed(seed) } else { Plan::of(seed) };
+        Plan { plant: self.plant, ..plan }
+    }
+
+    /// The arguments that decide on a run, beside its seed.
+    fn variant(&self) -> Vec<&'static str> {
+        let plant = self.plant.into_iter().flat_map(|plant| ["--plant", plant.name()]);
+        plant.chain(self.unmixed.then_some("--unmixed")).collect()
+    }
 }
 
 #[derive(Subcommand)]
@@ -99,8 +115,8 @@ fn main() -> ExitCode {
 }
 
 fn one(seed: u64, arguments: &Arguments) -> ExitCode {
-    let plant = arguments.plant;
-    let run = determinism::with_seed(seed, move || world::run(seed, plant, people::guests(seed, plant)));
+    let plan = arguments.plan(seed);
+    let run = determinism::with_seed(seed, move || world::run(&plan, people::guests(&plan)));
     let mut out = std::io::stdout();
     let Ok(report) = run else {
         let _ = writeln!(out, "seed {seed}: the simulation itself panicked");
@@ -137,23 +153,24 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
 
 /// Writes the history of a failed seed as a page, and its operations as a file for `check`.
 fn write_story(seed: u64, report: &world::RunReport, arguments: &Arguments) -> Option<PathBuf> {
-    let plan = Plan { plant: arguments.plant, ..Plan::of(seed) };
-    let plant = arguments.plant.map(|plant| format!(" --plant {}", plant.name())).unwrap_or_default();
-    let name = format!("seed-{seed}{}", plant.replace(" --plant ", "-"));
+    let variant: String = arguments.variant().iter().flat_map(|word| [" ", word]).collect();
+    let name = format!("seed-{seed}{}", variant.replace(" --plant ", "-").replace(" --", "-"));
     let path = arguments.out.join(format!("{name}.html"));
     let operations: String = report.history.iter().map(|one| history::line(one) + "\n").collect();
     std::fs::create_dir_all(&arguments.out).ok()?;
     std::fs::write(arguments.out.join(format!("{name}.jsonl")), operations).ok()?;
-    std::fs::write(&path, story::page(&plan, report, &format!("simulate --seed {seed}{plant}"))).ok()?;
+    std::fs::write(
+        &path,
+        story::page(&arguments.plan(seed), report, &format!("simulate --seed {seed}{variant}")),
+    )
+    .ok()?;
     Some(path)
 }
 
 fn many(cases: Cases, time: Option<Duration>, arguments: &Arguments) -> ExitCode {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let mut passed_on = vec!["--out".to_owned(), arguments.out.display().to_string()];
-    if let Some(plant) = arguments.plant {
-        passed_on.extend(["--plant".to_owned(), plant.name().to_owned()]);
-    }
+    passed_on.extend(arguments.variant().into_iter().map(str::to_owned));
     let order = Order {
         cases,
         time,

@@ -30,12 +30,16 @@ use crate::historians::Historians;
 use crate::invariant::{self, Broken};
 use crate::keys::RealmKeys;
 use crate::ledger::{Evidence, Ledger, Run};
+use crate::plan::Plan;
 use crate::plant::{Plant, SitesPlant};
+use crate::safeguards::SafeguardTrials;
 use crate::stage::node::{Guest, Ports};
 use crate::stage::{Act, Stage};
 use crate::time::NodeClock;
 use browser::Browser;
 use futures::future::{BoxFuture, join, join_all, join3};
+use passquorum_domain::authentication::method_attempt::GuessRules;
+use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::{NameError, ObjectGuid};
 use passquorum_domain::mail::{MailTries, QueuedMail};
@@ -133,22 +137,26 @@ impl Company {
 
 /// The guests of a seed. Every third seed has users, and half of these realms send mail. Of the other seeds, every fourth has users with
 /// factors, and every eighth each has laptops, a password policy, a breach or history stores. With a planted bug that only users can reveal, every seed has them.
+/// Where the safeguards are on and there are no users, they are tried with commands.
 #[must_use]
-pub fn guests(seed: u64, plant: Option<Plant>) -> Vec<Arc<dyn Guest>> {
+pub fn guests(plan: &Plan) -> Vec<Arc<dyn Guest>> {
+    let (seed, plant, lot) = (plan.seed, plan.plant, plan.theme);
+    let trials = plan.safeguards.then(|| Arc::new(SafeguardTrials) as Arc<dyn Guest>);
     let own = match plant {
         Some(Plant::People(plant)) => Some(plant),
         _ => None,
     };
-    if plant.map_or(seed % 6 == 1, plant::needs_factors) {
+    if plant.map_or(lot % 6 == 1, plant::needs_factors) {
         let company = Company::of(seed, true, own).map(Company::with_factors);
         return company.into_iter().map(|company| Arc::new(company) as Arc<dyn Guest>).collect();
     }
     let is_chosen =
-        |rest, bugs: &[&str]| plant.map_or(seed % 12 == rest, |plant| bugs.contains(&plant.name()));
+        |rest, bugs: &[&str]| plant.map_or(lot % 12 == rest, |plant| bugs.contains(&plant.name()));
     if is_chosen(2, &["keep-erased-notes", "copy-skips-entry"]) {
         return Historians::of(seed, plant)
             .into_iter()
             .map(|guest| Arc::new(guest) as Arc<dyn Guest>)
+            .chain(trials)
             .collect();
     }
     let themes: [(Theme, u64, &[&str]); 3] = [
@@ -162,9 +170,15 @@ pub fn guests(seed: u64, plant: Option<Plant>) -> Vec<Arc<dyn Guest>> {
     }
     let needs_mail = plant.is_some_and(plant::needs_mail);
     let shows = needs_mail || own.is_some() || plant.is_some_and(|plant| plant.name() == "replay-ticket");
-    let sends_mail = needs_mail || (plant.is_none() && !seed.is_multiple_of(2));
-    let company = (shows || seed.is_multiple_of(3)).then(|| Company::of(seed, sends_mail, own));
-    company.into_iter().flatten().map(|company| Arc::new(company) as Arc<dyn Guest>).collect()
+    let may_send = plant.is_none_or(|plant| plant.name() == "keep-revoked-proofs");
+    let sends_mail = needs_mail || (may_send && !lot.is_multiple_of(2));
+    if !shows && !lot.is_multiple_of(3) {
+        return trials.into_iter().collect();
+    }
+    Company::of(seed, sends_mail, own)
+        .into_iter()
+        .map(|company| Arc::new(company) as Arc<dyn Guest>)
+        .collect()
 }
 
 impl Guest for Company {
@@ -255,6 +269,10 @@ impl Guest for Company {
         self.sites.post.is_some()
     }
 
+    fn has_users(&self) -> bool {
+        true
+    }
+
     fn clock_gain(&self) -> i64 {
         if self.sites.post.is_some() { CLOCK_GAIN } else { 0 }
     }
@@ -322,6 +340,11 @@ impl People {
             let policy = config.policies.iter_mut().find(|policy| policy.id == realm::POLICY)?;
             policy.workflows.retain(|task| task.kind != WorkflowKind::UsePasscode);
             policy.workflows.extend(realm::tasks_with_codes());
+            if self.stage.plan.safeguards {
+                policy.safeguards.separate_counters = true;
+                policy.safeguards.max_failures = Some(GuessRules::RECOMMENDED_MAX);
+                config.general.attempts = AttemptSettings::RECOMMENDED;
+            }
             config.helpdesk.push(realm::operators().ok()?);
         }
         if self.theme == Theme::Factors {

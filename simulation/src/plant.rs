@@ -19,7 +19,7 @@ pub enum Plant {
 }
 
 impl Plant {
-    pub const ALL: [(&'static str, Self); 32] = [
+    pub const ALL: [(&'static str, Self); 34] = [
         ("ack-before-flush", Self::Storage(storage::Plant::AckBeforeFlush)),
         ("mirror-without-fence", Self::MirrorWithoutFence),
         ("skip-vote-flush", Self::Storage(storage::Plant::SkipVoteFlush)),
@@ -38,6 +38,7 @@ impl Plant {
         ("approve-own-task", Self::Domain(domain::Plant::ApproveOwnTask)),
         ("bulk-skips-user", Self::Domain(domain::Plant::BulkSkipsUser)),
         ("keep-erased-notes", Self::Domain(domain::Plant::KeepErasedNotes)),
+        ("keep-revoked-proofs", Self::Domain(domain::Plant::KeepRevokedProofs)),
         ("copy-skips-entry", Self::CopySkipsEntry),
         ("forget-passwords", Self::People(SitesPlant::ForgetPasswords)),
         ("challenge-of-any-run", Self::People(SitesPlant::ChallengeOfAnyRun)),
@@ -48,6 +49,7 @@ impl Plant {
         ("lose-mail", Self::People(SitesPlant::LoseMail)),
         ("send-unclaimed", Self::People(SitesPlant::SendUnclaimed)),
         ("forget-ends", Self::People(SitesPlant::ForgetEnds)),
+        ("panic-in-request", Self::People(SitesPlant::PanicInRequest)),
         ("read-without-read-index", Self::Raft(raft::Plant::ReadWithoutReadIndex)),
         ("ignore-learner-role", Self::Raft(raft::Plant::IgnoreLearnerRole)),
         ("promote-learner", Self::Raft(raft::Plant::PromoteLearner)),
@@ -101,4 +103,6 @@ pub enum SitesPlant {
     ChallengeOfAnyRun,
     /// The realm confirms that it remembers a password, and does not.
     ForgetPasswords,
+    /// A request panics while it opens a ticket.
+    PanicInRequest,
 }

@@ -38,7 +38,9 @@ pub async fn play(stage: Arc<Stage>) -> Result<(), Broken> {
     bootstrap(&stage, &mut rng).await?;
     enter(&stage, Act::Faults, "faults");
     let mut tasks = JoinSet::new();
-    for client in 0..stage.plan.clients {
+    let has_users = stage.surroundings.guests.iter().any(|guest| guest.has_users());
+    let clients = if stage.plan.clients_beside_users || !has_users { stage.plan.clients } else { 0 };
+    for client in 0..clients {
         tasks.spawn(Client::new(Arc::clone(&stage), client).work());
     }
     for guest in &stage.surroundings.guests {
@@ -60,7 +62,9 @@ pub async fn play(stage: Arc<Stage>) -> Result<(), Broken> {
     tasks.join_all().await;
     clerks.join_all().await.into_iter().collect::<Result<(), Broken>>()?;
     let state = heal(&stage).await?;
-    mirrored(&stage).await?;
+    if stage.plan.mirror {
+        mirrored(&stage).await?;
+    }
     stage.surroundings.guests.iter().try_for_each(|guest| guest.judge(&stage, &state))
 }
 

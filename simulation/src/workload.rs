@@ -11,7 +11,7 @@ use crate::stage::node::SimulatedNode;
 use crate::stage::{Act, Stage};
 use passquorum_domain::ports::{Clock as _, ProposeError};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::command::Command;
+use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
 use passquorum_domain::types::ids::{RequestId, Revision};
@@ -61,19 +61,19 @@ impl Clerk {
     pub async fn work(mut self) -> Result<(), Broken> {
         while self.stage.act() == Act::Faults {
             sleep(self.stage.plan.pause.mul_f64(self.rng.gen_range(0.5..4.0))).await;
-            let Some(node) = self.pick() else { continue };
+            let Some(node) = pick(&self.stage, &mut self.rng) else { continue };
             let action = self.workload.about(self.user, self.revision);
             let at = node.clock.now();
             let request = RequestId::internal(at, clients::uuid(&mut self.rng));
             let command = Command { request, at, actor: Actor::Anonymous, detail: None, action };
-            let Some(outcome) = self.commit(&command, node).await else {
+            let Some(outcome) = commit(&self.stage, &mut self.rng, &command, node).await else {
                 self.lockout.observe_unknown(&command);
                 continue;
             };
             self.observe(&command, &outcome)?;
             if self.rng.gen_bool(0.2)
-                && let Some(node) = self.pick()
-                && let Some(again) = self.commit(&command, node).await
+                && let Some(node) = pick(&self.stage, &mut self.rng)
+                && let Some(again) = commit(&self.stage, &mut self.rng, &command, node).await
             {
                 at_most_once::check(0, &outcome, &again)?;
             }
@@ -95,27 +95,41 @@ impl Clerk {
         self.tickets.observe(command, outcome)?;
         self.edits.observe(command, outcome)
     }
+}
 
-    fn pick(&mut self) -> Option<Arc<SimulatedNode>> {
-        let nodes = self.stage.nodes().into_iter();
-        let up: Vec<_> = nodes.filter(|node| node.is_up() && node.role != Role::DmzLearner).collect();
-        up.choose(&mut self.rng).cloned()
-    }
+/// A running node that accepts commands.
+pub(crate) fn pick(stage: &Stage, rng: &mut SmallRng) -> Option<Arc<SimulatedNode>> {
+    let nodes = stage.nodes().into_iter();
+    let up: Vec<_> = nodes.filter(|node| node.is_up() && node.role != Role::DmzLearner).collect();
+    up.choose(rng).cloned()
+}
 
-    /// Sends a command until its outcome is known, but at most [`TRIES`] times.
-    async fn commit(&mut self, command: &Command, first: Arc<SimulatedNode>) -> Option<Outcome> {
-        let mut node = first;
-        let mut in_doubt = false;
-        for _ in 0..TRIES {
-            match clients::propose(&node, command.clone()).await {
-                Some(Ok(Err(Rejection::TooOld))) if in_doubt => return None,
-                Some(Ok(outcome)) => return Some(outcome),
-                Some(Err(ProposeError::Unknown)) | None => in_doubt = true,
-                Some(Err(_)) => {}
-            }
-            sleep(Duration::from_millis(self.rng.gen_range(0..200))).await;
-            node = self.pick().unwrap_or(node);
+/// Sends an action of the realm through any node. Returns none if it may or may not take effect.
+pub(crate) async fn send(stage: &Stage, rng: &mut SmallRng, action: Action) -> Option<Outcome> {
+    let node = pick(stage, rng)?;
+    let (request, at) = (RequestId::Client(clients::uuid(rng)), node.clock.now());
+    let command = Command { request, at, actor: Actor::Realm, detail: None, action };
+    commit(stage, rng, &command, node).await.filter(|outcome| *outcome != Err(Rejection::TooOld))
+}
+
+/// Sends a command until its outcome is known, but at most [`TRIES`] times.
+async fn commit(
+    stage: &Stage,
+    rng: &mut SmallRng,
+    command: &Command,
+    first: Arc<SimulatedNode>,
+) -> Option<Outcome> {
+    let mut node = first;
+    let mut in_doubt = false;
+    for _ in 0..TRIES {
+        match clients::propose(&node, command.clone()).await {
+            Some(Ok(Err(Rejection::TooOld))) if in_doubt => return None,
+            Some(Ok(outcome)) => return Some(outcome),
+            Some(Err(ProposeError::Unknown)) | None => in_doubt = true,
+            Some(Err(_)) => {}
         }
-        None
+        sleep(Duration::from_millis(rng.gen_range(0..200))).await;
+        node = pick(stage, rng).unwrap_or(node);
     }
+    None
 }

@@ -4,7 +4,7 @@ use crate::authority::Authority;
 use crate::container::MirrorController;
 use crate::fault::Nemesis;
 use crate::history::Operation;
-use crate::invariant::Broken;
+use crate::invariant::{Broken, no_panic};
 use crate::mirror::Mirrors;
 use crate::plan::Plan;
 use crate::plant::Plant;
@@ -35,14 +35,14 @@ pub struct RunReport {
 }
 
 #[must_use]
-pub fn run(seed: u64, plant: Option<Plant>, guests: Vec<Arc<dyn Guest>>) -> RunReport {
-    let plan = Plan { plant, ..Plan::of(seed) };
-    Plant::put(plant);
+pub fn run(plan: &Plan, guests: Vec<Arc<dyn Guest>>) -> RunReport {
+    Plant::put(plan.plant);
+    no_panic::watch();
     time::set(Duration::ZERO);
-    passquorum_raft::types::seed_election_jitter(seed);
+    passquorum_raft::types::seed_election_jitter(plan.seed);
     let trace = Arc::new(Trace::default());
     let watch = Arc::new(Watch::default());
-    let broken = step_through(&plan, &trace, &watch, guests);
+    let broken = step_through(plan, &trace, &watch, guests);
     let (broken, history) = match broken {
         Ok(history) => (watch.broken(), history),
         Err((broken, history)) => (Some(watch.broken().unwrap_or(broken)), history),
@@ -65,7 +65,9 @@ fn step_through(
     };
     let blind = plan.plant == Some(Plant::MirrorWithoutFence);
     let controller = Arc::new(MirrorController::new(plan.seed, Arc::clone(trace), Arc::clone(watch), blind));
-    guests.push(Arc::new(Mirrors { controller: Arc::clone(&controller) }));
+    if plan.mirror {
+        guests.push(Arc::new(Mirrors { controller: Arc::clone(&controller) }));
+    }
     let surroundings = Arc::new(Surroundings {
         authority,
         tuning: plan.tuning.clone(),
@@ -111,6 +113,9 @@ fn step_through(
         }
         nemesis.act(&mut sim);
         let done = sim.step();
+        if let Err(broken) = no_panic::check() {
+            watch.breaks(broken);
+        }
         for (id, _why) in watch.take_ended() {
             if let Some(node) = stage.node(id) {
                 nemesis.supervise(node);

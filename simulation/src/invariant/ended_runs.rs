@@ -1,4 +1,4 @@
-//! Invariant: after a run was ended, no node accepts a step of it, not even with a copy of the browser's cookies.
+//! Invariant: after a run was ended or revoked, no node accepts a step of it, not even with a copy of the browser's cookies.
 
 use super::Broken;
 use crate::ledger::{Evidence, Fact};

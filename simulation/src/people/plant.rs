@@ -24,7 +24,8 @@ pub(super) fn needs_mail(plant: Plant) -> bool {
             SitesPlant::CountAfterCheck
             | SitesPlant::ResetByName
             | SitesPlant::ChallengeOfAnyRun
-            | SitesPlant::ForgetPasswords => false,
+            | SitesPlant::ForgetPasswords
+            | SitesPlant::PanicInRequest => false,
             SitesPlant::CodeOfAnyRun
             | SitesPlant::AnyCode
             | SitesPlant::LoseMail
@@ -84,6 +85,9 @@ impl Consensus for BuggyConsensus {
                 if self.plant == SitesPlant::CountAfterCheck =>
             {
                 Ok(self.count_later(command, target))
+            }
+            Action::OpenTicket { .. } if self.plant == SitesPlant::PanicInRequest => {
+                unreachable!("a planted bug")
             }
             Action::ClaimMail { .. } if self.plant == SitesPlant::SendUnclaimed => Ok(Ok(Effect::Done)),
             Action::EndSession { .. } if self.plant == SitesPlant::ForgetEnds => Ok(Ok(Effect::Done)),

@@ -38,7 +38,8 @@ pub(super) struct Sites {
     pub(super) post: Option<Arc<Post>>,
     pub(super) services: OutsideServices,
     pub(super) plant: Option<SitesPlant>,
-    routers: Mutex<BTreeMap<NodeId, Router>>,
+    /// A router is built at its first request, since many processes end before they get one.
+    routers: Mutex<BTreeMap<NodeId, (passquorum_sites::Sites, Option<Router>)>>,
 }
 
 /// Keys and certificates do not change in a run.
@@ -75,7 +76,9 @@ impl Sites {
     /// The sites of a node's present process. Use them only in a job on this node.
     #[must_use]
     pub(super) fn of(&self, node: NodeId) -> Option<Router> {
-        self.routers.lock().unwrap_or_else(PoisonError::into_inner).get(&node).cloned()
+        let mut routers = self.routers.lock().unwrap_or_else(PoisonError::into_inner);
+        let (sites, router) = routers.get_mut(&node)?;
+        Some(router.get_or_insert_with(|| sites.router()).clone())
     }
 
     /// Opens the sites of a new process, and returns its mail sender and its tasks. Without the realm key there is none of these.
@@ -83,10 +86,9 @@ impl Sites {
         let (sites, postman) = self.build(ports).ok().unzip();
         let (leadership, reads) = (ports.cluster.leadership(), Arc::clone(&ports.cluster));
         let tasks = sites.as_ref().map(|sites| sites.daily_tasks(leadership, reads));
-        let router = sites.map(|sites| sites.router());
         let mut routers = self.routers.lock().unwrap_or_else(PoisonError::into_inner);
         routers.remove(&ports.node);
-        routers.extend(router.map(|router| (ports.node, router)));
+        routers.extend(sites.map(|sites| (ports.node, (sites, None))));
         (postman.flatten(), tasks)
     }
 

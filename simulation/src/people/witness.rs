@@ -53,6 +53,16 @@ impl Consensus for Witness {
             Action::DecideAttempt { attempt, target: AttemptTarget::User(subject), right } => {
                 self.ledger.note(Fact::Checked(node, *attempt, *subject, *right));
             }
+            // A method that cannot be guessed may fail in any number of runs.
+            Action::DecideMethodAttempt { attempt, right } if *right || attempt.method.is_some() => {
+                self.ledger.note(Fact::Checked(node, attempt.id, attempt.counter, *right));
+            }
+            Action::CountMethodAttempt(attempt) => {
+                if let Some(run) = run {
+                    self.ledger.note(Fact::About(run, attempt.counter));
+                }
+                when_done = Some(Fact::Counted(node, attempt.id, attempt.counter));
+            }
             Action::LiftLock(subject) => drop(self.ledger.note(Fact::Lifted(*subject))),
             Action::CountAttempt { attempt, target: AttemptTarget::User(subject), .. } => {
                 if let Some(run) = run {

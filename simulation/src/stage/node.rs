@@ -57,6 +57,11 @@ pub trait Guest: Send + Sync {
         false
     }
 
+    /// Whether it brings users, who keep the cluster busy.
+    fn has_users(&self) -> bool {
+        false
+    }
+
     /// How many microseconds all clocks gain in a second, in addition to their own drift.
     fn clock_gain(&self) -> i64 {
         0

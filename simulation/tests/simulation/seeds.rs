@@ -1,7 +1,9 @@
 //! Runs the program `simulate` with fixed seeds, saved seeds and planted bugs.
 
+use passquorum_simulation::plan::Plan;
 use passquorum_simulation::runner::{Case, Line};
 use passquorum_simulation::saved;
+use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
 fn simulate(arguments: &[&str]) -> Output {
@@ -22,6 +24,17 @@ fn the_same_seed_gives_the_same_trace_in_two_processes() {
         assert_eq!(first, second);
     }
     assert_ne!(line(3).trace, line(4).trace);
+}
+
+#[test]
+fn each_fault_comes_alone_in_some_seed_and_the_workloads_in_every_combination() {
+    let plans: Vec<_> = (0..500).map(Plan::of).collect();
+    for kind in Plan::unmixed(0).faults {
+        assert!(plans.iter().any(|plan| plan.faults.iter().all(|on| *on == kind)), "{kind:?}");
+    }
+    assert!(plans.iter().all(|plan| !plan.faults.is_empty()));
+    let workloads = |plan: &Plan| [plan.clients_beside_users, plan.clerks > 0, plan.mirror, plan.safeguards];
+    assert_eq!(plans.iter().map(workloads).collect::<BTreeSet<_>>().len(), 16);
 }
 
 #[test]
@@ -76,7 +89,7 @@ const PLANTS: [(&str, &str); 11] = [
 #[test]
 fn every_planted_bug_is_caught() {
     for (plant, seeds) in PLANTS {
-        let output = simulate(&["--plant", plant, "--seeds", seeds]);
+        let output = simulate(&["--unmixed", "--plant", plant, "--seeds", seeds]);
         assert_eq!(output.status.code(), Some(1), "{plant} was not caught in {seeds}");
     }
 }

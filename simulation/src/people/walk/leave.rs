@@ -1,8 +1,12 @@
-//! A user leaves a task when only the new password is missing. An attacker with a copy of the browser's cookies tries to continue it.
+//! A run ends when only the new password is missing: the user leaves it, or the realm revokes the user's proofs. An attacker with a copy
+//! of the browser's cookies tries to continue it.
 
 use super::{Manner, NEW_PASSWORD, Walk};
 use crate::ledger::Fact;
 use crate::people::form::{Form, Page};
+use crate::workload;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::ids::KeyedHash;
 use rand::Rng as _;
 
 impl Walk {
@@ -13,20 +17,23 @@ impl Walk {
         can && self.browser.rng.gen_bool(0.25)
     }
 
-    /// Opens the start page, which ends the run. When the cluster has confirmed the end, the attacker requests a new password.
+    /// Ends the run. When the cluster has confirmed the end, the attacker requests a new password.
     pub(super) async fn leave(&mut self, mut form: Form) {
         let people = self.people.clone();
         let Ok(subject) = people.sites.keys.subject(self.person.guid) else { return };
         // Only one user leaves at a time, so that the recorded end belongs to this run.
         let mut in_doubt = people.left_in_doubt.lock().await;
-        if *in_doubt {
+        let is_revoked = people.stage.plan.safeguards && (*in_doubt || self.browser.rng.r#gen());
+        if *in_doubt && !is_revoked {
             return;
         }
         let mut attacker = self.browser.twin();
-        let before = people.ledger.facts().len();
-        self.browser.get("/self-service/").await;
-        let facts = people.ledger.facts();
-        if !facts.iter().skip(before).any(|fact| *fact == Fact::Ended(subject)) {
+        if is_revoked {
+            let revoke = Action::RevokeProofs { subject, by: None };
+            let Some(Ok(_)) = workload::send(&people.stage, &mut self.browser.rng, revoke).await else {
+                return;
+            };
+        } else if !self.opens_start_page(subject).await {
             *in_doubt = true;
             return;
         }
@@ -34,5 +41,12 @@ impl Walk {
         self.note(Fact::AskedAfterEnd(self.run, wish));
         let told = attacker.post(&form).await.map(|reply| reply.page);
         self.log(|_| format!("left the task; an attacker is told {:?}", told.as_ref().map(Page::heading)));
+    }
+
+    /// Returns whether the cluster has confirmed that this ended a run of the user.
+    async fn opens_start_page(&mut self, subject: KeyedHash) -> bool {
+        let before = self.people.ledger.facts().len();
+        self.browser.get("/self-service/").await;
+        self.people.ledger.facts().iter().skip(before).any(|fact| *fact == Fact::Ended(subject))
     }
 }
