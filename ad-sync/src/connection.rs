@@ -58,7 +58,7 @@ const MAX_REFERENCES: usize = 64;
 const SIZE_LIMIT_EXCEEDED: u32 = 4;
 /// Another server holds the object.
 pub(crate) const REFERRAL: u32 = 10;
-const NO_SUCH_OBJECT: u32 = 32;
+pub(crate) const NO_SUCH_OBJECT: u32 = 32;
 
 /// Why a connection failed.
 #[derive(Debug)]

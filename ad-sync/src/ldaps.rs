@@ -26,7 +26,8 @@ use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
     Candidate, CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryReason, Found, Listing,
-    ObjectQuery, PasswordCheck, PushReport, ResetOptions, RightsAsked, RightsReport, UserPages,
+    ObjectQuery, PasswordCheck, PasswordOwner, PushReport, ResetOptions, RightsAsked, RightsReport,
+    UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -344,6 +345,15 @@ impl Directory for Ldaps {
         self.pool
             .run("read password rules", Prefer::This(&user.dc), |lease| async move {
                 password_rules::read(&lease.connection, user.guid).await
+            })
+            .await
+    }
+
+    async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
+        self.pool
+            .run("read user", Prefer::This(&user.dc), |lease| async move {
+                let origin = Origin { connection: self.connection, dc: lease.dc() };
+                password::owner(&lease.connection, origin, user.guid).await
             })
             .await
     }

@@ -8,7 +8,7 @@
 # difference; whole is everything from the first page to the last, of which most is the grid of 250 ms on which answers are
 # given that would tell who exists. cpu_ms is the processor time of the three nodes for a whole reset. For one person at a time it
 # also prints what the nodes waited for, how often, and its mean time, from their /metrics: reset-password is the raw reset as a
-# node sees it; read and password-rules come before it within the step, at the same time; a commit comes before it and one after.
+# node sees it; password-rules comes before it within the step; a commit comes before it and one after.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 source "$root/ops/bench/proxied.sh"
 source "$root/ops/bench/domain.sh"

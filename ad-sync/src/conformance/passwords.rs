@@ -41,6 +41,7 @@ impl Suite<'_> {
             ("the access account reads the user's password rules", self.user(&self.fixture.ordinary).await?);
         let rules = seen(rule, self.directory.password_rules(&user.user).await)?;
         same(rule, &rules, &self.fixture.rules)?;
+        same(rule, &seen(rule, self.directory.password_owner(&user.user).await)?.rules, &rules)?;
         let complexity = if rules.complexity { "on" } else { "off" };
         passed(format!("length {}, history {}, complexity {complexity}", rules.min_length, rules.history))
     }
@@ -52,6 +53,7 @@ impl Suite<'_> {
         let (rule, user) =
             ("the rules of the user's PSO can be read", self.user(&self.fixture.strict).await?);
         same(rule, &seen(rule, self.directory.password_rules(&user.user).await)?, rules)?;
+        same(rule, &seen(rule, self.directory.password_owner(&user.user).await)?.rules, rules)?;
         let rule = "a reset obeys the user's PSO";
         let short = self.passwords.of_length(rules.min_length.saturating_sub(1))?;
         breaks_a_rule(rule, self.directory.reset_password(&user.user, &short, PLAIN).await)?;

@@ -16,7 +16,7 @@ use passquorum_rules::facts::Attribute;
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-const ATTRIBUTES: &[&str] = &[
+pub(super) const ATTRIBUTES: &[&str] = &[
     "objectGUID",
     "sAMAccountName",
     "userPrincipalName",
@@ -160,7 +160,11 @@ pub(crate) async fn password_expiry(
     Ok(entry.ok_or(Fault::Because(DirectoryReason::NotFound))?.number(EXPIRY).and_then(instant_of))
 }
 
-async fn record(connection: &Connection, origin: Origin<'_>, entry: &Entry) -> Result<UserRecord, Fault> {
+pub(super) async fn record(
+    connection: &Connection,
+    origin: Origin<'_>,
+    entry: &Entry,
+) -> Result<UserRecord, Fault> {
     let unreadable = || Fault::Because(DirectoryReason::AccessDenied);
     let text = |attribute| entry.text(attribute).filter(|text| !text.is_empty()).map(str::to_owned);
     let account = text("sAMAccountName").ok_or_else(unreadable)?;

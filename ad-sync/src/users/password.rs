@@ -3,17 +3,18 @@
 //! `unicodePwd` accepts the password in quotes, in UTF-16LE, over an encrypted connection only (MS-ADTS 3.1.1.3.1.5).
 //! Replacing the value is a reset. Deleting the old and adding the new value in one modification is a change.
 
-use crate::connection::{Change, Connection, POLICY_HINTS, dn_of, filter};
+use crate::connection::{Change, Connection, Entry, NO_SUCH_OBJECT, POLICY_HINTS, dn_of, filter};
 use crate::error::{self, Fault};
 use crate::pool::ControllerLease;
-use crate::users::find::{DISABLED, NEVER_DEMANDED};
+use crate::users::find::{self, DISABLED, NEVER_DEMANDED, Origin};
 use crate::users::password_rules;
 use crate::users::security::{self, CONTROL_ACCESS, Descriptor, Grant, USER_CLASS};
+use futures::future::{join, ready};
 use ldap3::Scope;
 use ldap3::controls::RawControl;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::{DirectoryReason, PasswordCheck, ResetOptions};
+use passquorum_domain::ports::{DirectoryReason, PasswordCheck, PasswordOwner, ResetOptions};
 use uuid::{Uuid, uuid};
 
 const CONTROL: &str = "userAccountControl";
@@ -122,11 +123,37 @@ pub(crate) async fn may_change(connection: &Connection, guid: ObjectGuid) -> Res
     let (dn, controls) = (dn_of(guid), vec![security::list_only()]);
     let found =
         connection.search_with(&dn, Scope::Base, filter::USER, &[security::LIST], 1, controls).await?;
-    let descriptor = found.first().and_then(|user| Descriptor::parse(user.values(security::LIST).first()?));
+    Ok(found.first().is_none_or(has_right_to_change))
+}
+
+fn has_right_to_change(user: &Entry) -> bool {
+    let descriptor = user.values(security::LIST).first().and_then(|bytes| Descriptor::parse(bytes));
     let token = ANY_USER.map(|sid| sid.to_vec()).into();
-    Ok(descriptor.is_none_or(|rights| {
+    descriptor.is_none_or(|rights| {
         rights.grants(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD], USER_CLASS) != Grant::Withheld
-    }))
+    })
+}
+
+/// Sends the search for the user together with that for the domain's rules, so that both wait only once.
+pub(crate) async fn owner(
+    connection: &Connection,
+    origin: Origin<'_>,
+    guid: ObjectGuid,
+) -> Result<PasswordOwner, Fault> {
+    let (dn, controls) = (dn_of(guid), vec![security::list_only()]);
+    let attributes = [find::ATTRIBUTES, &[security::LIST, password_rules::RESULTANT_PSO]].concat();
+    let user = connection.search_with(&dn, Scope::Base, filter::USER, &attributes, 1, controls);
+    let (user, of_domain) = join(user, password_rules::of_domain(connection)).await;
+    let user = match user {
+        Err(Fault::Refused(result)) if result.rc == NO_SUCH_OBJECT => None,
+        found => found?.into_iter().next(),
+    };
+    let user = user.ok_or(Fault::Because(DirectoryReason::NotFound))?;
+    Ok(PasswordOwner {
+        record: find::record(connection, origin, &user).await?,
+        may_change: has_right_to_change(&user),
+        rules: password_rules::of_user(connection, &user, ready(of_domain)).await?,
+    })
 }
 
 async fn control(connection: &Connection, guid: ObjectGuid) -> Result<i64, Fault> {

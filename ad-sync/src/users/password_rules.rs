@@ -13,10 +13,20 @@ use passquorum_domain::types::time::Span;
 
 /// DOMAIN_PASSWORD_COMPLEX (MS-SAMR 2.2.3.5).
 const COMPLEX: i64 = 0x1;
+pub(super) const RESULTANT_PSO: &str = "msDS-ResultantPSO";
 
 pub(crate) async fn read(connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault> {
-    let (_, pso) = user(connection, guid).await?;
-    let Some(pso) = pso else { return of_domain(connection, RulesSource::Domain).await };
+    let (user, _) = user(connection, guid).await?;
+    of_user(connection, &user, of_domain(connection)).await
+}
+
+/// The rules of a user who was read with [`RESULTANT_PSO`]. `of_domain` is awaited only if no PSO decides.
+pub(super) async fn of_user(
+    connection: &Connection,
+    user: &Entry,
+    of_domain: impl Future<Output = Result<DomainPasswordRules, Fault>>,
+) -> Result<DomainPasswordRules, Fault> {
+    let Some(pso) = pso_of(user) else { return of_domain.await };
     let attributes =
         ["msDS-MinimumPasswordLength", "msDS-PasswordComplexityEnabled", "msDS-PasswordHistoryLength"];
     // To an account without the right to read the object it does not exist; without the right to read its attributes
@@ -24,7 +34,7 @@ pub(crate) async fn read(connection: &Connection, guid: ObjectGuid) -> Result<Do
     let entry = connection.read(pso.as_str(), filter::ANY, &attributes).await?;
     match entry.as_ref().and_then(|entry| of_pso(entry, &pso)) {
         Some(rules) => Ok(rules),
-        None => of_domain(connection, RulesSource::UnreadablePso(pso)).await,
+        None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..of_domain.await? }),
     }
 }
 
@@ -102,10 +112,14 @@ async fn user(
     connection: &Connection,
     guid: ObjectGuid,
 ) -> Result<(Entry, Option<DistinguishedName>), Fault> {
-    let user = connection.read(&dn_of(guid), filter::USER, &["msDS-ResultantPSO", "pwdLastSet"]).await?;
+    let user = connection.read(&dn_of(guid), filter::USER, &[RESULTANT_PSO, "pwdLastSet"]).await?;
     let user = user.ok_or(Fault::Because(DirectoryReason::NotFound))?;
-    let pso = user.text("msDS-ResultantPSO").and_then(|dn| DistinguishedName::parse(dn).ok());
+    let pso = pso_of(&user);
     Ok((user, pso))
+}
+
+fn pso_of(user: &Entry) -> Option<DistinguishedName> {
+    DistinguishedName::parse(user.text(RESULTANT_PSO)?).ok()
 }
 
 async fn number(connection: &Connection, dn: &str, attribute: &str) -> Result<Option<i64>, Fault> {
@@ -122,12 +136,12 @@ fn of_pso(entry: &Entry, pso: &DistinguishedName) -> Option<DomainPasswordRules>
     })
 }
 
-async fn of_domain(connection: &Connection, source: RulesSource) -> Result<DomainPasswordRules, Fault> {
+pub(super) async fn of_domain(connection: &Connection) -> Result<DomainPasswordRules, Fault> {
     let attributes = ["minPwdLength", "pwdProperties", "pwdHistoryLength"];
     let head = connection.read(connection.domain(), filter::ANY, &attributes).await?;
     let head = head.ok_or(Fault::Because(DirectoryReason::AccessDenied))?;
     Ok(DomainPasswordRules {
-        source,
+        source: RulesSource::Domain,
         min_length: count(&head, "minPwdLength").unwrap_or(0),
         complexity: head.number("pwdProperties").is_some_and(|bits| bits & COMPLEX != 0),
         history: count(&head, "pwdHistoryLength").unwrap_or(0),

@@ -93,7 +93,10 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     seen.outcome("must change", "password never expires", directory.set_must_change(&bob.user).await);
 
     assert!(directory.may_change_password(&alice.user).await.unwrap());
+    let owner = directory.password_owner(&alice.user).await.unwrap();
+    assert_eq!((owner.record, owner.may_change), (directory.read(&alice.user).await.unwrap(), true));
     samba.forbid_password_change(&person("alice")).await;
+    assert!(!directory.password_owner(&alice.user).await.unwrap().may_change);
     assert!(!directory.may_change_password(&alice.user).await.unwrap());
     seen.outcome("must change", "user cannot change password", directory.set_must_change(&alice.user).await);
 

@@ -19,8 +19,8 @@ use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
     Candidate, ClusterStatus, ConnectionPoints, Consensus, Consistency, Container, ContainerError,
     ControllerCheck, Directories, Directory, DirectoryError, Found, Listing, ObjectQuery, PasswordCheck,
-    ProposeError, PushReport, ReadError, ResetOptions, RightsAsked, RightsReport, SelfTestListener,
-    SelfTestRequest, UserPages,
+    PasswordOwner, ProposeError, PushReport, ReadError, ResetOptions, RightsAsked, RightsReport,
+    SelfTestListener, SelfTestRequest, UserPages,
 };
 use passquorum_domain::state::State;
 use passquorum_domain::state::command::{Action, Command};
@@ -324,6 +324,10 @@ impl Directory for ObservedDirectory {
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         self.count("may-change-password", self.inner.may_change_password(user)).await
+    }
+
+    async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
+        self.count("password-rules", self.inner.password_owner(user)).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {

@@ -56,6 +56,7 @@ pub struct Notice {
     language: Option<Language>,
     /// The private address that the task removes.
     former: Option<MailAddress>,
+    record: Option<UserRecord>,
 }
 
 /// The task that a notification is about.
@@ -127,6 +128,7 @@ impl Notice {
             failed: Some(MailTemplate::TaskFailed),
             language: task.language.cloned(),
             former: None,
+            record: None,
         })
     }
 
@@ -153,6 +155,7 @@ impl Notice {
             failed: None,
             language: None,
             former: None,
+            record: None,
         })
     }
 
@@ -162,9 +165,18 @@ impl Notice {
         Self { former, ..self }
     }
 
+    /// Saves reading the account if this request has read it already.
+    pub(crate) fn about(self, record: Option<UserRecord>) -> Self {
+        Self { record, ..self }
+    }
+
     /// Reads the user's mail address. This happens before the task, so that after it only the log is needed.
-    pub async fn look_up(self, ports: &Ports) -> Option<Letter> {
-        Some(Letter { record: account(ports, &self.user).await?, notice: self })
+    pub async fn look_up(mut self, ports: &Ports) -> Option<Letter> {
+        let record = match self.record.take() {
+            Some(record) => record,
+            None => account(ports, &self.user).await?,
+        };
+        Some(Letter { record, notice: self })
     }
 }
 

@@ -8,6 +8,7 @@
 //! Invariants: the position advances only when an activity is passed; only a known user who passed all earlier activities reaches an
 //! action; each state of the cookie has one ticket, so replaying it acts at most once; no step of an ended run is shown or taken.
 
+mod account;
 pub(crate) mod after_link;
 pub(crate) mod after_passcode;
 mod attempt;
@@ -48,7 +49,7 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, ChangePassword};
-use passquorum_domain::ports::Directory;
+use passquorum_domain::ports::PasswordOwner;
 use passquorum_domain::state::State;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::ticket::TicketKind;
@@ -58,6 +59,7 @@ use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::translations::Translations;
 use std::sync::Arc;
+use tokio::sync::OnceCell;
 
 /// Everything that an activity needs.
 pub struct Context<'a> {
@@ -68,6 +70,7 @@ pub struct Context<'a> {
     pub request: uuid::Uuid,
     browser: Option<BrowserId>,
     stage: &'a Stage,
+    password_owner: OnceCell<PasswordOwner>,
 }
 
 /// The configuration that applies to a run at its present step.
@@ -289,6 +292,7 @@ impl<'a> Context<'a> {
             request: visitor.request(),
             browser: visitor.own_browser(),
             stage,
+            password_owner: OnceCell::new(),
         }
     }
 
@@ -403,12 +407,12 @@ impl<'a> Context<'a> {
     }
 
     /// Fails if the policy allows no reset without an email to the user, and they would get none.
-    pub(crate) async fn require_notification(&self, user: &UserRef) -> Result<(), Failure> {
+    pub(crate) async fn require_notification(&self) -> Result<(), Failure> {
         let policy = self.policy()?;
         if !policy.safeguards.require_notification {
             return Ok(());
         }
-        let record = self.directory(user).await?.read(user).await?;
+        let record = self.account().await?;
         notify::required(self.config(), policy, self.stage.notices.unwrap_or(policy.notices), &record)
     }
 
@@ -424,11 +428,8 @@ impl<'a> Context<'a> {
             name: self.task_name(progress.language.as_ref()),
             language: progress.language.as_ref(),
         };
-        Notice::of(&self.stage.config, self.user()?, self.subject(), &task)
-    }
-
-    pub async fn directory(&self, user: &UserRef) -> Result<Arc<dyn Directory>, Failure> {
-        Ok(self.app.ports.directories.open(user.connection).await?)
+        let notice = Notice::of(&self.stage.config, self.user()?, self.subject(), &task)?;
+        Some(notice.about(self.password_owner.get().map(|owner| owner.record.clone())))
     }
 }
 

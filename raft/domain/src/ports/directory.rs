@@ -136,6 +136,15 @@ impl UserPages for std::vec::IntoIter<Vec<ListedUser>> {
     }
 }
 
+/// A user who is about to choose a password.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PasswordOwner {
+    pub record: UserRecord,
+    /// As [`Directory::may_change_password`] returns it.
+    pub may_change: bool,
+    pub rules: DomainPasswordRules,
+}
+
 /// One domain. Calls on a [`UserRef`] go to its `dc` while that one can be reached.
 ///
 /// Every implementation must pass the same conformance suite.
@@ -262,6 +271,16 @@ pub trait Directory: Send + Sync {
 
     /// The rules that the domain or a PSO sets for this user.
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError>;
+
+    /// Reads all that a new password of this user depends on. A busy controller makes each request wait, so a directory should ask
+    /// for it at once.
+    async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
+        Ok(PasswordOwner {
+            record: self.read(user).await?,
+            may_change: self.may_change_password(user).await?,
+            rules: self.password_rules(user).await?,
+        })
+    }
 
     /// The ages that the domain or a PSO sets for this user's password; none in directories without ages.
     async fn password_ages(&self, _: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {

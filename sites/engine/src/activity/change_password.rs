@@ -44,7 +44,7 @@ impl ActivityHandler for ChangePassword {
             .user()
             .filter(|_| context.has_proved() && new_password::has_password_policies(context))
         {
-            Some(user) => new_password::rules_for(context, user).await?,
+            Some(_) => new_password::rules_for(context).await?,
             None => UserRules::before_proof(context.config(), context.policy()?),
         };
         rules.can_check(context.app).await?;
@@ -79,8 +79,8 @@ impl ActivityHandler for ChangePassword {
             return Ok(SubmitOutcome::Wrong(problems));
         }
         let user = context.known_user()?.clone();
-        new_password::may_choose(context, &user).await?;
-        let rules = new_password::rules_for(context, &user).await?;
+        new_password::may_choose(context).await?;
+        let rules = new_password::rules_for(context).await?;
         let Some(accepted) =
             rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
         else {

@@ -11,7 +11,6 @@ use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, RuleText, StepForm, Typing};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::PersonalData;
-use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
 use passquorum_domain::ports::DirectoryReason;
@@ -31,17 +30,17 @@ pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
     Some(new)
 }
 
-/// The rules for a known user.
-pub(super) async fn rules_for(context: &Context<'_>, user: &UserRef) -> Result<UserRules, Failure> {
-    let directory = context.directory(user).await?;
-    // Read both concurrently: the user waits for them, and then for the change itself.
-    let known = tokio::try_join!(directory.read(user), directory.password_rules(user))?;
+/// The rules for the run's user.
+pub(super) async fn rules_for(context: &Context<'_>) -> Result<UserRules, Failure> {
+    let directory = context.directory(context.known_user()?).await?;
+    let owner = context.password_owner().await?;
+    let known = (owner.record.clone(), owner.rules.clone());
     Ok(UserRules::of(context.config(), Some(context.policy()?), &*directory, known).await?)
 }
 
 /// Fails for an account with *User cannot change password*.
-pub(super) async fn may_choose(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
-    if context.directory(user).await?.may_change_password(user).await? {
+pub(super) async fn may_choose(context: &Context<'_>) -> Result<(), Failure> {
+    if context.password_owner().await?.may_change {
         return Ok(());
     }
     Err(Failure::new(ErrorCode::Forbidden).saying(Key("password-is-managed")))

@@ -76,7 +76,7 @@ impl ActivityHandler for ResetPassword {
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
         permit(context, context.known_user()?).await?;
-        let rules = new_password::rules_for(context, context.known_user()?).await?;
+        let rules = new_password::rules_for(context).await?;
         rules.can_check(context.app).await?;
         let page = new_password::page(context, false, &rules)?;
         Ok(match &context.progress.offline {
@@ -103,7 +103,7 @@ impl ActivityHandler for ResetPassword {
             Some(asked) => {
                 let (subject, run) = (context.subject(), context.progress.response_name(&ports)?);
                 let (actor, note) = (Actor::User(subject), context.note());
-                let asker = Asker { actor, user: &directory.read(&user).await?, subject, run, note };
+                let asker = Asker { actor, user: &context.account().await?, subject, run, note };
                 match offline::prepare(context.app, asker, &asked, &new, &mut problems).await? {
                     Some(Prepared::New(pending)) => Some(pending),
                     Some(Prepared::Repeated(_)) => return Ok(Verdict::Acted.into()),
@@ -112,7 +112,7 @@ impl ActivityHandler for ResetPassword {
             }
             None => None,
         };
-        let rules = new_password::rules_for(context, &user).await?;
+        let rules = new_password::rules_for(context).await?;
         let Some(accepted) =
             rules.judge(context.app, (&new, None), context.language(), &mut problems).await?
         else {
@@ -204,6 +204,6 @@ async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     if config.is_delegated(context.policy()?.id) && roles::has_role(&context.app.ports, config, user).await? {
         return Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF));
     }
-    context.require_notification(user).await?;
-    new_password::may_choose(context, user).await
+    context.require_notification().await?;
+    new_password::may_choose(context).await
 }

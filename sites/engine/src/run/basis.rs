@@ -22,7 +22,7 @@ pub(crate) async fn verify(context: &Context<'_>) -> Result<(), Failure> {
 /// The same within a step that has just accepted a proof.
 pub(crate) async fn verify_proved(context: &Context<'_>) -> Result<(), Failure> {
     let (stage, progress, ports) = (context.stage, context.progress, &context.app.ports);
-    let Subject::User { user, hash, basis } = &progress.subject else { return Ok(()) };
+    let Subject::User { hash, basis, .. } = &progress.subject else { return Ok(()) };
     if let Some(until) = stage.user.imposed_lock {
         return Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) });
     }
@@ -30,7 +30,7 @@ pub(crate) async fn verify_proved(context: &Context<'_>) -> Result<(), Failure> 
     if stage.user.revocation.ends(began_at, Some(progress.session(ports)?)) {
         return Err(revoked());
     }
-    let now = ProofBasis::new(began_at, &context.directory(user).await?.read(user).await?);
+    let now = ProofBasis::new(began_at, &context.account().await?);
     // A node of the previous release has dropped the basis.
     let then = basis.unwrap_or(now);
     if now.is_disabled && !then.is_disabled {
