@@ -51,10 +51,11 @@ mod users;
 mod webhooks;
 mod workflows;
 
-use axum::extract::DefaultBodyLimit;
-use axum::middleware::from_fn_with_state;
+use axum::Router;
+use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::middleware::{Next, from_fn_with_state};
+use axum::response::Response;
 use axum::routing::{self, MethodRouter};
-use axum::{Extension, Router};
 use http::Method;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_sites_engine::app::App;
@@ -233,7 +234,8 @@ pub const ROUTES: &[ApiRoute] = &[
 pub(crate) fn for_monitors(monitoring: Router, ports: Ports, sources: SourceLimits) -> Router {
     let uses = auth::Uses::default();
     let guard = auth::Guard { ports: Arc::new(ports), sources, uses, access: ApiAccess::Monitor };
-    monitoring.route_layer(from_fn_with_state(guard, auth::guard))
+    let pass = async |State(guard): State<Arc<auth::Guard>>, request, next| guard.pass(request, next).await;
+    monitoring.route_layer(from_fn_with_state(Arc::new(guard), pass))
 }
 
 const fn route(
@@ -246,6 +248,21 @@ const fn route(
     ApiRoute { method, path, access, body_limit, handler }
 }
 
+/// What stands before the handler of one route. It is one layer, since each layer clones all inner ones for every request.
+struct RouteParts {
+    guard: auth::Guard,
+    app: App,
+    limits: profiles::TaskLimits,
+    body: DefaultBodyLimit,
+}
+
+async fn enter(State(parts): State<Arc<RouteParts>>, mut request: Request, next: Next) -> Response {
+    parts.body.apply(&mut request);
+    request.extensions_mut().insert(parts.limits.clone());
+    request.extensions_mut().insert(parts.app.clone());
+    parts.guard.pass(request, next).await
+}
+
 pub(crate) fn router(app: &App) -> Router {
     let (shared, sources): (Shared, _) = (Arc::new(app.ports.clone()), &app.sources);
     let (limits, uses) = (profiles::TaskLimits::new(sources), auth::Uses::default());
@@ -254,12 +271,9 @@ pub(crate) fn router(app: &App) -> Router {
         .fold(Router::new(), |router, route| {
             let (ports, sources, uses) = (Arc::clone(&shared), sources.clone(), uses.clone());
             let guard = auth::Guard { ports, sources, uses, access: route.access };
-            let guarded = (route.handler)()
-                .route_layer(DefaultBodyLimit::max(route.body_limit))
-                .route_layer(Extension(limits.clone()))
-                .route_layer(Extension(app.clone()))
-                .route_layer(from_fn_with_state(guard, auth::guard));
-            router.route(route.path, guarded)
+            let (app, limits, body) = (app.clone(), limits.clone(), DefaultBodyLimit::max(route.body_limit));
+            let layer = from_fn_with_state(Arc::new(RouteParts { guard, app, limits, body }), enter);
+            router.route(route.path, (route.handler)().route_layer(layer))
         })
         .route("/api", routing::any(problem::no_such_route))
         .route("/api/", routing::any(problem::no_such_route))

@@ -2,19 +2,19 @@
 //! socket.
 //!
 //! The secret part of a token is compared by keyed hash, in constant time. Another node may have created an unknown token a moment
-//! ago, so it is looked up in the realm's committed state before it is refused. A token that was revoked through another node is
-//! refused as soon as this node applies the revocation. A source that keeps sending wrong tokens is refused for a while, unless it
+//! ago, so it is looked up in the realm's committed state before it is refused. So is a known one before it changes anything
+//! but a label: it may have been revoked through another node. A source that keeps sending wrong tokens is refused for a while, unless it
 //! sends a right one that this node knows. Now and then the realm records when a token was last used.
 
 use super::monitors::may_watch;
 use super::problem::ApiProblem;
 use super::{ApiAccess, Shared};
 use crate::extract::source::{LocalOperator, PeerAddress, counted, marked, source_of};
-use axum::extract::{Request, State};
+use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use http::HeaderMap;
 use http::header::AUTHORIZATION;
+use http::{HeaderMap, Method};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::rate_limit::Limit;
 use passquorum_domain::state::State as Realm;
@@ -31,10 +31,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
 const SOURCE_IS_FULL: &str = "too many requests from this network address are being answered at the moment";
+const UNKNOWN: &str = "the API token is unknown, expired or revoked";
 const WRONG_TOKENS: &str = "this network address sent too many wrong tokens within a minute";
 
 /// The guard of one route.
-#[derive(Clone)]
 pub(super) struct Guard {
     pub(super) ports: Shared,
     pub(super) sources: SourceLimits,
@@ -82,45 +82,6 @@ pub(super) struct Caller {
     pub(super) scopes: BTreeSet<ApiScope>,
 }
 
-/// Passes a request on to its route, or refuses it.
-pub(super) async fn guard(State(guard): State<Guard>, mut request: Request, next: Next) -> Response {
-    let Ok(entered) = guard.sources.enter(counted(&request, guard.sources.settings())) else {
-        return too_many(SOURCE_IS_FULL, Limit::SourceRequests);
-    };
-    let sent_too_many = guard.sources.sent_too_many(&entered, guard.ports.clock.now());
-    let local = request.extensions().get::<LocalOperator>().is_some();
-    // An address that a proxy reports is good enough for limits, but proves nothing.
-    let source = source_of(&request, guard.sources.settings());
-    let is_direct =
-        request.extensions().get::<PeerAddress>().is_some_and(|peer| peer.0.to_canonical() == source);
-    if guard.access == ApiAccess::Monitor && is_direct && may_watch(&guard.ports.consensus.local(), source) {
-        return next.run(request).await;
-    }
-    let (response, wrong) = match guard.admit(request.headers(), local, sent_too_many).await {
-        // The route would check the token in the body, which costs a request to the leader.
-        Ok(_) if guard.access == ApiAccess::Open && sent_too_many => {
-            return too_many(WRONG_TOKENS, Limit::WrongTokens);
-        }
-        Ok(caller) => {
-            request.extensions_mut().insert(caller);
-            let response = next.run(request).await;
-            let wrong = response.extensions().get() == Some(&ErrorCode::TokenInvalid);
-            (response, wrong)
-        }
-        Err(problem) if problem.code == ErrorCode::Unauthenticated => {
-            if sent_too_many {
-                return too_many(WRONG_TOKENS, Limit::WrongTokens);
-            }
-            (problem.into_response(), true)
-        }
-        Err(problem) => (problem.into_response(), false),
-    };
-    if wrong {
-        guard.sources.count_wrong_token(&entered, guard.ports.clock.now());
-    }
-    response
-}
-
 fn too_many(detail: &str, limit: Limit) -> Response {
     let wait = Some(if limit == Limit::WrongTokens { 60 } else { 1 });
     let problem = ApiProblem { wait, ..ApiProblem::new(ErrorCode::TooManyRequests, detail) };
@@ -128,8 +89,50 @@ fn too_many(detail: &str, limit: Limit) -> Response {
 }
 
 impl Guard {
+    /// Passes a request on to its route, or refuses it.
+    pub(super) async fn pass(&self, mut request: Request, next: Next) -> Response {
+        let Ok(entered) = self.sources.enter(counted(&request, self.sources.settings())) else {
+            return too_many(SOURCE_IS_FULL, Limit::SourceRequests);
+        };
+        let sent_too_many = self.sources.sent_too_many(&entered, self.ports.clock.now());
+        let local = request.extensions().get::<LocalOperator>().is_some();
+        // An address that a proxy reports is good enough for limits, but proves nothing.
+        let source = source_of(&request, self.sources.settings());
+        let is_direct =
+            request.extensions().get::<PeerAddress>().is_some_and(|peer| peer.0.to_canonical() == source);
+        if self.access == ApiAccess::Monitor && is_direct && may_watch(&self.ports.consensus.local(), source)
+        {
+            return next.run(request).await;
+        }
+        let (response, wrong) =
+            match self.admit(request.method(), request.headers(), local, sent_too_many).await {
+                // The route would check the token in the body, which costs a request to the leader.
+                Ok(_) if self.access == ApiAccess::Open && sent_too_many => {
+                    return too_many(WRONG_TOKENS, Limit::WrongTokens);
+                }
+                Ok(caller) => {
+                    request.extensions_mut().insert(caller);
+                    let response = next.run(request).await;
+                    let wrong = response.extensions().get() == Some(&ErrorCode::TokenInvalid);
+                    (response, wrong)
+                }
+                Err(problem) if problem.code == ErrorCode::Unauthenticated => {
+                    if sent_too_many {
+                        return too_many(WRONG_TOKENS, Limit::WrongTokens);
+                    }
+                    (problem.into_response(), true)
+                }
+                Err(problem) => (problem.into_response(), false),
+            };
+        if wrong {
+            self.sources.count_wrong_token(&entered, self.ports.clock.now());
+        }
+        response
+    }
+
     async fn admit(
         &self,
+        method: &Method,
         headers: &HeaderMap,
         local: bool,
         sent_too_many: bool,
@@ -143,7 +146,15 @@ impl Guard {
             let actor = Actor::LocalOperator(self.ports.consensus.node());
             return Ok(Caller { actor, scopes: ApiScope::ALL.into() });
         }
+        let is_change =
+            !method.is_safe() && !matches!(needed, ApiScope::Read | ApiScope::Reports | ApiScope::Labels);
         let caller = self.holder(headers, sent_too_many).await?;
+        if is_change
+            && let Actor::ApiToken(id) = caller.actor
+            && self.ports.consensus.read(Consistency::Linearizable).await?.api_token(id).is_none()
+        {
+            return Err(ApiProblem::new(ErrorCode::Unauthenticated, UNKNOWN));
+        }
         if caller.scopes.contains(&needed) {
             Ok(caller)
         } else {
@@ -162,7 +173,7 @@ impl Guard {
             .ok()
             .and_then(bearer)
             .ok_or_else(|| refused("the Authorization header contains no API token (pqa1.…)"))?;
-        let unknown = || refused("the API token is unknown, expired or revoked");
+        let unknown = || refused(UNKNOWN);
         let hash = self.ports.vault.keyed_hash(Purpose::Token, secret.as_bytes())?;
         let mut state = self.ports.consensus.local();
         // This costs a request to the leader, so a source with too many wrong tokens does not get it.

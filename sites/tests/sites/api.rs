@@ -219,6 +219,18 @@ async fn a_token_that_was_just_made_elsewhere_is_looked_up_in_what_is_committed(
 }
 
 #[tokio::test]
+async fn a_token_that_was_just_revoked_elsewhere_changes_nothing() {
+    let api = Api::new();
+    let revoked = api.token(2, "gone", &ApiScope::ALL, None);
+    api.consensus.fall_behind();
+    api.consensus.apply(Action::RevokeApiToken(ApiTokenId(Uuid::from_u128(2)))).unwrap();
+    let revoke_another = Request::delete(format!("/api/v1/api-tokens/{}", Uuid::from_u128(1)));
+    let request = revoke_another.header("authorization", revoked).body(Body::empty()).unwrap();
+    api.send(request).await.problem(401, "PQ-UNAUTHENTICATED");
+    assert_eq!(api.consensus.state().api_tokens().count(), 1);
+}
+
+#[tokio::test]
 async fn the_operator_at_the_local_socket_needs_no_token() {
     let api = Api::new();
     let mut request = Request::builder().uri("/api/v1/status").body(Body::empty()).unwrap();
