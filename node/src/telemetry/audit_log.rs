@@ -12,6 +12,7 @@ use passquorum_domain::types::time::Timestamp;
 use std::fmt::Debug;
 use std::sync::Arc;
 use tokio::sync::watch;
+use tracing::Level;
 
 /// The log target of the records.
 const TARGET: &str = "audit";
@@ -45,9 +46,13 @@ fn log_records(state: &State, after: u64, joined: Option<Timestamp>) -> u64 {
 
 fn line(record: &AuditRecord) {
     let AuditRecord { seq, at, actor, event, subject, .. } = record;
+    let is_label = matches!(event, AuditEvent::LabelWritten(..) | AuditEvent::LabelRemoved(_));
+    if is_label && !tracing::event_enabled!(target: TARGET, Level::DEBUG) {
+        return;
+    }
     let (actor, refused) = (kind(actor), refusal(event));
     let (event, subject) = (kind(event), subject.map(tracing::field::display));
-    if matches!(record.event, AuditEvent::LabelWritten(..) | AuditEvent::LabelRemoved(_)) {
+    if is_label {
         tracing::debug!(target: TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
     } else {
         tracing::info!(target: TARGET, seq, at = at.0, actor, event, refused, subject, "audit");

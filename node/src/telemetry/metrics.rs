@@ -65,12 +65,21 @@ pub struct Metrics {
     /// The answered requests by site and status class. The handles are stored because finding them by name takes
     /// longer than counting.
     requests: Mutex<BTreeMap<(&'static str, &'static str), Requests>>,
+    /// The same for proposals, by result.
+    proposals: Mutex<BTreeMap<&'static str, Requests>>,
 }
 
-/// The metrics of one site and status class.
+/// The metrics of requests with the same labels.
 struct Requests {
     count: Counter,
     durations: Histogram,
+}
+
+impl Requests {
+    fn count(&self, took: Duration) {
+        self.count.increment(1);
+        self.durations.record(took);
+    }
 }
 
 impl Default for Metrics {
@@ -82,7 +91,7 @@ impl Default for Metrics {
             COUNTERS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
             HISTOGRAMS.into_iter().for_each(|(name, help)| describe_histogram!(name, help));
         });
-        let metrics = Self { recorder, requests: Mutex::default() };
+        let metrics = Self { recorder, requests: Mutex::default(), proposals: Mutex::default() };
         metrics.begin_at_zero();
         metrics
     }
@@ -120,17 +129,19 @@ impl Metrics {
             Requests { count, durations: histogram!("pq_http_request_duration_seconds", "site" => site) }
         };
         let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
-        let found =
-            requests.entry((site, class)).or_insert_with(|| with_local_recorder(&self.recorder, find));
-        found.count.increment(1);
-        found.durations.record(took);
+        requests
+            .entry((site, class))
+            .or_insert_with(|| with_local_recorder(&self.recorder, find))
+            .count(took);
     }
 
     pub(crate) fn count_proposal(&self, result: &'static str, took: Duration) {
-        with_local_recorder(&self.recorder, || {
-            counter!("pq_proposals_total", "result" => result).increment(1);
-            histogram!("pq_proposal_duration_seconds").record(took);
-        });
+        let find = || Requests {
+            count: counter!("pq_proposals_total", "result" => result),
+            durations: histogram!("pq_proposal_duration_seconds"),
+        };
+        let mut proposals = self.proposals.lock().unwrap_or_else(PoisonError::into_inner);
+        proposals.entry(result).or_insert_with(|| with_local_recorder(&self.recorder, find)).count(took);
     }
 
     pub(crate) fn count_directory(&self, operation: &'static str, result: &'static str, took: Duration) {

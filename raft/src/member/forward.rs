@@ -3,7 +3,7 @@
 //!
 //! "Nothing was done" is reported only if every attempt was either not sent or refused before it reached a log.
 
-use crate::member::size_limits::has_room;
+use crate::member::size_limits::{has_room, is_full};
 use crate::member::{Lead, Member};
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
@@ -14,6 +14,7 @@ use passquorum_domain::ports::{ProposeError, ReadError};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
@@ -181,6 +182,12 @@ impl Member {
         }
         if !has_room(&state, &command.action) {
             return Proposed::Committed(Err(Rejection::TooLarge));
+        }
+        let state_bytes = self.published.borrow().machine.bytes();
+        if is_full(&state, state_bytes, &command.action) {
+            let code = ErrorCode::RealmFull;
+            tracing::error!(%code, state_bytes, "{} {}", code.meaning(), code.remedy());
+            return Proposed::Committed(Err(Rejection::RealmFull));
         }
         drop(state);
         let _admits = if matches!(command.action, Action::AdmitNode(_)) {

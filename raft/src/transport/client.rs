@@ -397,6 +397,8 @@ async fn write_calls(
     let mut idle_probes: u32 = 0;
     let mut holds_a_step = false;
     loop {
+        let under_way = waiting.replies().len();
+        frame::gather(under_way).await;
         while let Some(call) = next {
             id += 1;
             holds_a_step |= call.request == Request::Gateway;

@@ -133,6 +133,15 @@ pub(crate) fn invalid(what: String) -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, what)
 }
 
+/// Lets other tasks run before a write if this many requests are under way. A task that hands a frame to the writer wakes it at once,
+/// so under load each frame would otherwise get a system call of its own.
+pub(crate) async fn gather(under_way: usize) {
+    const MANY: usize = 8;
+    if under_way >= MANY {
+        tokio::task::yield_now().await;
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

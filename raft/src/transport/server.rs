@@ -274,6 +274,8 @@ async fn write_answers(
     let mut buffer = Vec::with_capacity(BATCH);
     let mut last = false;
     while let Some(first) = outgoing.recv().await {
+        // Each request under way holds a sender.
+        frame::gather(outgoing.sender_strong_count()).await;
         let mut next = Some(first);
         while let Some(Answer { id, answer }) = next {
             match answer {

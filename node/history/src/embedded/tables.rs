@@ -80,10 +80,10 @@ impl Tables<'_> {
             self.execute("UPDATE store SET start = ?1 WHERE start IS NULL", [mark])?;
         }
         let (cipher, end) = (self.keys.cipher()?, last.map_or(0, |last| last.place));
-        let insert = format!(
+        let mut insert = self.connection.prepare_cached(&format!(
             "INSERT INTO entries ({COLUMNS}) VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
              ON CONFLICT (hash) DO NOTHING"
-        );
+        ))?;
         let (mut taken, mut erased_at) = (0, None);
         for row in rows {
             let Row { seq, at, event, outcome, actor, actor_id, subject, text, previous, hash, .. } = row;
@@ -92,7 +92,7 @@ impl Tables<'_> {
             let values = params![
                 seq, at, event, outcome, actor, actor_id, subject, text, note, previous, hash, digest, seal
             ];
-            let added = self.execute(&insert, values)?;
+            let added = insert.execute(values)? as u64;
             taken += added;
             if let Some(subject) = row.erases().filter(|_| added > 0 && !planted::on(Plant::KeepErasedNotes))
             {

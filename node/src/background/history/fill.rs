@@ -11,6 +11,7 @@ use passquorum_domain::types::time::Span;
 use passquorum_history::{Embedded, Head, Keys, Row, Store as _, peer};
 use passquorum_raft::Cluster;
 use passquorum_sites_engine::audit::audit_text;
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -19,7 +20,7 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
-const BATCH: usize = 1_000;
+pub(super) const BATCH: usize = 1_000;
 /// How long a node waits for a voter that does not answer and may have the missing entries.
 const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
 /// The same while the window has every record. A voter then adds only the users who have left.
@@ -88,9 +89,10 @@ fn users_of(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
 
 /// The next rows of the window. The window keeps the details of an erased user, so they are left out here.
 fn rows(state: &State, after: u64, vault: &dyn Vault, keys: &Keys) -> Result<Vec<Row>> {
-    let erasures = state.audit().filter(|record| matches!(record.event, AuditEvent::PersonErased));
-    let erased: BTreeMap<KeyedHash, u64> =
-        erasures.filter_map(|record| Some((record.subject?, record.seq))).collect();
+    let erased = LazyCell::new(|| -> BTreeMap<KeyedHash, u64> {
+        let erasures = state.audit().filter(|record| matches!(record.event, AuditEvent::PersonErased));
+        erasures.filter_map(|record| Some((record.subject?, record.seq))).collect()
+    });
     let is_erased = |record: &AuditRecord| users_of(record).any(|user| erased.get(&user) > Some(&record.seq));
     let row = |record| {
         let flat = state.flat(record);

@@ -1,5 +1,6 @@
 //! The two tasks that keep the stores filled and remove what has expired. A slow database does not delay the embedded store.
 
+use super::fill::BATCH;
 use super::{FillProgress, NodeHistory, Result};
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::ports::history::HistoryError;
@@ -58,7 +59,14 @@ impl NodeHistory {
         let mut rounds = Rounds::default();
         loop {
             let round = self.embedded_round(&mut rounds).await;
-            rounds.end(round).await;
+            let (mut states, has_failed) = (self.cluster.states(), round.is_err());
+            let full = states.borrow().totals().audit_seq.saturating_add(BATCH as u64);
+            // Under load the window can drop records within one pause.
+            tokio::select! {
+                biased;
+                () = rounds.end(round) => {}
+                true = async { states.wait_for(|state| state.totals().audit_seq >= full).await.is_ok() }, if !has_failed => {}
+            }
         }
     }
 
