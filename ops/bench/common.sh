@@ -47,7 +47,7 @@ trap cleanup EXIT
 
 wait_for() { # what, command...
   local what=$1 n; shift
-  for n in $(seq 1 1200); do "$@" >/dev/null 2>&1 && return 0; sleep 0.05; done
+  for n in $(seq 1 "${tries:-1200}"); do "$@" >/dev/null 2>&1 && return 0; sleep 0.05; done
   echo "timed out: $what" >&2; exit 1
 }
 # A zombie is gone: it waits only for the machine's first process to notice. But a thread in a sync outlives the first

@@ -7,6 +7,7 @@ took() { # what, command...: milliseconds until it succeeds
   echo $(($(now_ms) - begin))
 }
 rss_mb() { awk '/^VmRSS/ {printf "%d\n", $2 / 1024}' "/proc/$1/status"; }
+peak_mb() { awk '/^VmHWM/ {printf "%d\n", $2 / 1024}' "/proc/$1/status"; }
 disk_mb() { du -sm "$1" | cut -f1; }
 store() { echo "$work/realm/node-$1/store"; }
 
@@ -16,7 +17,7 @@ applied() { api "$1" /api/v1/status | jq -e '.node as $node | .members[] | selec
 has_applied() { local at; at=$(applied "$1") && [ "$at" -ge "$2" ]; }
 kill_node() { kill -9 "${our_pid[$1]}"; wait_for 'the killed node is gone' is_gone "${our_pid[$1]}"; }
 
-# A node joins, catches up, and leaves: sets joined_ms and joined_rss_mb.
+# A node joins, catches up, and leaves: sets joined_ms, joined_rss_mb and joined_peak_mb.
 join_and_leave() { # leader
   local leader dir=$work/joiner site=https://127.0.0.1:24490 target begin id
   leader=$(endpoint "$1")
@@ -30,7 +31,7 @@ join_and_leave() { # leader
     --site-address "${site#https://}" --server "$leader" >> "$work/joiner.log" 2>&1
   joiner_pid=$("$bin/passquorum" run --dir "$dir" >> "$work/joiner.log" 2>&1 & echo $!)
   wait_for 'the new node has caught up' has_applied "$site" "$target"
-  joined_ms=$(($(now_ms) - begin)) joined_rss_mb=$(rss_mb "$joiner_pid")
+  joined_ms=$(($(now_ms) - begin)) joined_rss_mb=$(rss_mb "$joiner_pid") joined_peak_mb=$(peak_mb "$joiner_pid")
   id=$(api "$site" /api/v1/status | jq .node)
   api "$leader" "/api/v1/nodes/$id" -X DELETE > /dev/null
   wait_for 'the new node has left' is_gone "$joiner_pid"

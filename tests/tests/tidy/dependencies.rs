@@ -16,6 +16,17 @@ const OURS: &[(&str, &[&str])] = &[
     ("passquorum-allocator", &[]),
     ("passquorum-glibc", &[]),
     (
+        "passquorum-fill-users",
+        &[
+            "passquorum",
+            "passquorum-allocator",
+            "passquorum-domain",
+            "passquorum-factors",
+            "passquorum-raft",
+            "passquorum-sites-engine",
+        ],
+    ),
+    (
         "passquorum-domain",
         &["passquorum-language", "passquorum-offline", "passquorum-rules", "passquorum-text"],
     ),

@@ -10,7 +10,7 @@ use tokio::task::JoinSet;
 
 /// The domain of `ops/rig/samba.sh`.
 const DOMAIN: &str = "corp.example.test";
-const BASE: &str = "DC=corp,DC=example,DC=test";
+pub(crate) const BASE: &str = "DC=corp,DC=example,DC=test";
 const PASSWORD: &str = "First-Passw0rd-88";
 const DISABLED: &[u8] = b"514";
 /// More than the domain's threshold of wrong passwords.

@@ -7,11 +7,14 @@
 //! the few requests in `target.rs`.
 //!
 //! `bench register|resets|visits …` simulates users who go through the Self-Service site's workflows as a browser does.
+//! `bench directory …` stands in for the controller of a large domain.
 #![allow(clippy::print_stdout, reason = "its output is its purpose")]
 
+mod ber;
 mod connection;
 mod cpu;
 mod crowd;
+mod directory;
 mod enumeration;
 mod failover;
 mod ldaps;
@@ -38,8 +41,10 @@ const USAGE: &str =
 or: bench register|resets|visits --site URL --ca FILE
   register:     --people FIRST-LAST --fate registered|locked|disabled, and a controller
   resets:       --people FIRST-LAST --at-once N --seconds S [--pids PID,…], and perhaps a controller
+                with --app-key KEY each user resets once, by the code of an app
   visits:       --kinds LABEL=PREFIX:FIRST-LAST,… (--tries N | --methods LABEL,…) --at-once N
-  controller:   --controller HOST --controller-ca FILE --bind-name NAME --bind-password PASSWORD";
+  controller:   --controller HOST --controller-ca FILE --bind-name NAME --bind-password PASSWORD
+or: bench directory --listen HOST:PORT --tls FILE --users N";
 
 fn main() -> Result<(), Failure> {
     let options = Options::of_this_process();
@@ -76,7 +81,7 @@ fn main() -> Result<(), Failure> {
         }
         "resets" => runtime.block_on(resets::run(
             options.site()?,
-            options.controller()?,
+            (options.controller()?, options.get("--app-key")),
             options.people()?,
             options.number("--at-once")?,
             options.seconds()?,
@@ -91,6 +96,10 @@ fn main() -> Result<(), Failure> {
             },
             options.number("--at-once")?,
         )),
+        "directory" => {
+            let (address, tls) = (options.required("--listen")?, options.required("--tls")?);
+            runtime.block_on(directory::serve(&address, &tls, options.number("--users")?))
+        }
         _ => Err(USAGE.into()),
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::crowd::{dn, name};
 use crate::ldaps::{Controller, Ldaps};
-use crate::visitor::Site;
+use crate::visitor::{Site, factors};
 use crate::{Failure, cpu};
 use rand::RngCore as _;
 use serde_json::json;
@@ -22,10 +22,10 @@ struct Times {
 }
 
 /// Resets the passwords of `at_once` users in parallel until `length` has passed. With a controller, resets through the
-/// site alternate with raw ones.
+/// site alternate with raw ones. With the key of the users' app, each reset is of another user, since a code works once.
 pub(crate) async fn run(
     site: Site,
-    controller: Option<Controller>,
+    (controller, app_key): (Option<Controller>, Option<String>),
     people: RangeInclusive<usize>,
     at_once: usize,
     length: Duration,
@@ -33,16 +33,19 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     let (begin, before) = (Instant::now(), cpu::of(servers)?);
     let mut workers = JoinSet::new();
-    for number in people.take(at_once) {
-        let (site, controller) = (site.clone(), controller.clone());
+    for first in people.clone().take(at_once) {
+        let (site, controller, app_key) = (site.clone(), controller.clone(), app_key.clone());
+        let (last, step) = (*people.end(), if app_key.is_some() { at_once } else { 0 });
         workers.spawn(async move {
             let mut raw = match controller {
                 Some(controller) => Some(controller.connect().await?),
                 None => None,
             };
             let mut times = Times::default();
-            while begin.elapsed() < length {
-                reset(&site, &name(number), &mut times).await?;
+            for number in
+                (0..).map(|turn| first + turn * step).take_while(|n| *n <= last && begin.elapsed() < length)
+            {
+                reset(&site, &name(number), app_key.as_deref(), &mut times).await?;
                 if let Some(raw) = &mut raw {
                     reset_raw(raw, &dn(number), &mut times).await?;
                 }
@@ -73,11 +76,14 @@ pub(crate) async fn run(
     Ok(())
 }
 
-async fn reset(site: &Site, name: &str, times: &mut Times) -> Result<(), Failure> {
+async fn reset(site: &Site, name: &str, app_key: Option<&str>, times: &mut Times) -> Result<(), Failure> {
     let began = Instant::now();
     let mut visitor = site.visitor()?;
     visitor.begin("forgot-password", name).await?;
-    let answers = visitor.answers();
+    let answers = match app_key {
+        Some(key) => vec![("code".to_owned(), factors::app_code(key)?)],
+        None => visitor.answers(),
+    };
     visitor.step(["answers", "new password"], answers).await?;
     visitor.expect("Choose a new password")?;
     let new = fresh_password();

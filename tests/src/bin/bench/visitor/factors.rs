@@ -16,12 +16,18 @@ async fn send(visitor: &mut Visitor, name: &str, value: &str) -> Result<(), Fail
     visitor.step(["registration", "registered"], vec![(name.to_owned(), value.to_owned())]).await
 }
 
+/// The present code of an app with this key.
+pub(crate) fn app_code(key: &str) -> Result<String, Failure> {
+    let code = Command::new("oathtool").args(["--totp", "--base32", key]).output()?.stdout;
+    Ok(String::from_utf8(code)?.trim().to_owned())
+}
+
 /// Adds an app, recovery codes and a passkey on the page of *Register methods*.
 pub(crate) async fn register(visitor: &mut Visitor) -> Result<(), Failure> {
     send(visitor, "add-app", "on").await?;
     let key = visitor.between("id=\"key\" dir=\"ltr\">", "<").ok_or("the page shows no key")?;
-    let code = Command::new("oathtool").args(["--totp", "--base32", key]).output()?.stdout;
-    send(visitor, "code", String::from_utf8(code)?.trim()).await?;
+    let code = app_code(key)?;
+    send(visitor, "code", &code).await?;
     send(visitor, "add-recovery-codes", "on").await?;
     send(visitor, "kept", "on").await?;
     send(visitor, "add-passkey", "on").await?;

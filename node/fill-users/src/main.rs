@@ -1,0 +1,107 @@
+//! Fills a realm with users for `ops/bench/users.sh`: `fill-users DIR FIRST LAST`.
+//!
+//! It takes the place of the stopped node in DIR, and proposes what registrations and resets would: an app, a passkey, recovery codes
+//! and 24 earlier passwords for each user of `bench directory`. It skips only the slow hashing of the passwords.
+
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use passquorum_allocator as _;
+use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
+use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, fresh_uuid};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::types::ids::{CredentialId, KeyedHash, RequestId};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_factors::totp;
+use passquorum_node::config::file;
+use passquorum_node::host::data_dir::DataDir;
+use passquorum_node::host::env::Env;
+use passquorum_node::keys::keyring::Keyring;
+use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
+use passquorum_node::server::compose::{peer_tls, start_cluster};
+use passquorum_raft::Cluster;
+use passquorum_sites_engine::methods::credentials;
+use rand::Rng as _;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::sync::Arc;
+
+type Failure = Box<dyn std::error::Error>;
+
+const USERS_AT_ONCE: usize = 256;
+const EARLIER_PASSWORDS: u32 = 24;
+/// How often a command is proposed. Under this load a node can miss heartbeats.
+const TRIES: usize = 20;
+
+struct Filler {
+    cluster: Arc<Cluster>,
+    keyring: Keyring,
+    env: Env,
+}
+
+#[tokio::main]
+async fn main() -> Result<(), Failure> {
+    let arguments: Vec<String> = std::env::args().skip(1).collect();
+    let [dir, first, last] = arguments.as_slice() else {
+        return Err("use: fill-users DIR FIRST LAST".into());
+    };
+    let filler = Filler::start(Path::new(dir)).await?;
+    let users = stream::iter(first.parse()?..=last.parse()?).map(Ok);
+    users.try_for_each_concurrent(USERS_AT_ONCE, |user| filler.register(user)).await?;
+    filler.cluster.stop().await;
+    Ok(())
+}
+
+impl Filler {
+    async fn start(dir: &Path) -> Result<Self, Failure> {
+        let (config, env) = (file::load(&DataDir::at(dir))?, Env::real()?);
+        let keys =
+            NodeKeys::load(&KeyFolder { path: config.data.keys(), protection: env.protection.clone() })?;
+        let cluster = start_cluster(&config, peer_tls(&keys)?, &env).await?;
+        cluster.leadership().wait_for(|now| now.leader.is_some()).await?;
+        let state = cluster.read(Consistency::Linearizable).await?;
+        let (wrap, data_keys) = state.wrap(cluster.node()).zip(state.keys()).ok_or("the node has no keys")?;
+        let keyring = Keyring::empty(Arc::clone(&env.entropy));
+        keyring.unwrap_from(&keys.wrap, keys.tls.identity.realm, wrap, data_keys.sealing)?;
+        Ok(Self { cluster, keyring, env })
+    }
+
+    async fn register(&self, user: u128) -> Result<(), Failure> {
+        let subject = self.keyring.keyed_hash(Purpose::Subject, &user.to_be_bytes())?;
+        // A key of P-256, with an id of 32 bytes.
+        let passkey = json!({ "id": "A".repeat(43), "key": { "Es256": "A".repeat(87) } });
+        for (kind, name, secret, codes) in [
+            (CredentialKind::App, "Work telephone", json!(totp::Key::new(&[7; 32])), 0),
+            (CredentialKind::Passkey, "Laptop", passkey, 0),
+            (CredentialKind::RecoveryCodes, "", Value::Null, Credential::CODES),
+        ] {
+            let (id, added) = (CredentialId(fresh_uuid(&*self.env.entropy)), self.env.clock.now());
+            let content = credentials::seal(&self.keyring, subject, id, (name.to_owned(), secret));
+            let (content, codes) = (content.map_err(|failure| failure.to_string())?, random_hashes(codes));
+            let credential =
+                Credential { id, kind, content, added, last_used: None, counter: 0, drift: 0, codes };
+            let change = CredentialChange::Add(credential);
+            self.commit(subject, Action::ChangeCredential { subject, by: None, change, mails: Vec::new() })
+                .await?;
+        }
+        let (newest, keep) = (random_hashes(EARLIER_PASSWORDS as usize), EARLIER_PASSWORDS);
+        self.commit(subject, Action::RememberPasswords { subject, newest, keep, long: None }).await
+    }
+
+    async fn commit(&self, subject: KeyedHash, action: Action) -> Result<(), Failure> {
+        let at = self.env.clock.now();
+        let request = RequestId::internal(at, fresh_uuid(&*self.env.entropy));
+        let command = Command { request, at, actor: Actor::User(subject), detail: None, action };
+        for _ in 1..TRIES {
+            if let Ok(outcome) = self.cluster.propose(command.clone()).await {
+                return Ok(outcome.map(drop)?);
+            }
+        }
+        Ok(self.cluster.propose(command).await?.map(drop)?)
+    }
+}
+
+fn random_hashes(count: usize) -> Vec<KeyedHash> {
+    let mut hashes = vec![KeyedHash([0; 32]); count];
+    hashes.iter_mut().for_each(|hash| rand::thread_rng().fill(&mut hash.0));
+    hashes
+}
