@@ -99,6 +99,13 @@ groups:
         annotations:
           summary: The data disk of {{ $labels.instance }} has only {{ $value | humanizePercentage }} free space.
           remedy: Free some space. A node stops with PQ-DISK-FAILED when its disk is full; confirmed data is not lost.
+      - alert: PassquorumStateGrows
+        expr: pq_state_bytes > 7 * 2^30
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The state on {{ $labels.instance }} has {{ $value | humanize1024 }}B, and the maximum is 8 GiB.
+          remedy: Remove the methods of users who have left. At the maximum, users can register no new method (PQ-REALM-FULL).
       - alert: PassquorumDescriptorsRunOut
         expr: process_open_fds{job="passquorum"} / process_max_fds{job="passquorum"} > 0.8
         for: 5m

@@ -110,3 +110,17 @@ tests:
             exp_annotations:
               summary: The domain controller dc2 does not enforce the password rules.
               remedy: Run `passquorum-agent status` there, or install the agent and the filter.
+
+  - name: a state near its maximum is told of, and a smaller one is not
+    interval: 1m
+    input_series:
+      - { series: 'pq_state_bytes{instance="n1"}', values: "8053063680x70" }
+      - { series: 'pq_state_bytes{instance="n2"}', values: "1073741824x70" }
+    alert_rule_test:
+      - eval_time: 70m
+        alertname: PassquorumStateGrows
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: n1 }
+            exp_annotations:
+              summary: The state on n1 has 7.5GiB, and the maximum is 8 GiB.
+              remedy: Remove the methods of users who have left. At the maximum, users can register no new method (PQ-REALM-FULL).

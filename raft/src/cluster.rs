@@ -9,7 +9,7 @@ pub mod rogue;
 mod service;
 
 use crate::cluster::error::StartError;
-use crate::duties::{announce, commits, comparison, engines, introduction, leader};
+use crate::duties::{announce, commits, comparison, engines, introduction, leader, snapshots, states};
 use crate::election::{self, leadership};
 use crate::gateway::GatewayDispatcher;
 use crate::integrity::evidence::Evidence;
@@ -232,7 +232,8 @@ impl Cluster {
         if member.own_engine().is_some() {
             tasks.spawn(engines::run(Arc::downgrade(&member)));
         }
-        tasks.spawn(follow_states(Arc::clone(&member), state_sender));
+        tasks.spawn(states::run(Arc::clone(&member), state_sender));
+        tasks.spawn(snapshots::run(Arc::downgrade(&member), states.clone()));
         tasks.spawn(watch_phase(Arc::clone(&member), phase.clone()));
         let service: Arc<dyn Service> = Arc::clone(&member) as Arc<dyn Service>;
         tasks.spawn(server::listen(listener, limiter, tls, service));
@@ -293,7 +294,7 @@ impl Cluster {
         self.member.certify_itself(csr)
     }
 
-    /// Publishes the state after each applied batch.
+    /// Has the state after each applied batch. It notifies of several batches together.
     #[must_use]
     pub fn states(&self) -> watch::Receiver<Arc<State>> {
         self.states.clone()
@@ -377,18 +378,6 @@ impl Cluster {
         let released = async { while published.changed().await.is_ok() {} };
         if timeout(RELEASE, released).await.is_err() {
             tracing::warn!("the storage is still in use after shutdown");
-        }
-    }
-}
-
-/// Publishes the state after each applied batch.
-async fn follow_states(member: Arc<Member>, states: watch::Sender<Arc<State>>) {
-    let mut published = member.published.clone();
-    loop {
-        let state = published.borrow_and_update().machine.state();
-        states.send_replace(state);
-        if published.changed().await.is_err() {
-            return;
         }
     }
 }

@@ -12,3 +12,5 @@ pub(crate) mod engines;
 mod failure_detector;
 pub(crate) mod introduction;
 pub(crate) mod leader;
+pub(crate) mod snapshots;
+pub(crate) mod states;

@@ -33,11 +33,11 @@ pub trait Machine: Clone + Send + Sync + 'static {
     /// The state before the first command.
     fn empty() -> Self;
 
-    /// Restores the state from its cells, which come in key order.
+    /// Restores another state from its cells, which come in key order. It may share memory with this one.
     ///
     /// # Errors
     /// A cell has an unknown version, or the cells are inconsistent. The node does not start then.
-    fn restore(cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError>;
+    fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError>;
 
     /// The cells of the state, in key order.
     fn cells(&self) -> Box<dyn Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_>;

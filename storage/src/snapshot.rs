@@ -14,9 +14,15 @@ use std::fs::File;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use crate::error::StoreError;
 use crate::off_task::off_task;
+
+/// A sync of the log may have to wait for this many bytes of a snapshot.
+const SYNC_EVERY: u64 = 4 << 20;
+/// The pause after each piece: about as long as a piece takes to make.
+const PAUSE: Duration = Duration::from_millis(1);
 
 /// The bytes of a snapshot: a stored one to send, or one that is being received.
 #[derive(Debug)]
@@ -116,6 +122,18 @@ impl SnapshotBody {
         }
     }
 
+    /// Keeps the writing of a large snapshot from delaying the log, which needs the same disk and processors. Call it
+    /// after each piece, with the length before that.
+    #[expect(clippy::disallowed_methods, reason = "a file is written on a thread of its own")]
+    fn give_way(&self, before: u64) -> Result<(), StoreError> {
+        let Source::Arriving(Arriving { file, path, length }) = &self.0 else { return Ok(()) };
+        if before / SYNC_EVERY != length / SYNC_EVERY {
+            file.sync_data().map_err(StoreError::io("sync the snapshot", path))?;
+        }
+        std::thread::sleep(PAUSE);
+        Ok(())
+    }
+
     /// Verifies the checksum of the whole snapshot. A receiver calls this before it passes a snapshot to Raft, so that
     /// a failed transfer is repeated and does not stop the node.
     ///
@@ -137,8 +155,8 @@ impl SnapshotBody {
 
 fn copy_from(all: &[u8], offset: u64, bytes: &mut [u8]) {
     let from = usize::try_from(offset).unwrap_or(usize::MAX);
-    for (to, from) in bytes.iter_mut().zip(all.iter().skip(from)) {
-        *to = *from;
+    if let Some(part) = all.get(from..).and_then(|rest| rest.get(..bytes.len())) {
+        bytes.copy_from_slice(part);
     }
 }
 

@@ -14,8 +14,6 @@ use openraft::{
 use tokio::sync::watch;
 
 use crate::RaftConfig;
-use crate::digest::CellsDigest;
-use crate::engine::Pair;
 use crate::error::StoreError;
 use crate::format::Format;
 use crate::log::Durable;
@@ -90,9 +88,7 @@ where
         let (machine, applied) = match snapshots.newest::<C>()? {
             None => (M::empty(), Applied { last: None, membership: StoredMembership::default() }),
             Some(body) => {
-                let Contents { meta, cells, digest } = snapshot_format::read::<C>(&body)?;
-                let machine = restore::<M>(cells)?;
-                check_digest(&machine, digest)?;
+                let (machine, meta) = restore::<C, M>(&M::empty(), &body)?;
                 (machine, Applied { last: meta.last_log_id, membership: meta.last_membership })
             }
         };
@@ -157,18 +153,20 @@ fn publish<C: RaftConfig, M: Clone>(machine: &M, applied: &Applied<C>) -> Publis
     Published { machine: machine.clone(), last_applied: applied.last, membership: applied.membership.clone() }
 }
 
-fn restore<M: Machine>(cells: Vec<Pair>) -> Result<M, StoreError> {
-    M::restore(cells.into_iter()).map_err(|e| StoreError::corrupt("applied state", e.to_string()))
-}
-
-/// Checks that a restored machine has the same digest as the machine that wrote the snapshot.
-fn check_digest<M: Machine>(machine: &M, carried: Option<CellsDigest>) -> Result<(), StoreError> {
-    match carried {
+/// The machine in a snapshot. It must have the same digest as the machine that wrote the snapshot.
+fn restore<C: RaftConfig, M: Machine>(
+    present: &M,
+    body: &SnapshotBody,
+) -> Result<(M, SnapshotMeta<u64, C::Node>), StoreError> {
+    let Contents { meta, made, digest } =
+        snapshot_format::read::<C, _>(body, |cells| present.restore(cells))?;
+    let machine = made.map_err(|e| StoreError::corrupt("applied state", e.to_string()))?;
+    match digest {
         Some(carried) if carried != machine.digest() => {
             let place = format!("its cells have digest {}, its writer had {carried}", machine.digest());
             Err(StoreError::corrupt("snapshot", place))
         }
-        _ => Ok(()),
+        _ => Ok((machine, meta)),
     }
 }
 
@@ -223,13 +221,13 @@ where
         snapshot: Box<SnapshotBody>,
     ) -> Result<(), StorageError<u64>> {
         let (meta, snapshots, format) = (meta.clone(), Arc::clone(&self.snapshots), Arc::clone(&self.format));
+        let present = self.machine.clone();
         let installed = off_task(self.snapshots.blocks(), move || {
-            let Contents { meta: found, cells, digest } = snapshot_format::read::<C>(&snapshot)?;
+            let found = snapshot_format::read_meta::<C>(&snapshot)?;
             if found != meta {
                 return Err(StoreError::corrupt("snapshot", format!("it is {found}, announced as {meta}")));
             }
-            let machine = restore::<M>(cells)?;
-            check_digest(&machine, digest)?;
+            let (machine, _) = restore::<C, M>(&present, &snapshot)?;
             // The format rises before the snapshot is stored. Otherwise an older release would report a damaged
             // snapshot.
             format.raise(machine.format())?;

@@ -64,6 +64,7 @@ impl Consensus for FakeConsensus {
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
+            state_bytes: 0,
             level: FeatureLevel::CURRENT,
             log: LogPositions::default(),
             members: Vec::new(),

@@ -17,7 +17,7 @@ mod wrap;
 pub(crate) use stream::{OpenStream, SealStream};
 pub use wrap::{WrapKey, WrapPublicKey};
 
-use arc_swap::ArcSwapOption;
+use arc_swap::{ArcSwap, ArcSwapOption};
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
 use hkdf::Hkdf;
@@ -46,6 +46,8 @@ struct Ring {
     hash: Key,
     data: BTreeMap<u32, Key>,
     sealing: u32,
+    /// The keys that were derived from `hash`. Deriving one takes longer than a keyed hash.
+    hash_keys: Arc<ArcSwap<BTreeMap<Purpose, Key>>>,
 }
 
 /// The realm's keys, or nothing until this node has received them.
@@ -73,7 +75,7 @@ impl Keyring {
     #[must_use]
     pub fn create(entropy: Arc<dyn Entropy>, realm: RealmId) -> Self {
         let data = BTreeMap::from([(1, draw(entropy.as_ref()))]);
-        let ring = Ring { realm, hash: draw(entropy.as_ref()), data, sealing: 1 };
+        let ring = Ring { realm, hash: draw(entropy.as_ref()), data, sealing: 1, hash_keys: Arc::default() };
         Self { entropy, ring: ArcSwapOption::from_pointee(ring), arrivals: Notify::new() }
     }
 
@@ -178,7 +180,7 @@ impl Ring {
             rest = after;
         }
         let whole = rest.is_empty() && data.contains_key(&sealing);
-        whole.then_some(Self { realm, hash: Zeroizing::new(*hash), data, sealing })
+        whole.then_some(Self { realm, hash: Zeroizing::new(*hash), data, sealing, hash_keys: Arc::default() })
     }
 
     fn wrap_for(&self, public: &WrapPublicKey, entropy: &dyn Entropy) -> Result<KeyWrap, VaultError> {
@@ -201,6 +203,19 @@ impl Ring {
         let expanded = hkdf.expand(label(purpose), out.as_mut_slice());
         debug_assert!(expanded.is_ok());
         out
+    }
+
+    fn hash_key(&self, purpose: Purpose) -> Key {
+        if let Some(known) = self.hash_keys.load().get(&purpose) {
+            return known.clone();
+        }
+        let key = self.subkey(&self.hash, purpose);
+        self.hash_keys.rcu(|known| {
+            let mut known = BTreeMap::clone(known);
+            known.insert(purpose, key.clone());
+            known
+        });
+        key
     }
 
     fn cipher(&self, generation: u32, purpose: Purpose) -> Option<XChaCha20Poly1305> {
@@ -278,7 +293,7 @@ impl Vault for Keyring {
 
     fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
         let ring = self.ring()?;
-        let subkey = ring.subkey(&ring.hash, purpose);
+        let subkey = ring.hash_key(purpose);
         // HMAC takes a key of any length.
         let mut mac =
             <Hmac<Sha256> as Mac>::new_from_slice(subkey.as_slice()).map_err(|_| VaultError::NoKey)?;

@@ -6,7 +6,7 @@ mod duties;
 mod member;
 mod parts;
 
-pub(crate) use member::start_cluster;
+pub use member::start_cluster;
 
 use crate::background::extensions::NodeExtensions;
 use crate::breaches::BreachFile;
@@ -260,7 +260,7 @@ impl Node {
 }
 
 /// TLS between nodes with this node's keys.
-pub(crate) fn peer_tls(keys: &NodeKeys) -> Result<Arc<PeerTls>, StartError> {
+pub fn peer_tls(keys: &NodeKeys) -> Result<Arc<PeerTls>, StartError> {
     let (identity, chain) = (keys.tls.identity, keys.tls.chain(&keys.authority));
     let tls = PeerTls::new(&chain, &keys.tls.key, &keys.authority, identity.realm, identity.epoch)?;
     Ok(Arc::new(tls))

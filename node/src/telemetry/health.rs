@@ -287,6 +287,7 @@ mod tests {
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
+            state_bytes: 0,
             level: FeatureLevel::CURRENT,
             log: LogPositions::default(),
             members: vec![own],

@@ -28,7 +28,7 @@ pub use bundles::{Bundle, BundleError, Bundles, Fingerprint, NotAFingerprint, Si
 pub use container::{Container, ContainerError, Fence, Held, Mark};
 pub use directory::{
     BarredReason, Candidate, CheckOutcome, ControllerCheck, Directories, Directory, Found, HavingProfile,
-    Listing, PasswordCheck, PushReport, ResetOptions, UserPages,
+    Listing, PasswordCheck, PasswordOwner, PushReport, ResetOptions, UserPages,
 };
 pub use directory_error::{DirectoryError, DirectoryReason, Retry};
 pub use extensions::{
@@ -185,6 +185,9 @@ pub struct ClusterStatus {
     pub takes_part: bool,
     #[serde(default)]
     pub log: LogPositions,
+    /// The size of its state, as a snapshot encodes it.
+    #[serde(default)]
+    pub state_bytes: u64,
     /// Every member that was not removed.
     pub members: Vec<MemberStatus>,
 }

@@ -19,6 +19,7 @@ pub mod outcome;
 pub mod realm_keys;
 pub mod ticket;
 pub mod token;
+mod user_cells;
 pub mod webhook;
 
 pub use cell::{Cell, CellKey, MismatchedCell};
@@ -158,6 +159,10 @@ pub struct State {
     pub(crate) right_attempts: OrdMap<KeyedHash, RightAttempts>,
     /// An index, rebuilt from `streaks`.
     pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,
+    /// The number of credentials that each generation of the data key seals: rebuilt from `credentials`.
+    pub(crate) credentials_by_generation: OrdMap<u32, u64>,
+    /// An index by subject, rebuilt from `tickets`.
+    pub(crate) open_tickets: imbl::OrdSet<(KeyedHash, TicketId)>,
     /// Bytes that the labels take: a sum, rebuilt from `labels`.
     pub(crate) label_bytes: usize,
     /// Client requests ordered by time: an index, rebuilt from `requests`.

@@ -17,7 +17,7 @@ pub fn commands(data: &[u8]) {
         parts(data).filter_map(|part| Command::decode(&super::enveloped(Command::KIND, part)).ok()).collect();
     let replica = applied(&commands);
     assert_eq!(replica.digest(), CellsDigest::of(replica.cells()), "a change was not named as touched");
-    let restored = Replica::restore(replica.cells()).expect("a state's own cells restore it");
+    let restored = Replica::empty().restore(replica.cells()).expect("a state's own cells restore it");
     assert_eq!(restored.state(), replica.state());
     assert_eq!(verify_chain(replica.view().audit()), Ok(()));
     assert_eq!(applied(&commands).state(), replica.state());

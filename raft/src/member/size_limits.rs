@@ -2,18 +2,22 @@
 //!
 //! A change that does not make the state larger is always accepted. Otherwise nobody could free space again.
 
+use crate::replication::snapshot_stream::MAX_STATE;
 use crate::replication::state_machine::cell_size;
 use crate::transport::request::MAX_COMMAND;
+use passquorum_domain::authentication::credential::CredentialChange;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::label::Label;
+use passquorum_domain::state::label::{Label, LabelKey};
 use passquorum_domain::state::{Cell, State};
+use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::document::Document;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 /// The largest configuration. A rollback, or applying a tree, sends the whole configuration in one command.
 const MAX_CONFIG: usize = MAX_COMMAND - 64 * 1024;
-/// The largest size of all labels: half of the largest snapshot that a new member accepts.
+/// The largest size of all labels: half of the largest snapshot that the first two releases accept.
 const MAX_LABELS: usize = 512 * 1024 * 1024;
 
 /// Whether the state may grow by what this action adds.
@@ -23,12 +27,35 @@ pub(crate) fn has_room(state: &State, action: &Action) -> bool {
             config_has_room(state, change)
         }
         Action::PutLabel { key, value, .. } => {
-            let present = state.label(key).map_or(0, |label| Label::size(key, &label.value));
-            let next = Label::size(key, value);
-            next <= present || state.label_bytes() - present + next <= MAX_LABELS
+            state.label_bytes() + Label::size(key, value) <= MAX_LABELS || {
+                let growth = label_growth(state, key, value);
+                growth == 0 || state.label_bytes() + growth <= MAX_LABELS
+            }
         }
         _ => true,
     }
+}
+
+/// Whether a state of this encoded size is too large for what the action adds. Earlier passwords and counters are always accepted:
+/// without them a rule would be silently off.
+pub(crate) fn is_full(state: &State, state_bytes: u64, action: &Action) -> bool {
+    // The release before does not know the refusal.
+    if state_bytes < MAX_STATE || state.level() < FeatureLevel::EIGHTH {
+        return false;
+    }
+    match action {
+        Action::AddCredential { subject, credential }
+        | Action::ChangeCredential { subject, change: CredentialChange::Add(credential), .. } => {
+            let kind = credential.kind;
+            !(kind.is_single() && state.credentials(*subject).any(|present| present.kind == kind))
+        }
+        Action::PutLabel { key, value, .. } => label_growth(state, key, value) > 0,
+        _ => false,
+    }
+}
+
+fn label_growth(state: &State, key: &LabelKey, value: &Blob) -> usize {
+    Label::size(key, value).saturating_sub(state.label(key).map_or(0, |label| Label::size(key, &label.value)))
 }
 
 fn config_has_room(state: &State, change: &ConfigChange) -> bool {
@@ -57,13 +84,14 @@ pub fn check_config_size(present: &RealmConfig, next: RealmConfig) -> Result<(),
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::authentication::credential::{Credential, CredentialKind};
     use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings};
     use passquorum_domain::directory::DistinguishedName;
     use passquorum_domain::state::CellKey;
-    use passquorum_domain::state::label::{LabelCondition, LabelKey};
-    use passquorum_domain::types::blob::Blob;
-    use passquorum_domain::types::ids::{ConnectionId, PolicyId, Revision};
+    use passquorum_domain::state::label::LabelCondition;
+    use passquorum_domain::types::ids::{ConnectionId, CredentialId, KeyedHash, PolicyId, Revision};
     use passquorum_domain::types::sealed::Sealed;
+    use passquorum_domain::types::time::Timestamp;
     use uuid::Uuid;
 
     const MIB: usize = 1024 * 1024;
@@ -101,6 +129,37 @@ mod tests {
         assert!(takes(3 * MIB, put(2 * MIB)));
         assert!(!takes(2 * MIB, put(3 * MIB)));
         assert!(takes(2 * MIB, ConfigChange::RemovePolicy(PolicyId(Uuid::nil()))), "`apply` says why not");
+    }
+
+    #[test]
+    fn a_full_realm_takes_no_further_method_but_replaces_one_and_remembers_passwords() {
+        let (subject, id) = (KeyedHash([1; 32]), CredentialId(Uuid::nil()));
+        let credential = |kind| Credential {
+            id,
+            kind,
+            content: Sealed(Blob::from(Vec::new())),
+            added: Timestamp(0),
+            last_used: None,
+            counter: 0,
+            drift: 0,
+            codes: Vec::new(),
+        };
+        let add = |kind| Action::ChangeCredential {
+            subject,
+            by: None,
+            change: CredentialChange::Add(credential(kind)),
+            mails: Vec::new(),
+        };
+        let mut state = State::default();
+        assert!(!is_full(&state, MAX_STATE, &add(CredentialKind::App)), "before level 8");
+        state.restore_cell(CellKey::Level, Cell::Level(FeatureLevel::EIGHTH)).unwrap();
+        let codes = Cell::Credential(credential(CredentialKind::RecoveryCodes));
+        state.restore_cell(CellKey::Credential(subject, id), codes).unwrap();
+        assert!(!is_full(&state, MAX_STATE - 1, &add(CredentialKind::App)));
+        assert!(is_full(&state, MAX_STATE, &add(CredentialKind::App)));
+        assert!(!is_full(&state, MAX_STATE, &add(CredentialKind::RecoveryCodes)));
+        let remember = Action::RememberPasswords { subject, newest: vec![subject], keep: 24, long: None };
+        assert!(!is_full(&state, MAX_STATE, &remember));
     }
 
     #[test]

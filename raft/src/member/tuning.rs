@@ -11,7 +11,7 @@ pub struct Tuning {
     pub election_min: Duration,
     /// The longest such time.
     pub election_max: Duration,
-    /// The number of entries between two snapshots.
+    /// The number of entries between two snapshots of a small state.
     pub snapshot_every: u64,
     /// How many entries stay in the log after a snapshot, so that a member that was away for a short time needs no
     /// snapshot.
@@ -107,7 +107,8 @@ impl Tuning {
             install_snapshot_timeout: 30_000,
             max_payload_entries: self.append_entries,
             replication_lag_threshold: self.keep_entries.max(self.snapshot_every).saturating_mul(2),
-            snapshot_policy: openraft::SnapshotPolicy::LogsSinceLast(self.snapshot_every),
+            // `duties::snapshots` decides.
+            snapshot_policy: openraft::SnapshotPolicy::Never,
             max_in_snapshot_log_to_keep: self.keep_entries,
             ..openraft::Config::default()
         };

@@ -13,13 +13,17 @@ use passquorum_storage::{SnapshotBody, StoreError};
 use std::time::Duration;
 use tokio::sync::Mutex;
 
+/// From this encoded size on, the leader accepts no more methods and labels. Earlier passwords and counters can still grow.
+pub(crate) const MAX_STATE: u64 = 8 << 30;
 /// The largest snapshot that is accepted from a peer, in bytes. A node's own snapshot has no limit, because openraft
-/// stops if it cannot be written. The leader limits the labels, so that a snapshot does not become that large.
-const MAX_SNAPSHOT: u64 = 1 << 30;
+/// stops if it cannot be written.
+const MAX_SNAPSHOT: u64 = 4 * MAX_STATE;
 /// The time limit for one piece.
 const PIECE: Duration = Duration::from_secs(10);
 /// The time limit for verification and installation.
 const INSTALL: Duration = Duration::from_secs(60);
+/// The limit is a second longer for this many bytes.
+const INSTALLED_IN_A_SECOND: u64 = 4 << 20;
 
 /// Why a snapshot was not sent. openraft tries again, and pieces that arrived are not sent twice.
 #[derive(Debug, thiserror::Error)]
@@ -44,7 +48,8 @@ pub(crate) async fn send(
         SnapshotLength(offset) = peer.ask(Request::SnapshotChunk, &chunk, PIECE).await?;
     }
     let install = SnapshotInstall { vote, snapshot_id: snapshot.meta.snapshot_id.clone() };
-    Ok(peer.ask(Request::SnapshotInstall, &install, INSTALL).await?)
+    let within = INSTALL + Duration::from_secs(body.len() / INSTALLED_IN_A_SECOND);
+    Ok(peer.ask(Request::SnapshotInstall, &install, within).await?)
 }
 
 struct Arriving {

@@ -6,6 +6,7 @@
 
 use crate::replication::checkpoints::Checkpoints;
 use crate::types::{Batch, Outcomes};
+use itertools::Itertools as _;
 use passquorum_domain::state::{Cell, CellKey, State};
 use passquorum_storage::codec::{self, CodecError, Kind};
 use passquorum_storage::machine::{Machine, MachineError, Position};
@@ -24,8 +25,29 @@ pub(crate) const SCHEME: [u16; 3] = [KEY.version, CELL.version, digest::SCHEME];
 #[derive(Debug, Clone)]
 pub struct Replica {
     state: Arc<State>,
-    digest: CellsDigest,
+    sums: CellSums,
+    /// The encoded bytes of all cells that commands have written since this process started.
+    written: u64,
     checkpoints: Checkpoints,
+}
+
+/// What is known of all cells together.
+#[derive(Debug, Clone, Copy, Default)]
+struct CellSums {
+    digest: CellsDigest,
+    bytes: u64,
+}
+
+impl CellSums {
+    fn add(&mut self, key: &[u8], cell: &[u8]) {
+        self.digest.add(key, cell);
+        self.bytes += (key.len() + cell.len()) as u64;
+    }
+
+    fn remove(&mut self, key: &[u8], cell: &[u8]) {
+        self.digest.remove(key, cell);
+        self.bytes = self.bytes.saturating_sub((key.len() + cell.len()) as u64);
+    }
 }
 
 impl Replica {
@@ -36,13 +58,18 @@ impl Replica {
 
     /// A state that was not built from a log.
     pub(crate) fn holding(state: State) -> Self {
-        let mut holding = Self {
-            state: Arc::new(state),
-            digest: CellsDigest::default(),
-            checkpoints: Checkpoints::from_here_on(),
-        };
-        holding.digest = CellsDigest::of(holding.cells());
-        holding
+        let mut sums = CellSums::default();
+        cells(&state).for_each(|(key, cell)| sums.add(&key, &cell));
+        Self { state: Arc::new(state), sums, written: 0, checkpoints: Checkpoints::from_here_on() }
+    }
+
+    /// The encoded size of the state.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.sums.bytes
+    }
+
+    pub(crate) fn written(&self) -> u64 {
+        self.written
     }
 
     pub(crate) fn view(&self) -> &State {
@@ -72,25 +99,41 @@ fn cell_bytes(state: &State, key: &CellKey) -> Option<Vec<u8>> {
     state.cell(key).map(|cell| encoded(codec::encode(CELL, &cell)))
 }
 
+fn with_bytes(key: CellKey) -> (Vec<u8>, CellKey) {
+    (encoded(codec::encode(KEY, &key)), key)
+}
+
+/// The keys of the users' cells, in the order of their bytes.
+fn user_keys(state: &State) -> impl Iterator<Item = (Vec<u8>, CellKey)> + Send + '_ {
+    state.user_cell_keys().into_iter().map(|keys| keys.map(with_bytes)).kmerge()
+}
+
+fn cells(state: &State) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_ {
+    let mut others: Vec<_> =
+        state.realm_cell_keys().map(with_bytes).update(|(bytes, _)| bytes.shrink_to_fit()).collect();
+    others.sort();
+    user_keys(state).merge(others).filter_map(|(bytes, key)| Some((bytes, cell_bytes(state, &key)?)))
+}
+
 impl Machine for Replica {
     type Command = Batch;
     type Outcome = Outcomes;
 
     fn empty() -> Self {
-        let mut empty = Self {
-            state: Arc::new(State::default()),
-            digest: CellsDigest::default(),
-            checkpoints: Checkpoints::from_the_beginning(),
-        };
-        empty.digest = CellsDigest::of(empty.cells());
-        empty
+        Self { checkpoints: Checkpoints::from_the_beginning(), ..Self::holding(State::default()) }
     }
 
-    fn restore(cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
-        let mut state = State::default();
+    /// Users' cells that are the same in both states stay where they are. Otherwise a node that has fallen behind would need
+    /// memory for two states.
+    fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
+        let (mut state, mut present) = (self.state.users_only(), user_keys(&self.state).peekable());
         // These cells exist even before anything was applied.
-        let mut digest = Self::empty().digest;
+        let mut sums = Self::empty().sums;
         for (key_bytes, bytes) in cells {
+            while let Some((_, gone)) = present.next_if(|(own, _)| *own < key_bytes) {
+                state.remove_user_cell(&gone);
+            }
+            let is_present = present.next_if(|(own, _)| *own == key_bytes).is_some();
             let key: CellKey =
                 codec::decode(KEY, &key_bytes).map_err(|e| MachineError(format!("a key: {e}")))?;
             // A key must have only one encoding. Otherwise a cell could occur twice.
@@ -101,24 +144,26 @@ impl Machine for Replica {
             }
             let cell: Cell =
                 codec::decode(CELL, &bytes).map_err(|e| MachineError(format!("the cell {key:?}: {e}")))?;
-            if let Some(before) = cell_bytes(&state, &key) {
-                digest.remove(&key_bytes, &before);
+            let before = cell_bytes(&state, &key);
+            if let Some(before) = before.as_ref().filter(|_| !is_present) {
+                sums.remove(&key_bytes, before);
             }
-            digest.add(&key_bytes, &bytes);
-            state.restore_cell(key, cell).map_err(|e| MachineError(e.to_string()))?;
+            sums.add(&key_bytes, &bytes);
+            if before != Some(bytes) {
+                state.restore_cell(key, cell).map_err(|e| MachineError(e.to_string()))?;
+            }
         }
-        Ok(Self { state: Arc::new(state), digest, checkpoints: Checkpoints::from_here_on() })
+        present.for_each(|(_, gone)| state.remove_user_cell(&gone));
+        let checkpoints = Checkpoints::from_here_on();
+        Ok(Self { state: Arc::new(state), sums, written: self.written, checkpoints })
     }
 
     fn cells(&self) -> Box<dyn Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_> {
-        let mut keys: Vec<(Vec<u8>, CellKey)> =
-            self.state.cell_keys().map(|key| (encoded(codec::encode(KEY, &key)), key)).collect();
-        keys.sort();
-        Box::new(keys.into_iter().filter_map(|(bytes, key)| Some((bytes, cell_bytes(&self.state, &key)?))))
+        Box::new(cells(&self.state))
     }
 
     fn digest(&self) -> CellsDigest {
-        self.digest
+        self.sums.digest
     }
 
     fn format(&self) -> u32 {
@@ -126,7 +171,7 @@ impl Machine for Replica {
     }
 
     fn apply(&mut self, position: Position, batch: Batch) -> Outcomes {
-        self.checkpoints.reach(position.index, self.digest);
+        self.checkpoints.reach(position.index, self.sums.digest);
         let before = Arc::clone(&self.state);
         let state = Arc::make_mut(&mut self.state);
         let mut outcomes = Vec::with_capacity(batch.0.len());
@@ -139,10 +184,11 @@ impl Machine for Replica {
         for cell_key in touched {
             let key = encoded(codec::encode(KEY, &cell_key));
             if let Some(old) = cell_bytes(&before, &cell_key) {
-                self.digest.remove(&key, &old);
+                self.sums.remove(&key, &old);
             }
             if let Some(new) = cell_bytes(state, &cell_key) {
-                self.digest.add(&key, &new);
+                self.sums.add(&key, &new);
+                self.written += (key.len() + new.len()) as u64;
             }
         }
         Outcomes(outcomes)
@@ -156,6 +202,7 @@ impl Machine for Replica {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use passquorum_domain::authentication::credential::{Credential, CredentialKind};
     use passquorum_domain::config::RealmConfig;
     use passquorum_domain::state::Totals;
     use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
@@ -163,7 +210,7 @@ mod tests {
     use passquorum_domain::state::instance::KeyWrap;
     use passquorum_domain::state::label::{LabelCondition, LabelKey};
     use passquorum_domain::types::blob::Blob;
-    use passquorum_domain::types::ids::{NodeId, RealmId, RequestId};
+    use passquorum_domain::types::ids::{CredentialId, KeyedHash, NodeId, RealmId, RequestId};
     use passquorum_domain::types::sealed::Sealed;
     use passquorum_domain::types::time::Timestamp;
     use uuid::Uuid;
@@ -216,9 +263,63 @@ mod tests {
             replica.apply(Position { term: 1, index }, Batch(commands.collect()));
             assert_eq!(replica.digest(), CellsDigest::of(replica.cells()), "entry {index}");
         }
-        let restored = Replica::restore(replica.cells()).unwrap();
+        let restored = Replica::empty().restore(replica.cells()).unwrap();
         assert_eq!(restored.digest(), replica.digest());
         assert_eq!(restored.state(), replica.state());
+    }
+
+    /// Users with a credential and earlier passwords each. Their subjects are not in the order of their numbers.
+    fn with_users(users: impl Iterator<Item = u8>, keep: u32) -> Replica {
+        let mut commands = vec![command(1, create())];
+        for user in users {
+            let subject = KeyedHash([user.wrapping_mul(101); 32]);
+            let credential = Credential {
+                id: CredentialId(Uuid::from_bytes([!user; 16])),
+                kind: CredentialKind::App,
+                content: Sealed(Blob::from(Sealed::header(1).as_slice())),
+                added: Timestamp(0),
+                last_used: None,
+                counter: 0,
+                drift: 0,
+                codes: Vec::new(),
+            };
+            let newest = vec![KeyedHash([1; 32]), KeyedHash([2; 32])];
+            let number = u64::from(user) * 2 + 2;
+            commands.push(command(number, Action::AddCredential { subject, credential }));
+            commands
+                .push(command(number + 1, Action::RememberPasswords { subject, newest, keep, long: None }));
+        }
+        let mut replica = Replica::empty();
+        replica.apply(Position { term: 1, index: 1 }, Batch(commands));
+        replica
+    }
+
+    #[test]
+    fn the_cells_of_users_are_in_key_order_among_the_others() {
+        let replica = with_users(0..=255, 2);
+        let keys: Vec<_> = replica.cells().map(|(key, _)| key).collect();
+        assert!(keys.is_sorted());
+        assert_eq!(keys.len(), replica.view().cell_keys().count());
+        assert_eq!(
+            replica.bytes(),
+            replica.cells().map(|(key, cell)| (key.len() + cell.len()) as u64).sum::<u64>()
+        );
+    }
+
+    #[test]
+    fn a_restored_state_keeps_nothing_of_the_one_before_but_the_memory_of_equal_cells() {
+        for (before, after) in [(0..200, 100..255), (100..255, 0..200), (0..50, 0..0), (0..0, 0..50)] {
+            let (before, after) = (with_users(before, 1), with_users(after, 2));
+            let restored = before.restore(after.cells()).unwrap();
+            assert_eq!(restored.state(), after.state());
+            assert_eq!((restored.digest(), restored.bytes()), (after.digest(), after.bytes()));
+        }
+        let before = with_users(0..1, 1);
+        let restored = before.restore(with_users(0..2, 1).cells()).unwrap();
+        let content = |replica: &Replica| {
+            replica.view().credentials(KeyedHash([0; 32])).next().unwrap().content.0.as_bytes().as_ptr()
+        };
+        assert_eq!(content(&restored), content(&before));
     }
 
     #[test]
@@ -228,7 +329,7 @@ mod tests {
         assert_eq!(codec::decode::<CellKey>(KEY, &longer), Ok(CellKey::Totals), "else this tests nothing");
         let cell = codec::encode(CELL, &Cell::Totals(Totals::default())).unwrap();
         let own = codec::encode(KEY, &CellKey::Totals).unwrap();
-        assert!(Replica::restore([(own, cell.clone())].into_iter()).is_ok());
-        assert!(Replica::restore([(longer, cell)].into_iter()).is_err());
+        assert!(Replica::empty().restore([(own, cell.clone())].into_iter()).is_ok());
+        assert!(Replica::empty().restore([(longer, cell)].into_iter()).is_err());
     }
 }

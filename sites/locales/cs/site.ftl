@@ -436,6 +436,7 @@ happened-session-expired = Platnost vaší relace vypršela, nebo úloha nebyla 
 happened-directory-unreachable = Adresářová služba vaší organizace je momentálně nedostupná. Nic se nezměnilo.
 happened-directory-refused = Adresářová služba vaší organizace požadavek odmítla. Nic se nezměnilo.
 happened-foreign-value = Vaše bezpečnostní otázky nelze uložit, protože jejich místo v adresářové službě používá jiný program. Nic se nezměnilo.
+happened-realm-full = Úložiště této služby je plné, takže se nic neuložilo.
 happened-no-breach-list = Nová hesla momentálně nelze kontrolovat, takže žádné nelze nastavit. Nic se nezměnilo.
 happened-internal = Na naší straně se něco nepovedlo.
 happened-own-failed = Tento krok nastavila vaše organizace sama a nezdařil se.

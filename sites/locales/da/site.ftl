@@ -361,6 +361,7 @@ happened-session-expired = Din session er udløbet, eller opgaven blev ikke star
 happened-directory-unreachable = Din organisations katalogtjeneste kan ikke nås i øjeblikket. Intet er ændret.
 happened-directory-refused = Din organisations katalogtjeneste afviste anmodningen. Intet er ændret.
 happened-foreign-value = Dine sikkerhedsspørgsmål kan ikke gemmes, fordi et andet program bruger deres plads i katalogtjenesten. Intet er ændret.
+happened-realm-full = Tjenestens lager er fuldt, så intet er gemt.
 happened-no-breach-list = Nye adgangskoder kan ikke kontrolleres i øjeblikket, så der kan ikke angives nogen. Intet er ændret.
 happened-internal = Noget gik galt hos os.
 happened-own-failed = Din organisation har selv konfigureret dette trin, og trinnet mislykkedes.

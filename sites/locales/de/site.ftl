@@ -414,6 +414,7 @@ happened-session-expired = Ihre Zeit für diese Aufgabe ist abgelaufen, oder die
 happened-directory-unreachable = Das Verzeichnis Ihrer Organisation ist im Moment nicht erreichbar. Es wurde nichts geändert.
 happened-directory-refused = Das Verzeichnis Ihrer Organisation hat die Anfrage abgelehnt. Es wurde nichts geändert.
 happened-foreign-value = Ihre Sicherheitsfragen können nicht gespeichert werden, weil ein anderes Programm ihren Platz im Verzeichnis verwendet. Es wurde nichts geändert.
+happened-realm-full = Der Speicher dieses Dienstes ist voll, deshalb wurde nichts gespeichert.
 happened-no-breach-list = Neue Kennwörter können im Moment nicht geprüft werden, deshalb kann keines gesetzt werden. Es wurde nichts geändert.
 happened-internal = Bei uns ist etwas fehlgeschlagen.
 happened-own-failed = Diesen Schritt hat Ihre Organisation selbst erstellt, und er konnte nicht ausgeführt werden.

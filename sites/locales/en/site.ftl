@@ -388,6 +388,7 @@ happened-session-expired = Your session has expired, or the task was not started
 happened-directory-unreachable = Your organisation's directory cannot be reached at the moment. Nothing was changed.
 happened-directory-refused = Your organisation's directory refused the request. Nothing was changed.
 happened-foreign-value = Your security questions cannot be saved, because another program uses their place in the directory. Nothing was changed.
+happened-realm-full = The storage of this service is full, so nothing was saved.
 happened-no-breach-list = New passwords cannot be checked at the moment, so none can be set. Nothing was changed.
 happened-internal = Something went wrong on our side.
 happened-own-failed = Your organisation set up this step itself, and the step failed.

@@ -399,6 +399,7 @@ happened-session-expired = Su sesión ha expirado o la tarea no se inició en es
 happened-directory-unreachable = No se puede acceder al directorio de su organización en este momento. No se ha cambiado nada.
 happened-directory-refused = El directorio de su organización ha rechazado la solicitud. No se ha cambiado nada.
 happened-foreign-value = Sus preguntas de seguridad no se pueden guardar porque otro programa usa el lugar que les corresponde en el directorio. No se ha cambiado nada.
+happened-realm-full = El almacenamiento de este servicio está lleno, por lo que no se ha guardado nada.
 happened-no-breach-list = En este momento no se pueden comprobar las contraseñas nuevas, por lo que no se puede establecer ninguna. No se ha cambiado nada.
 happened-internal = Algo ha fallado por nuestra parte.
 happened-own-failed = Este paso, configurado por su propia organización, ha fallado.

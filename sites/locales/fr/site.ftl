@@ -401,6 +401,7 @@ happened-session-expired = Votre session a expiré, ou la tâche n’a pas été
 happened-directory-unreachable = L’annuaire de votre organisation est injoignable pour le moment. Rien n’a été modifié.
 happened-directory-refused = L’annuaire de votre organisation a refusé la requête. Rien n’a été modifié.
 happened-foreign-value = Vos questions de sécurité ne peuvent pas être enregistrées, car un autre programme utilise leur emplacement dans l’annuaire. Rien n’a été modifié.
+happened-realm-full = L’espace de stockage de ce service est plein. Rien n’a été enregistré.
 happened-no-breach-list = Les nouveaux mots de passe ne peuvent pas être vérifiés pour le moment : aucun ne peut donc être défini. Rien n’a été modifié.
 happened-internal = Un problème est survenu de notre côté.
 happened-own-failed = Cette étape, que votre organisation a configurée elle-même, a échoué.

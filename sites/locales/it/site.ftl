@@ -401,6 +401,7 @@ happened-session-expired = La sessione è scaduta, oppure l’attività non è s
 happened-directory-unreachable = Al momento la directory della sua organizzazione non è raggiungibile. Non è stato modificato nulla.
 happened-directory-refused = La directory della sua organizzazione ha rifiutato la richiesta. Non è stato modificato nulla.
 happened-foreign-value = Non è possibile salvare le sue domande di sicurezza, perché un altro programma usa il loro spazio nella directory. Non è stato modificato nulla.
+happened-realm-full = Lo spazio di archiviazione di questo servizio è pieno, quindi non è stato salvato nulla.
 happened-no-breach-list = Al momento non è possibile controllare le nuove password, quindi non se ne può impostare nessuna. Non è stato modificato nulla.
 happened-internal = Si è verificato un problema da parte nostra.
 happened-own-failed = Questo passaggio, configurato dalla sua stessa organizzazione, non è riuscito.

@@ -327,6 +327,7 @@ happened-session-expired = セッションの有効期限が切れたか、タ�
 happened-directory-unreachable = 現在、組織のディレクトリに接続できません。何も変更されていません。
 happened-directory-refused = 組織のディレクトリが要求を拒否しました。何も変更されていません。
 happened-foreign-value = ディレクトリ内の保存場所を別のプログラムが使用しているため、セキュリティの質問を保存できません。何も変更されていません。
+happened-realm-full = このサービスの保存領域がいっぱいのため、何も保存されませんでした。
 happened-no-breach-list = 現在、新しいパスワードをチェックできないため、設定できません。何も変更されていません。
 happened-internal = サービス側で問題が発生しました。
 happened-own-failed = 組織が独自に設定したこの手順が失敗しました。

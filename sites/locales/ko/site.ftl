@@ -333,6 +333,7 @@ happened-session-expired = 세션이 만료되었거나 이 브라우저에서 �
 happened-directory-unreachable = 현재 조직의 디렉터리에 연결할 수 없습니다. 변경된 내용은 없습니다.
 happened-directory-refused = 조직의 디렉터리에서 요청을 거부했습니다. 변경된 내용은 없습니다.
 happened-foreign-value = 디렉터리의 저장 위치를 다른 프로그램이 사용하고 있어 보안 질문을 저장할 수 없습니다. 변경된 내용은 없습니다.
+happened-realm-full = 이 서비스의 저장 공간이 가득 차서 아무것도 저장되지 않았습니다.
 happened-no-breach-list = 현재 새 암호를 검사할 수 없어 암호를 설정할 수 없습니다. 변경된 내용은 없습니다.
 happened-internal = 서비스 내부에서 문제가 발생했습니다.
 happened-own-failed = 조직에서 직접 설정한 이 단계가 실패했습니다.

@@ -405,6 +405,7 @@ happened-session-expired = Uw sessie is verlopen, of de taak is niet in deze bro
 happened-directory-unreachable = De directory van uw organisatie is momenteel niet bereikbaar. Er is niets gewijzigd.
 happened-directory-refused = De directory van uw organisatie heeft het verzoek geweigerd. Er is niets gewijzigd.
 happened-foreign-value = Uw beveiligingsvragen kunnen niet worden opgeslagen, omdat een ander programma hun plaats in de directory gebruikt. Er is niets gewijzigd.
+happened-realm-full = De opslag van deze service is vol, dus er is niets opgeslagen.
 happened-no-breach-list = Nieuwe wachtwoorden kunnen momenteel niet worden gecontroleerd en daarom ook niet worden ingesteld. Er is niets gewijzigd.
 happened-internal = Er is aan onze kant iets misgegaan.
 happened-own-failed = Uw organisatie heeft deze stap zelf ingesteld, en de stap is mislukt.

@@ -434,6 +434,7 @@ happened-session-expired = Twoja sesja wygasła lub zadanie nie zostało rozpocz
 happened-directory-unreachable = Usługa katalogowa Twojej organizacji jest teraz nieosiągalna. Niczego nie zmieniono.
 happened-directory-refused = Usługa katalogowa Twojej organizacji odrzuciła żądanie. Niczego nie zmieniono.
 happened-foreign-value = Nie można zapisać Twoich pytań zabezpieczających, ponieważ ich miejsca w usłudze katalogowej używa inny program. Niczego nie zmieniono.
+happened-realm-full = Magazyn danych tej usługi jest pełny, więc niczego nie zapisano.
 happened-no-breach-list = Nie można teraz sprawdzać nowych haseł, więc nie można żadnego ustawić. Niczego nie zmieniono.
 happened-internal = Coś poszło nie tak po naszej stronie.
 happened-own-failed = Ten krok, skonfigurowany samodzielnie przez Twoją organizację, nie powiódł się.

@@ -399,6 +399,7 @@ happened-session-expired = Sua sessão expirou, ou a tarefa não foi iniciada ne
 happened-directory-unreachable = O diretório da sua organização está inacessível no momento. Nada foi alterado.
 happened-directory-refused = O diretório da sua organização recusou a solicitação. Nada foi alterado.
 happened-foreign-value = Não é possível salvar suas perguntas de segurança, porque outro programa usa o lugar delas no diretório. Nada foi alterado.
+happened-realm-full = O armazenamento deste serviço está cheio, por isso nada foi salvo.
 happened-no-breach-list = Não é possível verificar novas senhas no momento, por isso nenhuma pode ser definida. Nada foi alterado.
 happened-internal = Algo deu errado do nosso lado.
 happened-own-failed = Esta etapa foi configurada pela sua própria organização e falhou.

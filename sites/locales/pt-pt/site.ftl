@@ -400,6 +400,7 @@ happened-session-expired = A sua sessão expirou ou a tarefa não foi iniciada n
 happened-directory-unreachable = De momento, não é possível contactar o diretório da sua organização. Nada foi alterado.
 happened-directory-refused = O diretório da sua organização recusou o pedido. Nada foi alterado.
 happened-foreign-value = Não é possível guardar as suas perguntas de segurança, porque outro programa ocupa o respetivo lugar no diretório. Nada foi alterado.
+happened-realm-full = O armazenamento deste serviço está cheio, pelo que nada foi guardado.
 happened-no-breach-list = De momento, não é possível verificar novas palavras-passe, pelo que não é possível definir nenhuma. Nada foi alterado.
 happened-internal = Ocorreu um erro do nosso lado.
 happened-own-failed = Este passo foi configurado pela sua própria organização e falhou.

@@ -360,6 +360,7 @@ happened-session-expired = Din session har gått ut, eller så startades uppgift
 happened-directory-unreachable = Organisationens katalogtjänst kan inte nås just nu. Inget har ändrats.
 happened-directory-refused = Organisationens katalogtjänst nekade begäran. Inget har ändrats.
 happened-foreign-value = Dina säkerhetsfrågor kan inte sparas eftersom ett annat program använder deras plats i katalogtjänsten. Inget har ändrats.
+happened-realm-full = Tjänstens lagringsutrymme är fullt, så inget har sparats.
 happened-no-breach-list = Nya lösenord kan inte kontrolleras just nu och kan därför inte anges. Inget har ändrats.
 happened-internal = Något gick fel hos oss.
 happened-own-failed = Din organisation har själv konfigurerat det här steget, och steget misslyckades.

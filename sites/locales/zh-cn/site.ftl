@@ -327,6 +327,7 @@ happened-session-expired = 您的会话已过期，或任务不是在此浏览�
 happened-directory-unreachable = 目前无法连接您组织的目录。未做任何更改。
 happened-directory-refused = 您组织的目录拒绝了该请求。未做任何更改。
 happened-foreign-value = 无法保存您的安全问题，因为其他程序占用了它们在目录中的存储位置。未做任何更改。
+happened-realm-full = 此服务的存储空间已满，因此未保存任何内容。
 happened-no-breach-list = 目前无法检查新密码，因此无法设置新密码。未做任何更改。
 happened-internal = 服务端出现了错误。
 happened-own-failed = 此步骤由您的组织自行设置，但执行失败。

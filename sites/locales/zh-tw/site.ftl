@@ -327,6 +327,7 @@ happened-session-expired = 您的工作階段已過期，或這項工作不是�
 happened-directory-unreachable = 目前無法連線到貴組織的目錄。未進行任何變更。
 happened-directory-refused = 貴組織的目錄拒絕了此要求。未進行任何變更。
 happened-foreign-value = 無法儲存您的安全性問題，因為其他程式佔用了目錄中的儲存位置。未進行任何變更。
+happened-realm-full = 此服務的儲存空間已滿，因此未儲存任何內容。
 happened-no-breach-list = 目前無法檢查新密碼，因此無法設定新密碼。未進行任何變更。
 happened-internal = 服務端發生錯誤。
 happened-own-failed = 此步驟由貴組織自行設定，但執行失敗。

@@ -2084,6 +2084,7 @@ components:
         clock_ahead_ms: {type: [integer, 'null']}
         clock_fit: {type: boolean}
         takes_part: {type: boolean}
+        state_bytes: {type: integer, minimum: 0, description: The encoded size of this node's state.}
         log: {$ref: '#/components/schemas/LogPositions'}
         members: {type: array, items: {$ref: '#/components/schemas/Member'}}
     ClusterStatus:

@@ -133,6 +133,7 @@ fn status_of(code: ErrorCode) -> StatusCode {
         | ErrorCode::NoNode
         | ErrorCode::Busy
         | ErrorCode::OutboxFull
+        | ErrorCode::RealmFull
         | ErrorCode::ClockSkew
         | ErrorCode::NoBreachList => StatusCode::SERVICE_UNAVAILABLE,
         ErrorCode::UnknownOutcome => StatusCode::GATEWAY_TIMEOUT,

@@ -1,10 +1,6 @@
 //! The static files: their codings, how long browsers keep them, and the bytes that the page for a new password takes.
 
-#![expect(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    reason = "a response without what it must have stops the test"
-)]
+#![expect(clippy::unwrap_used, reason = "a response without what it must have stops the test")]
 
 use crate::browser::STEP;
 use crate::fakes::World;

@@ -33,13 +33,18 @@ pub(crate) fn write<C: RaftConfig>(
         .map_err(|e| StoreError::Refused(format!("the snapshot header cannot be stored: {e}")))?;
     output.put(&length(&header)?.to_be_bytes())?;
     output.put(&header)?;
-    let mut count = 0_u64;
+    let (mut count, mut last_key) = (0_u64, None);
     for (key, value) in cells {
+        // Such a snapshot could not be read, and must not replace one that can.
+        if last_key.is_some_and(|last| last >= key) {
+            return Err(StoreError::Refused("the cells of the state are not in key order".into()));
+        }
         output.put(&length(&key)?.to_be_bytes())?;
         output.put(&length(&value)?.to_be_bytes())?;
         output.put(&key)?;
         output.put(&value)?;
         count += 1;
+        last_key = Some(key);
     }
     output.put(&END.to_be_bytes())?;
     output.put(&count.to_be_bytes())?;
@@ -48,21 +53,26 @@ pub(crate) fn write<C: RaftConfig>(
 }
 
 /// The content of a snapshot.
-pub(crate) struct Contents<C: RaftConfig> {
+pub(crate) struct Contents<C: RaftConfig, T> {
     pub(crate) meta: Meta<C>,
-    pub(crate) cells: Vec<Pair>,
+    /// What was made of the cells.
+    pub(crate) made: T,
     /// The digest of the writer's machine; absent in version 1.
     pub(crate) digest: Option<CellsDigest>,
 }
 
-/// Reads a whole snapshot, and returns it only if its checksum is right.
-pub(crate) fn read<C: RaftConfig>(body: &SnapshotBody) -> Result<Contents<C>, StoreError> {
+/// Passes the cells to `make` one by one, so that they are never all in memory. Returns the result only if the whole
+/// snapshot is intact.
+pub(crate) fn read<C: RaftConfig, T>(
+    body: &SnapshotBody,
+    make: impl FnOnce(&mut dyn Iterator<Item = Pair>) -> T,
+) -> Result<Contents<C, T>, StoreError> {
     let mut input = Input::new(body);
     let header = input.header()?;
     let meta = decode_meta::<C>(&header)?;
-    let mut cells = Vec::new();
-    let digest = input.cells(carries_digest(&header)?, &mut |key, value| cells.push((key, value)))?;
-    Ok(Contents { meta, cells, digest })
+    let mut cells = Cells::new(input);
+    let made = make(&mut cells);
+    Ok(Contents { meta, made, digest: cells.finish(carries_digest(&header)?)? })
 }
 
 pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<Meta<C>, StoreError> {
@@ -73,7 +83,7 @@ pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<Meta<C>, S
 pub(crate) fn verify(body: &SnapshotBody) -> Result<(), StoreError> {
     let mut input = Input::new(body);
     let header = input.header()?;
-    input.cells(carries_digest(&header)?, &mut |_, _| {}).map(drop)
+    Cells::new(input).finish(carries_digest(&header)?).map(drop)
 }
 
 fn carries_digest(header: &[u8]) -> Result<bool, StoreError> {
@@ -107,7 +117,12 @@ impl Output<'_> {
     fn put(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
         self.digest.update(bytes);
         self.buffer.extend_from_slice(bytes);
-        if self.buffer.len() >= BUFFER { self.flush() } else { Ok(()) }
+        if self.buffer.len() < BUFFER {
+            return Ok(());
+        }
+        let before = self.body.len();
+        self.flush()?;
+        self.body.give_way(before)
     }
 
     fn flush(&mut self) -> Result<(), StoreError> {
@@ -170,42 +185,72 @@ impl<'a> Input<'a> {
         let size = u32::from_be_bytes(self.number()?);
         self.take(size as usize)
     }
+}
 
-    fn cells(
-        &mut self,
-        with_digest: bool,
-        visit: &mut dyn FnMut(Vec<u8>, Vec<u8>),
-    ) -> Result<Option<CellsDigest>, StoreError> {
-        let mut count = 0_u64;
-        let mut before: Option<Vec<u8>> = None;
-        loop {
-            let key = u32::from_be_bytes(self.number()?);
-            if key == END {
-                break;
-            }
-            let value = u32::from_be_bytes(self.number()?);
-            let key = self.take(key as usize)?;
-            let value = self.take(value as usize)?;
-            if before.as_ref().is_some_and(|before| *before >= key) {
-                return Err(corrupt("a cell is duplicate or out of order"));
-            }
-            before = Some(key.clone());
-            visit(key, value);
-            count += 1;
+/// The cells of a snapshot. They end at the first error, which [`Cells::finish`] returns.
+struct Cells<'a> {
+    input: Input<'a>,
+    count: u64,
+    last_key: Vec<u8>,
+    end: Option<Result<(), StoreError>>,
+}
+
+impl<'a> Cells<'a> {
+    fn new(input: Input<'a>) -> Self {
+        Self { input, count: 0, last_key: Vec::new(), end: None }
+    }
+
+    fn read(&mut self) -> Result<Option<Pair>, StoreError> {
+        let key = u32::from_be_bytes(self.input.number()?);
+        if key == END {
+            return Ok(None);
         }
-        let counted = u64::from_be_bytes(self.number()?);
-        let digest = with_digest.then(|| self.number::<DIGEST>()).transpose()?.map(CellsDigest::from_bytes);
-        let computed = self.digest.clone().finalize();
-        let stored = self.raw(computed.len())?;
+        let value = u32::from_be_bytes(self.input.number()?);
+        let key = self.input.take(key as usize)?;
+        let value = self.input.take(value as usize)?;
+        if self.count > 0 && self.last_key >= key {
+            return Err(corrupt("a cell is duplicate or out of order"));
+        }
+        self.last_key.clone_from(&key);
+        self.count += 1;
+        Ok(Some((key, value)))
+    }
+
+    /// Reads to the end, verifies everything, and returns the digest of the writer's machine.
+    fn finish(mut self, with_digest: bool) -> Result<Option<CellsDigest>, StoreError> {
+        self.by_ref().for_each(drop);
+        let Self { mut input, count, end, .. } = self;
+        end.transpose()?;
+        let counted = u64::from_be_bytes(input.number()?);
+        let digest = with_digest.then(|| input.number::<DIGEST>()).transpose()?.map(CellsDigest::from_bytes);
+        let computed = input.digest.clone().finalize();
+        let stored = input.raw(computed.len())?;
         if stored != computed.as_slice() {
             return Err(corrupt("its checksum is wrong"));
         }
         if counted != count {
             return Err(corrupt(&format!("it has {count} cells where {counted} were written")));
         }
-        if self.used < self.buffer.len() || self.offset < self.body.len() {
+        if input.used < input.buffer.len() || input.offset < input.body.len() {
             return Err(corrupt("bytes follow its end"));
         }
         Ok(digest)
+    }
+}
+
+impl Iterator for Cells<'_> {
+    type Item = Pair;
+
+    fn next(&mut self) -> Option<Pair> {
+        if self.end.is_some() {
+            return None;
+        }
+        match self.read() {
+            Ok(Some(cell)) => Some(cell),
+            ended => {
+                self.end = Some(ended.map(drop));
+                None
+            }
+        }
     }
 }

@@ -44,7 +44,7 @@ impl Machine for Notes {
         Self::default()
     }
 
-    fn restore(cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
+    fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
         Ok(Self(cells.collect()))
     }
 

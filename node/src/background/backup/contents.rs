@@ -161,6 +161,22 @@ impl Backup {
     /// # Errors
     /// The backup is damaged, comes from another release, or does not match its manifest.
     pub fn read<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
+        Self::read_keeping(file, key, |_| true)
+    }
+
+    /// Checks as much as [`Self::read`], but its state lacks the users' cells. So it needs little memory.
+    ///
+    /// # Errors
+    /// As [`Self::read`].
+    pub fn check<R: Read>(file: SealedFile<R>, key: &WrapKey) -> Result<Self, SealedFileError> {
+        Self::read_keeping(file, key, |name| !name.is_of_a_user())
+    }
+
+    fn read_keeping<R: Read>(
+        file: SealedFile<R>,
+        key: &WrapKey,
+        keeps: fn(&CellKey) -> bool,
+    ) -> Result<Self, SealedFileError> {
         let header = file.header().clone();
         let mut file = file.open(key, Contents::Backup)?;
         let mut tally = Tally::default();
@@ -181,8 +197,11 @@ impl Backup {
                     {
                         return Err(SealedFileError::LevelTooHigh(level));
                     }
-                    let restored = state.restore_cell(name, *cell);
+                    let restored = state.restore_cell(name.clone(), *cell);
                     restored.map_err(|error| SealedFileError::Disagrees(error.to_string()))?;
+                    if !keeps(&name) {
+                        state.remove_user_cell(&name);
+                    }
                 }
                 Record::Manifest(manifest) => break manifest,
             }

@@ -35,7 +35,7 @@ async fn take(args: &BackupArgs, file: &Path) -> Result<(), Failure> {
     let checked = match &saved.key {
         Some(key) => {
             let written = SealedFile::read(BufReader::new(saved.file.reader()?));
-            let read = written.and_then(|written| Backup::read(written, key));
+            let read = written.and_then(|written| Backup::check(written, key));
             Some(read.map_err(|error| open_file::named(file, &error))?)
         }
         None => None,
@@ -83,7 +83,7 @@ pub(super) async fn save(
 
 fn verify(args: &VerifyArgs) -> Result<(), Failure> {
     let (file, key) = open_file::open(&args.file, &args.open)?;
-    let backup = Backup::read(file, &key).map_err(|error| open_file::named(&args.file, &error))?;
+    let backup = Backup::check(file, &key).map_err(|error| open_file::named(&args.file, &error))?;
     let chain = verify_chain(backup.state.audit());
     if args.json {
         answer(&describe(&backup.header, Some(&backup)).to_string())?;

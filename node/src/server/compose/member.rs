@@ -11,7 +11,7 @@ use passquorum_storage::EngineKind;
 use std::sync::Arc;
 
 /// Opens the storage and starts the Raft member.
-pub(crate) async fn start_cluster(
+pub async fn start_cluster(
     config: &NodeConfig,
     tls: Arc<PeerTls>,
     env: &Env,

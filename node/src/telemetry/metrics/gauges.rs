@@ -17,7 +17,7 @@ use passquorum_domain::state::webhook::WebhookStanding;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 
-const HELP: [(&str, &str); 43] = [
+const HELP: [(&str, &str); 44] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
     ("pq_raft_term", "The Raft term."),
@@ -37,6 +37,7 @@ const HELP: [(&str, &str); 43] = [
         "Entries that a member is behind the leader's log, as far as this node knows.",
     ),
     ("pq_raft_member_answers", "1 when a member answered when this node last asked every member."),
+    ("pq_state_bytes", "Encoded size of the replicated state. A node needs up to twice as much memory."),
     ("pq_config_revision", "Revision of the realm's configuration."),
     ("pq_clock_ahead_seconds", "How far this node's clock is ahead of the other voters'."),
     ("pq_clock_fit", "1 when this node's clock is close enough to the majority's for this node to lead."),
@@ -146,6 +147,7 @@ fn consensus(health: &Health) {
             gauge!("pq_raft_member_answers", "member" => id).set(as_gauge(u64::from(answers)));
         }
     }
+    set("pq_state_bytes", status.state_bytes);
     set("pq_config_revision", status.revision);
     let ahead = i32::try_from(status.clock_ahead_ms.unwrap_or(0)).unwrap_or(i32::MAX);
     gauge!("pq_clock_ahead_seconds").set(f64::from(ahead) / 1000.0);

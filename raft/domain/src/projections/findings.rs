@@ -236,6 +236,7 @@ mod tests {
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
+            state_bytes: 0,
             level: FeatureLevel::SEVENTH,
             log: LogPositions::default(),
             members: (1..=voters).map(member).collect(),

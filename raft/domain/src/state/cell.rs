@@ -199,6 +199,11 @@ pub struct MismatchedCell {
 impl State {
     /// The keys of all cells.
     pub fn cell_keys(&self) -> impl Iterator<Item = CellKey> + '_ {
+        self.realm_cell_keys().chain(self.user_cell_keys().into_iter().flatten())
+    }
+
+    /// The keys that are not among [`Self::user_cell_keys`].
+    pub fn realm_cell_keys(&self) -> impl Iterator<Item = CellKey> + '_ {
         let single = [
             self.realm.as_ref().map(|_| CellKey::Realm),
             self.config.as_ref().map(|_| CellKey::Config),
@@ -232,9 +237,7 @@ impl State {
             .chain(self.ended.keys().map(|session| CellKey::EndedSession(*session)))
             .chain(self.join_token_records.keys().map(|id| CellKey::JoinTokenRecord(*id)))
             .chain(self.api_token_records.keys().map(|id| CellKey::ApiTokenRecord(*id)))
-            .chain(self.credentials.keys().map(|(subject, id)| CellKey::Credential(*subject, *id)))
             .chain(self.exchanges.keys().map(|(subject, id)| CellKey::Exchange(*subject, *id)))
-            .chain(self.password_records.keys().map(|subject| CellKey::PasswordRecord(*subject)))
             .chain(self.controllers.keys().map(|id| CellKey::Controllers(*id)))
             .chain(self.offline.revoked.keys().map(|computer| CellKey::RevokedComputer(*computer)))
             .chain(self.offline.answered.keys().map(|challenge| CellKey::AnsweredChallenge(*challenge)))
@@ -244,7 +247,6 @@ impl State {
             .chain(self.cookies.keys().map(|id| CellKey::Cookie(*id)))
             .chain(self.failing_open.keys().cloned().map(CellKey::FailingOpen))
             .chain(self.streaks.keys().copied().map(CellKey::Streak))
-            .chain(self.known_browsers.keys().copied().map(CellKey::KnownBrowsers))
             .chain(self.right_attempts.keys().copied().map(CellKey::RightAttempts))
     }
 
@@ -331,7 +333,7 @@ impl State {
             (CellKey::JoinToken(id), Cell::JoinToken(token)) => drop(self.join_tokens.insert(id, token)),
             (CellKey::ApiToken(id), Cell::ApiToken(token)) => drop(self.api_tokens.insert(id, token)),
             (CellKey::Counter(target), Cell::Counter(counter)) => drop(self.counters.insert(target, counter)),
-            (CellKey::Ticket(id), Cell::Ticket(ticket)) => drop(self.tickets.insert(id, ticket)),
+            (CellKey::Ticket(id), Cell::Ticket(ticket)) => self.keep_ticket(id, ticket),
             (CellKey::Label(key), Cell::Label(label)) => self.keep_label(key, label),
             (CellKey::Audit(seq), Cell::Audit(record)) => drop(self.audit.insert(seq, record)),
             (CellKey::Request(id), Cell::Request(remembered)) => self.keep_request(id, remembered),
@@ -370,7 +372,7 @@ impl State {
                 self.api_token_records.insert(id, record);
             }
             (CellKey::Credential(subject, id), Cell::Credential(credential)) => {
-                self.credentials.insert((subject, id), credential);
+                self.keep_credential(subject, id, credential);
             }
             (CellKey::Exchange(subject, id), Cell::Exchange(exchange)) => {
                 self.exchanges.insert((subject, id), exchange);

@@ -3,11 +3,12 @@
 use crate::types::blob::Blob;
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use std::sync::Arc;
 
 /// The name of a label: 1 to 256 bytes of printable ASCII without spaces.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
-pub struct LabelKey(String);
+#[serde(try_from = "String")]
+pub struct LabelKey(Arc<str>);
 
 /// Why a label key was refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -17,7 +18,7 @@ pub struct LabelKeyError;
 impl LabelKey {
     pub fn parse(text: &str) -> Result<Self, LabelKeyError> {
         let fits = (1..=256).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic());
-        if fits { Ok(Self(text.to_owned())) } else { Err(LabelKeyError) }
+        if fits { Ok(Self(text.into())) } else { Err(LabelKeyError) }
     }
 
     #[must_use]
@@ -37,12 +38,6 @@ impl TryFrom<String> for LabelKey {
     type Error = LabelKeyError;
     fn try_from(text: String) -> Result<Self, LabelKeyError> {
         Self::parse(&text)
-    }
-}
-
-impl From<LabelKey> for String {
-    fn from(key: LabelKey) -> Self {
-        key.0
     }
 }
 

@@ -90,6 +90,9 @@ pub enum Rejection {
     InvalidFields(Vec<InvalidField>),
     #[error("the method is off after too many failures in a row")]
     MethodOff,
+    /// From feature level 8.
+    #[error("the state of the realm has reached its maximum size")]
+    RealmFull,
 }
 
 impl Rejection {
@@ -108,6 +111,7 @@ impl Rejection {
             Self::TooOld => ErrorCode::UnknownOutcome,
             Self::KeysChanged => ErrorCode::KeysChanged,
             Self::KeyInUse { .. } => ErrorCode::KeyInUse,
+            Self::RealmFull => ErrorCode::RealmFull,
             Self::OutboxFull => ErrorCode::OutboxFull,
         }
     }

@@ -174,9 +174,11 @@ impl State {
     pub fn uses_of_keys(&self) -> BTreeMap<u32, Uses> {
         let mut uses: BTreeMap<u32, Uses> = BTreeMap::new();
         let distinct: BTreeSet<&Sealed> = self.sealed_values().map(|value| value.sealed).collect();
-        let credentials = self.credentials.values().map(|credential| &credential.content);
-        for generation in distinct.into_iter().chain(credentials).filter_map(Sealed::generation) {
+        for generation in distinct.into_iter().filter_map(Sealed::generation) {
             uses.entry(generation).or_default().to_reseal += 1;
+        }
+        for (generation, credentials) in &self.credentials_by_generation {
+            uses.entry(*generation).or_default().to_reseal += credentials;
         }
         let details = self.audit.values().filter_map(|record| record.detail.as_ref());
         for generation in details.chain(self.sealed_in_bulk_tasks()).filter_map(Sealed::generation) {

@@ -143,6 +143,8 @@ codes! {
         "Look at passquorum offline status. The newest key stays, and a realm keeps at most eight.";
     HistoryUnavailable = "PQ-HISTORY-UNAVAILABLE", "The history store cannot be used now. The realm goes on, and its latest records are on the Audit page.",
         "Look at passquorum history status on this node, or try another node.";
+    RealmFull = "PQ-REALM-FULL", "The state of the realm has reached 8 GiB, so it accepts no new methods and no new labels. Everything else goes on.",
+        "Remove the methods of users who have left with passquorum profiles unregister, keep fewer earlier passwords, or serve some domains from a second realm.";
 }
 
 impl fmt::Display for ErrorCode {

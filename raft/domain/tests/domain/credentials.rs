@@ -3,10 +3,12 @@
 use crate::commands::{START, command, create_realm, user};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, ResealedCredential};
 use passquorum_domain::authentication::exchange::ExchangeKind;
-use passquorum_domain::state::State;
+use passquorum_domain::authentication::password_record::PasswordRecord;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::state::{Cell, CellKey, State};
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -16,7 +18,7 @@ use uuid::Uuid;
 #[derive(Default)]
 struct Realm {
     state: State,
-    cells: std::collections::BTreeMap<passquorum_domain::state::CellKey, passquorum_domain::state::Cell>,
+    cells: std::collections::BTreeMap<CellKey, Cell>,
     requests: u128,
 }
 
@@ -115,4 +117,50 @@ fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
     assert_eq!(all, [(user(1), &Credential { content: sealed(1), ..credential })]);
     assert!(!realm.state.uses_of_keys().contains_key(&0));
     realm.apply(2, Action::RemoveCredential { subject: user(1), id }).unwrap();
+}
+
+#[test]
+fn stale_credentials_are_found_from_any_user_on_until_none_is_left() {
+    let (mut realm, id) = (Realm::new(), CredentialId(Uuid::nil()));
+    for (number, generation) in [(1, 0), (2, 1), (3, 0), (4, 0)] {
+        let credential = Credential {
+            id,
+            kind: CredentialKind::App,
+            content: sealed(generation),
+            added: Timestamp(START),
+            last_used: None,
+            counter: 0,
+            drift: 0,
+            codes: Vec::new(),
+        };
+        realm.apply(0, Action::AddCredential { subject: user(number), credential }).unwrap();
+    }
+    let stale =
+        |realm: &Realm| -> Vec<_> { realm.state.stale_credentials(1, user(3)).map(|(of, _)| of).collect() };
+    assert_eq!(stale(&realm), [3, 4, 1].map(user));
+    realm.apply(1, Action::RemoveCredential { subject: user(4), id }).unwrap();
+    let reseal = |number| {
+        Action::ResealCredentials(vec![ResealedCredential { subject: user(number), id, content: sealed(1) }])
+    };
+    realm.apply(1, reseal(3)).unwrap();
+    assert_eq!(stale(&realm), [user(1)]);
+    realm.apply(1, reseal(1)).unwrap();
+    assert_eq!(stale(&realm), []);
+}
+
+#[test]
+fn needless_earlier_passwords_go_in_parts_from_the_eighth_level_on() {
+    for (level, left) in [(FeatureLevel::SEVENTH, 0), (FeatureLevel::EIGHTH, 5)] {
+        let mut state = Realm::new().state;
+        state.restore_cell(CellKey::Level, Cell::Level(level)).unwrap();
+        for number in 0..10_005_u16 {
+            let mut subject = user(0);
+            subject.0[..2].copy_from_slice(&number.to_be_bytes());
+            let record = PasswordRecord { latest: vec![subject], long: None };
+            state.restore_cell(CellKey::PasswordRecord(subject), Cell::PasswordRecord(record)).unwrap();
+        }
+        state.apply(command(9, START, Action::Sweep)).outcome.unwrap();
+        assert_eq!(state.cell_keys().filter(CellKey::is_of_a_user).count(), left);
+        assert_eq!(state.sweep_is_due(Timestamp(START)), left > 0);
+    }
 }

@@ -12,6 +12,7 @@ impl Failure {
             | ErrorCode::NoNode
             | ErrorCode::Busy
             | ErrorCode::OutboxFull
+            | ErrorCode::RealmFull
             | ErrorCode::ClockSkew
             | ErrorCode::NoBreachList
             | ErrorCode::DirectoryUnreachable => 503,

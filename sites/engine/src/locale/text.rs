@@ -112,6 +112,7 @@ pub fn what_happened(code: ErrorCode) -> Message {
         ErrorCode::DirectoryRefused => Key("happened-directory-refused").into(),
         ErrorCode::ForeignValue | ErrorCode::ProfileRewritten => Key("happened-foreign-value").into(),
         ErrorCode::NoBreachList => Key("happened-no-breach-list").into(),
+        ErrorCode::RealmFull => Key("happened-realm-full").into(),
         ErrorCode::ServiceFailed => Key("happened-service-failed").into(),
         ErrorCode::Internal => Key("happened-internal").into(),
         ErrorCode::ScriptFailed | ErrorCode::CommandNotAllowed | ErrorCode::CommandFailed => {
@@ -142,6 +143,7 @@ pub fn what_to_do(code: ErrorCode, site: Site) -> Message {
             | ErrorCode::ScriptFailed
             | ErrorCode::CommandNotAllowed
             | ErrorCode::CommandFailed
+            | ErrorCode::RealmFull
             | ErrorCode::ServiceFailed,
             _,
         ) => match site {
@@ -180,6 +182,7 @@ fn visitors_remedy(code: ErrorCode) -> Message {
         | ErrorCode::ProfileRewritten
         | ErrorCode::ScriptFailed
         | ErrorCode::CommandNotAllowed
+        | ErrorCode::RealmFull
         | ErrorCode::CommandFailed => Key("remedy-directory-refused").into(),
         other => other.remedy().into(),
     }

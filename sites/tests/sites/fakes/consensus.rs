@@ -159,6 +159,7 @@ impl Consensus for FakeConsensus {
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
+            state_bytes: 0,
             level: self.state().level(),
             log: LogPositions::default(),
             members: vec![

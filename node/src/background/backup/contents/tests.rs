@@ -6,13 +6,14 @@ use crate::keys::bootstrap::Bootstrap;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::NewKeys;
 use crate::keys::sealed_file::Recipient;
+use passquorum_domain::authentication::password_record::PasswordRecord;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Entropy, Vault as _};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, NewNode};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::ids::RequestId;
+use passquorum_domain::types::ids::{KeyedHash, RequestId};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
@@ -87,6 +88,21 @@ fn a_backup_gives_the_state_and_the_realm_key_back() {
     restored.unwrap_from(&world.key, backup.header.realm, &backup.key, 1).unwrap();
     let sealed = world.keyring.seal(Purpose::Profile, b"", b"clear").unwrap();
     assert_eq!(restored.open(Purpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
+}
+
+#[test]
+fn a_check_counts_the_cells_of_users_and_keeps_none() {
+    let mut world = world();
+    let without_users = world.state.clone();
+    let record = PasswordRecord { latest: vec![KeyedHash([2; 32])], long: None };
+    world
+        .state
+        .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), Cell::PasswordRecord(record))
+        .unwrap();
+    let bytes = write(world.begin(), &world.state, world.realm_key()).unwrap();
+    assert_eq!(world.read(&bytes).unwrap().state, world.state);
+    let checked = Backup::check(SealedFile::read(bytes.as_slice()).unwrap(), &world.key).unwrap();
+    assert_eq!((checked.manifest.sections["earlier passwords"].records, checked.state), (1, without_users));
 }
 
 #[test]

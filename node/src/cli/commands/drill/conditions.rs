@@ -148,6 +148,7 @@ mod tests {
             clock_ahead_ms: None,
             clock_fit: true,
             takes_part: true,
+            state_bytes: 0,
             log: LogPositions::default(),
             members: (1..=voters).map(member).collect(),
         }

@@ -26,6 +26,45 @@ impl State {
     pub fn all_credentials(&self) -> impl Iterator<Item = (KeyedHash, &Credential)> {
         self.credentials.iter().map(|((subject, _), credential)| (*subject, credential))
     }
+
+    /// The credentials under older keys than `sealing`. They begin with the user `from`, so that a caller who seals them again
+    /// part by part reads each only once.
+    pub fn stale_credentials(
+        &self,
+        sealing: u32,
+        from: KeyedHash,
+    ) -> impl Iterator<Item = (KeyedHash, &Credential)> {
+        let stale: u64 = self.credentials_by_generation.range(..sealing).map(|(_, count)| count).sum();
+        let first = (from, CredentialId(Uuid::nil()));
+        self.credentials
+            .range(first..)
+            .chain(self.credentials.range(..first))
+            .filter(move |(_, credential)| credential.content.generation().is_some_and(|of| of < sealing))
+            .take(usize::try_from(stale).unwrap_or(usize::MAX))
+            .map(|((subject, _), credential)| (*subject, credential))
+    }
+
+    /// Stores a credential, and counts it for its key.
+    pub(crate) fn keep_credential(&mut self, subject: KeyedHash, id: CredentialId, credential: Credential) {
+        if let Some(generation) = credential.content.generation() {
+            *self.credentials_by_generation.entry(generation).or_default() += 1;
+        }
+        if let Some(former) = self.credentials.insert((subject, id), credential) {
+            self.discount_credential(&former);
+        }
+    }
+
+    pub(crate) fn take_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Option<Credential> {
+        self.credentials.remove(&(subject, id)).inspect(|taken| self.discount_credential(taken))
+    }
+
+    fn discount_credential(&mut self, credential: &Credential) {
+        let Some(generation) = credential.content.generation() else { return };
+        match self.credentials_by_generation.get_mut(&generation) {
+            Some(count @ 2..) => *count -= 1,
+            _ => drop(self.credentials_by_generation.remove(&generation)),
+        }
+    }
 }
 
 impl Change<'_> {
@@ -99,7 +138,7 @@ impl Change<'_> {
         id: CredentialId,
         by: Option<SessionId>,
     ) -> Outcome {
-        let removed = self.state.credentials.remove(&(subject, id)).ok_or(Rejection::NotFound)?;
+        let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::Credential(subject, id));
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
         self.revoke_proofs(subject, by);
@@ -143,15 +182,17 @@ impl Change<'_> {
 
     /// Empties every set of recovery codes. Users see that none is left, and create new ones.
     pub(super) fn void_recovery_codes(&mut self) {
-        for ((subject, _), credential) in &self.state.credentials.clone() {
-            if !credential.codes.is_empty() {
-                self.put_credential(*subject, Credential { codes: Vec::new(), ..credential.clone() });
+        let sets = self.state.credentials.iter().filter(|(_, credential)| !credential.codes.is_empty());
+        for (subject, id) in sets.map(|(key, _)| *key).collect::<Vec<_>>() {
+            if let Some(set) = self.state.credentials.get_mut(&(subject, id)) {
+                set.codes = Vec::new();
             }
+            self.touch(CellKey::Credential(subject, id));
         }
     }
 
     fn put_credential(&mut self, subject: KeyedHash, credential: Credential) {
         self.touch(CellKey::Credential(subject, credential.id));
-        self.state.credentials.insert((subject, credential.id), credential);
+        self.state.keep_credential(subject, credential.id, credential);
     }
 }

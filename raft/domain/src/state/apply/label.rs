@@ -14,21 +14,18 @@ impl State {
         self.label_bytes
     }
 
-    /// The label's size in bytes; 0 if it does not exist.
-    fn label_size(&self, key: &LabelKey) -> usize {
-        self.labels.get(key).map_or(0, |label| Label::size(key, &label.value))
-    }
-
     /// Stores a label and updates the total size.
     pub(crate) fn keep_label(&mut self, key: LabelKey, label: Label) {
-        self.label_bytes = self.label_bytes - self.label_size(&key) + Label::size(&key, &label.value);
-        self.labels.insert(key, label);
+        self.label_bytes += Label::size(&key, &label.value);
+        let former = self.labels.insert(key.clone(), label);
+        self.label_bytes -= former.map_or(0, |former| Label::size(&key, &former.value));
     }
 
     /// Removes a label and returns whether it existed.
     fn drop_label(&mut self, key: &LabelKey) -> bool {
-        self.label_bytes -= self.label_size(key);
-        self.labels.remove(key).is_some()
+        let Some(former) = self.labels.remove(key) else { return false };
+        self.label_bytes -= Label::size(key, &former.value);
+        true
     }
 }
 
@@ -60,6 +57,9 @@ impl Change<'_> {
     }
 
     fn check(&self, key: &LabelKey, condition: LabelCondition) -> Result<(), Rejection> {
+        if condition == LabelCondition::Always {
+            return Ok(());
+        }
         let present = self.state.labels.get(key);
         if condition.holds(present) {
             Ok(())

@@ -6,7 +6,11 @@ use crate::state::audit::AuditEvent;
 use crate::state::controllers::DomainStatus;
 use crate::state::outcome::{Effect, Outcome};
 use crate::state::{CellKey, State};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, KeyedHash};
+
+/// The most users whose earlier passwords one sweep removes. Other commands wait meanwhile.
+const FORGET_IN_SWEEP: usize = 10_000;
 
 impl State {
     #[must_use]
@@ -43,6 +47,7 @@ impl Change<'_> {
                 latest.push(password);
             }
         }
+        latest.shrink_to_fit();
         if !latest.is_empty() || long.is_some() {
             self.state.password_records.insert(subject, PasswordRecord { latest, long });
         }
@@ -51,10 +56,14 @@ impl Change<'_> {
     }
 
     pub(super) fn forget_passwords(&mut self) {
-        if self.state.has_needless_passwords() {
-            for subject in std::mem::take(&mut self.state.password_records).keys() {
-                self.touch(CellKey::PasswordRecord(*subject));
-            }
+        if !self.state.has_needless_passwords() {
+            return;
+        }
+        // The release before removes all at once.
+        let most = if self.state.level >= FeatureLevel::EIGHTH { FORGET_IN_SWEEP } else { usize::MAX };
+        for subject in self.state.password_records.keys().take(most).copied().collect::<Vec<_>>() {
+            self.state.password_records.remove(&subject);
+            self.touch(CellKey::PasswordRecord(subject));
         }
     }
 

@@ -10,6 +10,7 @@ use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
 use crate::state::{CellKey, State};
 use crate::types::ids::{KeyedHash, NodeId, TicketId};
 use crate::types::time::{Span, Timestamp};
+use uuid::Uuid;
 
 fn is_overdue(ticket: &Ticket, at: Timestamp) -> bool {
     ticket.state == TicketState::Open && at >= ticket.expires_at
@@ -20,6 +21,22 @@ fn is_past(ticket: &Ticket, at: Timestamp) -> bool {
 }
 
 impl State {
+    /// Stores a ticket, and indexes it while it is open.
+    pub(crate) fn keep_ticket(&mut self, id: TicketId, ticket: Ticket) {
+        if ticket.state == TicketState::Open {
+            self.open_tickets.insert((ticket.subject, id));
+        } else {
+            self.open_tickets.remove(&(ticket.subject, id));
+        }
+        self.tickets.insert(id, ticket);
+    }
+
+    fn open_tickets_of(&self, subject: KeyedHash) -> impl Iterator<Item = &Ticket> {
+        let open =
+            self.open_tickets.range((subject, TicketId(Uuid::nil()))..=(subject, TicketId(Uuid::max())));
+        open.filter_map(|(_, id)| self.tickets.get(id))
+    }
+
     /// Whether a sweep at this time would change anything.
     #[must_use]
     pub fn sweep_is_due(&self, at: Timestamp) -> bool {
@@ -60,8 +77,8 @@ impl Change<'_> {
             return Err(Rejection::Locked { until });
         }
         let at = self.at;
-        let mut others = self.state.tickets.values().filter(|other| other.subject == subject);
-        let other_under_way = others.any(|other| other.is_live(at) && other.kind.excludes(kind));
+        let other_under_way =
+            self.state.open_tickets_of(subject).any(|other| other.is_live(at) && other.kind.excludes(kind));
         let used = self.state.tickets.contains_key(&id) && !planted::on(Plant::ReplayTicket);
         if used || other_under_way {
             return Err(Rejection::TicketUsed);
@@ -75,7 +92,7 @@ impl Change<'_> {
             expires_at: at.plus(life.min(Action::MAX_TICKET_LIFE)),
             state: TicketState::Open,
         };
-        self.state.tickets.insert(id, ticket);
+        self.state.keep_ticket(id, ticket);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketOpened(id, kind), Some(subject));
         Ok(Effect::Done)
@@ -83,7 +100,7 @@ impl Change<'_> {
 
     pub(super) fn close_ticket(&mut self, id: TicketId, result: TicketResult) -> Outcome {
         let at = self.at;
-        let ticket = self.state.tickets.get_mut(&id).ok_or(Rejection::NotFound)?;
+        let ticket = self.state.tickets.get(&id).ok_or(Rejection::NotFound)?;
         // A sweep may have closed the ticket as unknown before the result arrived. Only that result can be replaced.
         let replaceable = matches!(
             &ticket.state,
@@ -92,8 +109,9 @@ impl Change<'_> {
         if !replaceable {
             return Err(Rejection::TicketUsed);
         }
-        ticket.state = TicketState::Closed { result: result.clone(), at };
-        let subject = ticket.subject;
+        let closed = Ticket { state: TicketState::Closed { result: result.clone(), at }, ..ticket.clone() };
+        let subject = closed.subject;
+        self.state.keep_ticket(id, closed);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));
         Ok(Effect::Done)
