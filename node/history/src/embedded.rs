@@ -54,6 +54,14 @@ impl Embedded {
         .await
     }
 
+    /// Gives the store the format of feature level 8, which the release before does not open.
+    ///
+    /// # Errors
+    /// The store cannot be written.
+    pub async fn raise_format(&self) -> Result<()> {
+        self.run(|tables| file::raise_format(tables.connection)).await
+    }
+
     /// Runs blocking work on its own thread. A damaged file is set aside, and the next call finds an empty store.
     async fn run<T, W>(&self, work: W) -> Result<T>
     where

@@ -9,7 +9,7 @@ use passquorum_domain::types::time::Timestamp;
 
 pub(crate) type Result<T> = std::result::Result<T, HistoryError>;
 
-/// The version of the tables. A store with another version is left as it is.
+/// The version of new tables. A store with an unknown version is left as it is.
 pub(crate) const FORMAT: i64 = 1;
 /// The most entries that one call of [`Store::expire`] removes.
 pub(crate) const EXPIRED_AT_ONCE: i64 = 5_000;
@@ -60,6 +60,8 @@ pub trait Store: Send + Sync {
     async fn extent(&self) -> Result<Extent>;
 }
 
-pub(crate) fn other_format(found: i64) -> String {
-    format!("it has format {found}, and this program knows format {FORMAT}; run the release that wrote it")
+pub(crate) fn other_format(found: i64, newest: i64) -> String {
+    format!(
+        "it has format {found}, and this program knows none after {newest}; run the release that wrote it"
+    )
 }

@@ -1,4 +1,4 @@
-//! The file of the embedded store: opening it, and setting it aside when it is damaged.
+//! The file of the embedded store: opening it, raising its format, and setting it aside when it is damaged.
 
 use crate::keys::Keys;
 use crate::row::unsigned;
@@ -15,6 +15,10 @@ use std::time::{Duration, UNIX_EPOCH};
 /// The file shrinks when entries expire; SQLite takes that setting only before all others.
 const SETTINGS: &str = "PRAGMA auto_vacuum = FULL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON;
     PRAGMA cache_size = -2048; PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 8388608";
+
+/// The format whose index has the entries in the order of their numbers. In the order of their hashes, each new entry writes a page
+/// of its own.
+const INDEXED_BY_NUMBER: i64 = 2;
 
 pub(super) enum SqliteError {
     /// The file can never be used again.
@@ -70,8 +74,8 @@ fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, Sqlit
             change.commit()?;
             return Ok(connection);
         }
-        FORMAT => {}
-        other => return Err(SqliteError::Other(other_format(other))),
+        FORMAT | INDEXED_BY_NUMBER => {}
+        other => return Err(SqliteError::Other(other_format(other, INDEXED_BY_NUMBER))),
     }
     if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
         return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
@@ -79,6 +83,19 @@ fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, Sqlit
     // The node may have ended between an erasure and its checkpoint.
     checkpoint(&connection)?;
     Ok(connection)
+}
+
+/// A file of release 0.1.0 keeps its format. Its index is part of the table, and a copy of that could fill the disk.
+pub(super) fn raise_format(connection: &Connection) -> Result<(), SqliteError> {
+    if connection.prepare_cached("SELECT 1 FROM sqlite_schema WHERE name = 'entries_hash'")?.exists([])? {
+        let change = connection.unchecked_transaction()?;
+        change.execute_batch(
+            "DROP INDEX entries_hash; CREATE UNIQUE INDEX entries_seq ON entries (seq, hash)",
+        )?;
+        change.pragma_update(None, "user_version", INDEXED_BY_NUMBER)?;
+        change.commit()?;
+    }
+    Ok(())
 }
 
 /// Writes the changed pages into the file and empties the journal, so that neither keeps an erased note.

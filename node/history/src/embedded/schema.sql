@@ -12,10 +12,11 @@ CREATE TABLE entries (
     text TEXT NOT NULL,
     note BLOB,
     previous BLOB NOT NULL,
-    hash BLOB NOT NULL UNIQUE,
+    hash BLOB NOT NULL,
     note_digest BLOB,
     seal BLOB NOT NULL
 ) STRICT;
+CREATE UNIQUE INDEX entries_hash ON entries (hash);
 CREATE INDEX entries_subject ON entries (subject) WHERE subject IS NOT NULL;
 CREATE INDEX entries_actor ON entries (actor_id) WHERE actor_id IS NOT NULL;
 CREATE INDEX entries_erasures ON entries (subject, time) WHERE event = 'history.erase';

@@ -82,7 +82,7 @@ impl Tables<'_> {
         let (cipher, end) = (self.keys.cipher()?, last.map_or(0, |last| last.place));
         let mut insert = self.connection.prepare_cached(&format!(
             "INSERT INTO entries ({COLUMNS}) VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
-             ON CONFLICT (hash) DO NOTHING"
+             ON CONFLICT DO NOTHING"
         ))?;
         let (mut taken, mut erased_at) = (0, None);
         for row in rows {
@@ -124,7 +124,8 @@ impl Tables<'_> {
     pub(super) fn following(&self, head: Option<&Head>, most: usize) -> Result<Vec<Row>> {
         let Some(head) = head else { return self.rows(0, most) };
         let (earliest, [restore, recover]) = (head.earliest_successor(), FORKS);
-        let after = match self.number("SELECT place FROM entries WHERE hash = ?1", [&head.hash])? {
+        let same = params![signed(head.seq), head.hash];
+        let after = match self.number("SELECT place FROM entries WHERE seq = ?1 AND hash = ?2", same)? {
             Some(place) => Some(place),
             None => self.number(
                 "SELECT place - 1 FROM entries WHERE place >= (SELECT min(first_place) FROM days WHERE day >= ?1)

@@ -127,6 +127,6 @@ async fn prepare(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
     match (store.try_get(0)?, store.try_get::<_, &[u8]>(1)? == realm) {
         (FORMAT, true) => Ok(()),
         (FORMAT, false) => Err(trouble("it holds the history of another realm; use an empty database")),
-        (other, _) => Err(PostgresError(other_format(other))),
+        (other, _) => Err(PostgresError(other_format(other, FORMAT))),
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::conformance::{self, Bench, all, append, at, entries, erasure, keys};
 use crate::samples::{FixedVault, user};
-use passquorum_history::{Embedded, Keys, Store};
+use passquorum_history::{Embedded, Keys, Row, Store};
 use rusqlite::Connection;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
@@ -18,6 +18,10 @@ impl Folder {
 
     fn file(&self) -> PathBuf {
         self.0.path().join("history/history.sqlite")
+    }
+
+    fn format(&self) -> i64 {
+        Connection::open(self.file()).unwrap().query_row("PRAGMA user_version", [], |row| row.get(0)).unwrap()
     }
 
     fn files(&self) -> Vec<PathBuf> {
@@ -45,6 +49,45 @@ impl Bench for Folder {
 #[tokio::test]
 async fn the_embedded_store_conforms() {
     conformance::run(&Folder::new()).await;
+}
+
+#[tokio::test]
+async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once() {
+    let folder = Folder::new();
+    let store = folder.empty();
+    append(&*store, entries(1..=5)).await;
+    let middle = store.rows(0, 3).await.unwrap();
+    drop(store);
+    // The statement of release 0.1.0.
+    folder.tamper("INSERT INTO entries SELECT * FROM entries WHERE false ON CONFLICT (hash) DO NOTHING");
+    assert_eq!(folder.format(), 1);
+
+    for _ in 0..2 {
+        let store = Embedded::at(folder.file(), keys());
+        store.raise_format().await.unwrap();
+        assert_eq!(folder.format(), 2);
+        assert_eq!(store.append(store.head().await.unwrap(), middle.clone()).await.unwrap(), 0);
+        assert_eq!(store.following(middle.last().map(Row::head), 9).await.unwrap().len(), 2);
+        assert_eq!(all(&store).await, entries(1..=5));
+    }
+}
+
+#[tokio::test]
+async fn a_file_of_the_first_release_keeps_its_format() {
+    let folder = Folder::new();
+    append(&*folder.empty(), entries(1..=3)).await;
+    let sql = "SELECT sql FROM sqlite_schema WHERE name = 'entries'";
+    let table: String =
+        Connection::open(folder.file()).unwrap().query_row(sql, [], |row| row.get(0)).unwrap();
+    let table = table.replace(" hash BLOB NOT NULL", " hash BLOB NOT NULL UNIQUE");
+    folder.tamper(&format!(
+        "ALTER TABLE entries RENAME TO later; {table}; INSERT INTO entries SELECT * FROM later; DROP TABLE later"
+    ));
+    let store = Embedded::at(folder.file(), keys());
+    store.raise_format().await.unwrap();
+    assert_eq!(folder.format(), 1);
+    append(&store, entries(3..=5)).await;
+    assert_eq!(all(&store).await, entries(1..=5));
 }
 
 #[tokio::test]
@@ -85,9 +128,9 @@ async fn a_damaged_file_or_one_of_another_realm_is_set_aside_until_an_erasure() 
 async fn a_file_of_a_later_release_is_left_as_it_is() {
     let folder = Folder::new();
     append(&*folder.empty(), entries(1..=3)).await;
-    folder.tamper("PRAGMA user_version = 2");
+    folder.tamper("PRAGMA user_version = 3");
     let store = Embedded::at(folder.file(), keys());
-    assert!(store.head().await.unwrap_err().0.contains("format 2"));
+    assert!(store.head().await.unwrap_err().0.contains("format 3"));
     folder.tamper("PRAGMA user_version = 1");
     assert_eq!(all(&store).await, entries(1..=3));
 }

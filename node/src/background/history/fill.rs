@@ -6,6 +6,7 @@ use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{Consensus as _, Vault};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::time::Span;
 use passquorum_history::{Embedded, Head, Keys, Row, Store as _, peer};
@@ -138,19 +139,24 @@ impl Filler {
             Next::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
             Next::After(seq) => seq,
             Next::Gap => {
-                self.check_room()?;
+                self.prepare(&state).await?;
                 match self.copy(&mut copying, head.as_ref(), first).await? {
                     FillProgress::Done => head.as_ref().map_or(0, |head| head.seq),
                     progress => return Ok(progress),
                 }
             }
         };
-        self.check_room()?;
+        self.prepare(&state).await?;
         *copying = Copying::default();
         let vault = Arc::clone(&self.vault);
         let (made, taken) =
             self.embedded.append_made(head, move |keys| rows(&state, after, &*vault, keys)).await?;
         Ok(if made == BATCH && taken > 0 { FillProgress::More } else { FillProgress::Done })
+    }
+
+    async fn prepare(&self, state: &State) -> Result<()> {
+        self.check_room()?;
+        if state.level() >= FeatureLevel::EIGHTH { self.embedded.raise_format().await } else { Ok(()) }
     }
 
     pub(super) fn check_room(&self) -> Result<()> {
