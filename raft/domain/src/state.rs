@@ -57,6 +57,7 @@ use crate::types::time::Timestamp;
 use imbl::OrdMap;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The realm itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -101,7 +102,7 @@ pub struct Remembered {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct State {
     pub(crate) realm: Option<Realm>,
-    pub(crate) config: Option<std::sync::Arc<RealmConfig>>,
+    pub(crate) config: Option<Arc<RealmConfig>>,
     pub(crate) totals: Totals,
     pub(crate) instances: OrdMap<NodeId, Instance>,
     pub(crate) wraps: OrdMap<NodeId, KeyWrap>,
@@ -131,17 +132,18 @@ pub struct State {
     pub(crate) turned_off: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
     /// The daily tasks that were ever started or requested.
     pub(crate) tasks: OrdMap<DailyTask, TaskRecord>,
-    pub(crate) statistics: Option<std::sync::Arc<UserStatistics>>,
+    pub(crate) statistics: Option<Arc<UserStatistics>>,
     /// The delivery progress of each configured webhook.
     pub(crate) webhooks: OrdMap<WebhookId, WebhookProgress>,
     /// Sessions that ended early, with their original expiry times.
     pub(crate) ended: OrdMap<SessionId, Timestamp>,
-    /// What users have registered besides their profiles, by subject.
-    pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Credential>,
+    /// What users have registered besides their profiles, by subject. A change during a snapshot copies its neighbours in the map,
+    /// so users' values are shared.
+    pub(crate) credentials: OrdMap<(KeyedHash, CredentialId), Arc<Credential>>,
     /// Recent exchanges, by subject.
     pub(crate) exchanges: OrdMap<(KeyedHash, ExchangeId), Exchange>,
     /// What password policies need to know about earlier passwords, by subject.
-    pub(crate) password_records: OrdMap<KeyedHash, PasswordRecord>,
+    pub(crate) password_records: OrdMap<KeyedHash, Arc<PasswordRecord>>,
     pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
     pub(crate) offline: offline::Offline,
     pub(crate) bulk_tasks: OrdMap<BulkTaskId, bulk_task::BulkTask>,
@@ -178,7 +180,7 @@ impl State {
 
     /// The configuration, once there is a realm.
     #[must_use]
-    pub fn config(&self) -> Option<&std::sync::Arc<RealmConfig>> {
+    pub fn config(&self) -> Option<&Arc<RealmConfig>> {
         self.config.as_ref()
     }
 

@@ -38,6 +38,7 @@ use crate::types::time::Timestamp;
 use passquorum_offline::keys::PublicKey;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Names one cell.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -121,7 +122,7 @@ pub enum Cell {
     Realm(Realm),
     /// The configuration at level 1. It is still read, so that such a realm can be refused with a clear
     /// message.
-    Config(std::sync::Arc<RealmConfig>),
+    Config(Arc<RealmConfig>),
     Totals(Totals),
     /// A node.
     Instance(Instance),
@@ -147,7 +148,7 @@ pub enum Cell {
     /// The feature level, once it was raised.
     Level(FeatureLevel),
     /// The configuration.
-    ConfigDocument(Document<std::sync::Arc<RealmConfig>>),
+    ConfigDocument(Document<Arc<RealmConfig>>),
     /// A kept revision of the configuration.
     RevisionDocument(Document<KeptRevision>),
     /// A user's passcode.
@@ -160,7 +161,7 @@ pub enum Cell {
     /// The record of a daily task.
     Task(Document<TaskRecord>),
     /// How many users there were when they were last counted.
-    Statistics(Document<std::sync::Arc<UserStatistics>>),
+    Statistics(Document<Arc<UserStatistics>>),
     /// A webhook's delivery progress.
     Webhook(Document<WebhookProgress>),
     /// The original expiry time of a session that ended early.
@@ -282,13 +283,13 @@ impl State {
             CellKey::Webhook(id) => self.webhooks.get(id).cloned().map(|far| Cell::Webhook(Document(far))),
             CellKey::EndedSession(session) => self.ended.get(session).copied().map(Cell::EndedSession),
             CellKey::Credential(subject, id) => {
-                self.credentials.get(&(*subject, *id)).cloned().map(Cell::Credential)
+                self.credentials.get(&(*subject, *id)).map(Arc::as_ref).cloned().map(Cell::Credential)
             }
             CellKey::Exchange(subject, id) => {
                 self.exchanges.get(&(*subject, *id)).cloned().map(Cell::Exchange)
             }
             CellKey::PasswordRecord(subject) => {
-                self.password_records.get(subject).cloned().map(Cell::PasswordRecord)
+                self.password_record(*subject).cloned().map(Cell::PasswordRecord)
             }
             CellKey::Controllers(id) => {
                 self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status)))
@@ -378,7 +379,7 @@ impl State {
                 self.exchanges.insert((subject, id), exchange);
             }
             (CellKey::PasswordRecord(subject), Cell::PasswordRecord(record)) => {
-                self.password_records.insert(subject, record);
+                self.password_records.insert(subject, Arc::new(record));
             }
             (CellKey::Controllers(id), Cell::Controllers(Document(status))) => {
                 self.controllers.insert(id, status);

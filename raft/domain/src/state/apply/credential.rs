@@ -13,18 +13,19 @@ use crate::state::audit::AuditEvent;
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::{CellKey, State};
 use crate::types::ids::{CredentialId, KeyedHash};
+use std::sync::Arc;
 use uuid::Uuid;
 
 impl State {
     /// The credentials of a user.
     pub fn credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
         let (first, last) = (CredentialId(Uuid::nil()), CredentialId(Uuid::max()));
-        self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| credential)
+        self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
     }
 
     /// The credentials of all users, each with its user.
     pub fn all_credentials(&self) -> impl Iterator<Item = (KeyedHash, &Credential)> {
-        self.credentials.iter().map(|((subject, _), credential)| (*subject, credential))
+        self.credentials.iter().map(|((subject, _), credential)| (*subject, &**credential))
     }
 
     /// The credentials under older keys than `sealing`. They begin with the user `from`, so that a caller who seals them again
@@ -41,7 +42,7 @@ impl State {
             .chain(self.credentials.range(..first))
             .filter(move |(_, credential)| credential.content.generation().is_some_and(|of| of < sealing))
             .take(usize::try_from(stale).unwrap_or(usize::MAX))
-            .map(|((subject, _), credential)| (*subject, credential))
+            .map(|((subject, _), credential)| (*subject, &**credential))
     }
 
     /// Stores a credential, and counts it for its key.
@@ -49,13 +50,16 @@ impl State {
         if let Some(generation) = credential.content.generation() {
             *self.credentials_by_generation.entry(generation).or_default() += 1;
         }
-        if let Some(former) = self.credentials.insert((subject, id), credential) {
+        if let Some(former) = self.credentials.insert((subject, id), Arc::new(credential)) {
             self.discount_credential(&former);
         }
     }
 
     pub(crate) fn take_credential(&mut self, subject: KeyedHash, id: CredentialId) -> Option<Credential> {
-        self.credentials.remove(&(subject, id)).inspect(|taken| self.discount_credential(taken))
+        self.credentials
+            .remove(&(subject, id))
+            .map(Arc::unwrap_or_clone)
+            .inspect(|taken| self.discount_credential(taken))
     }
 
     fn discount_credential(&mut self, credential: &Credential) {
@@ -174,7 +178,7 @@ impl Change<'_> {
         }
         for ResealedCredential { subject, id, content } in resealed {
             if let Some(present) = self.state.credentials.get(&(subject, id)) {
-                self.put_credential(subject, Credential { content, ..present.clone() });
+                self.put_credential(subject, Credential { content, ..Credential::clone(present) });
             }
         }
         Ok(Effect::Done)
@@ -185,7 +189,7 @@ impl Change<'_> {
         let sets = self.state.credentials.iter().filter(|(_, credential)| !credential.codes.is_empty());
         for (subject, id) in sets.map(|(key, _)| *key).collect::<Vec<_>>() {
             if let Some(set) = self.state.credentials.get_mut(&(subject, id)) {
-                set.codes = Vec::new();
+                Arc::make_mut(set).codes = Vec::new();
             }
             self.touch(CellKey::Credential(subject, id));
         }

@@ -8,6 +8,7 @@ use crate::state::outcome::{Effect, Outcome};
 use crate::state::{CellKey, State};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, KeyedHash};
+use std::sync::Arc;
 
 /// The most users whose earlier passwords one sweep removes. Other commands wait meanwhile.
 const FORGET_IN_SWEEP: usize = 10_000;
@@ -15,7 +16,7 @@ const FORGET_IN_SWEEP: usize = 10_000;
 impl State {
     #[must_use]
     pub fn password_record(&self, subject: KeyedHash) -> Option<&PasswordRecord> {
-        self.password_records.get(&subject)
+        self.password_records.get(&subject).map(Arc::as_ref)
     }
 
     /// Whether it has earlier passwords that no policy needs any more.
@@ -39,9 +40,9 @@ impl Change<'_> {
         keep: u32,
         long: Option<LongPassword>,
     ) -> Outcome {
-        let earlier = self.state.password_records.remove(&subject).unwrap_or_default().latest;
+        let earlier = self.state.password_records.remove(&subject).unwrap_or_default();
         let mut latest = Vec::new();
-        for password in newest.into_iter().chain(earlier) {
+        for password in newest.into_iter().chain(earlier.latest.iter().copied()) {
             if latest.len() < keep.min(PasswordRecord::MAX_PASSWORDS) as usize && !latest.contains(&password)
             {
                 latest.push(password);
@@ -49,7 +50,7 @@ impl Change<'_> {
         }
         latest.shrink_to_fit();
         if !latest.is_empty() || long.is_some() {
-            self.state.password_records.insert(subject, PasswordRecord { latest, long });
+            self.state.password_records.insert(subject, Arc::new(PasswordRecord { latest, long }));
         }
         self.touch(CellKey::PasswordRecord(subject));
         Ok(Effect::Done)
