@@ -19,6 +19,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::state::outcome::Outcome;
 use passquorum_domain::types::address::HostPort;
+use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::codec::{self, CodecError, Kind};
@@ -107,7 +108,7 @@ pub(crate) struct SnapshotLength(pub(crate) u64);
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SnapshotChunk {
     pub(crate) offset: u64,
-    pub(crate) bytes: Vec<u8>,
+    pub(crate) bytes: Blob,
 }
 
 /// Installs the snapshot after all of it was sent.

@@ -20,9 +20,9 @@ use crate::error::StoreError;
 use crate::off_task::off_task;
 
 /// A sync of the log may have to wait for this many bytes of a snapshot.
-const SYNC_EVERY: u64 = 4 << 20;
+const SYNC_EVERY: u64 = 1 << 20;
 /// The pause after each piece: about as long as a piece takes to make.
-const PAUSE: Duration = Duration::from_millis(1);
+const PAUSE: Duration = Duration::from_millis(2);
 
 /// The bytes of a snapshot: a stored one to send, or one that is being received.
 #[derive(Debug)]

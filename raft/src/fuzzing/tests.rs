@@ -215,7 +215,7 @@ fn every_input_of_peer_messages_passes() {
         leader_commit: Some(id(2)),
     };
     let raise = Change::RaiseLevel { to: FeatureLevel::START.next(), actor: Actor::Realm };
-    let chunk = SnapshotChunk { offset: 3, bytes: vec![1, 2, 3] };
+    let chunk = SnapshotChunk { offset: 3, bytes: vec![1, 2, 3].into() };
     let seeds = vec![
         ("append", tagged(110, &payload(&append))),
         ("vote", tagged(112, &payload(&VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)))))),

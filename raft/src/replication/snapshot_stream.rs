@@ -43,7 +43,7 @@ pub(crate) async fn send(
     let begin = SnapshotBegin { vote, meta: snapshot.meta.clone(), length: body.len() };
     let SnapshotLength(mut offset) = peer.ask(Request::SnapshotBegin, &begin, PIECE).await?;
     while offset < body.len() {
-        let bytes = body.read_at(offset, SNAPSHOT_CHUNK)?;
+        let bytes = body.read_at(offset, SNAPSHOT_CHUNK)?.into();
         let chunk = SnapshotChunk { offset, bytes };
         SnapshotLength(offset) = peer.ask(Request::SnapshotChunk, &chunk, PIECE).await?;
     }
@@ -93,12 +93,13 @@ impl Receiver {
         let mut slot = self.0.lock().await;
         let arriving = slot.as_mut().filter(|a| a.from == from).ok_or(Refusal::Malformed)?;
         let have = arriving.body.len();
-        let end = chunk.offset.saturating_add(chunk.bytes.len() as u64);
-        if chunk.bytes.is_empty() || end > arriving.length {
+        let bytes = chunk.bytes.as_bytes();
+        let end = chunk.offset.saturating_add(bytes.len() as u64);
+        if bytes.is_empty() || end > arriving.length {
             return Err(Refusal::Malformed);
         }
         if chunk.offset == have {
-            arriving.body.append(have, &chunk.bytes).map_err(|error| {
+            arriving.body.append(have, bytes).map_err(|error| {
                 tracing::error!(%error, "cannot store a part of an incoming snapshot");
                 Refusal::NotRunning
             })?;
