@@ -16,6 +16,7 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::outcome::{Outcome, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
+use std::sync::Once;
 use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 
@@ -185,8 +186,10 @@ impl Member {
         }
         let state_bytes = self.published.borrow().machine.bytes();
         if is_full(&state, state_bytes, &command.action) {
+            // Users can cause any number of these refusals.
+            static LOGGED: Once = Once::new();
             let code = ErrorCode::RealmFull;
-            tracing::error!(%code, state_bytes, "{} {}", code.meaning(), code.remedy());
+            LOGGED.call_once(|| tracing::error!(%code, state_bytes, "{} {}", code.meaning(), code.remedy()));
             return Proposed::Committed(Err(Rejection::RealmFull));
         }
         drop(state);
