@@ -6,7 +6,7 @@
 # Three nodes behind HAProxy. Each person is reset through the site and then by the service account itself, by the same
 # modification on a kept LDAPS connection, in turns. step is the request that resets, raw the modification, more the
 # difference; whole is everything from the first page to the last, of which most is the grid of 250 ms on which answers are
-# given that would tell who exists. cpu_ms is the processor time of the three nodes for a whole reset. For one person at a time it
+# given that would tell who exists. cpu_ms is the processor time of the three nodes for a whole reset. For each row it
 # also prints what the nodes waited for, how often, and its mean time, from their /metrics: reset-password is the raw reset as a
 # node sees it; password-rules comes before it within the step; a commit comes before it and one after.
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -33,10 +33,10 @@ waited() {
 }
 crowds=(1 4 16)
 [ -z "$quick" ] || crowds=(1 4)
-totals > "$work/totals"
 for at_once in "${crowds[@]}"; do
+  totals > "$work/totals"
   people resets --people 1-32 --at-once "$at_once" --seconds "$seconds" --pids "$(joined "${our_pid[@]}")" "${service[@]}" |
     jq -c '{measure: "resets"} + .' | row
-  [ "$at_once" != 1 ] || waited "$work/totals" | row
+  waited "$work/totals" | jq -c --argjson at_once "$at_once" '. + {at_once: $at_once}' | row
 done
 print_markdown

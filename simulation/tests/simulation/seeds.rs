@@ -81,7 +81,7 @@ const PLANTS: [(&str, &str); 11] = [
     ("apply-reads-clock", "0..5"),
     ("no-request-dedup", "0..20"),
     ("replay-ticket", "0..30"),
-    ("read-without-read-index", "14..60"),
+    ("read-without-read-index", "16..60"),
     ("ignore-learner-role", "4..40"),
     ("promote-learner", "0..20"),
 ];
