@@ -2,12 +2,13 @@
 
 use crate::conformance::{self, Bench, all, append, at, entries, erasure, keys};
 use crate::samples::{FixedVault, user};
-use passquorum_history::{Embedded, Keys, Row, Store};
+use passquorum_history::{Embedded, Head, Keys, Store};
 use rusqlite::Connection;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 use tempfile::TempDir;
+use tokio::runtime::Handle;
 
 struct Folder(TempDir);
 
@@ -51,6 +52,27 @@ async fn the_embedded_store_conforms() {
     conformance::run(&Folder::new()).await;
 }
 
+/// Stores as a realm at feature level 8 has them.
+struct RaisedFolder(Folder);
+
+impl Bench for RaisedFolder {
+    fn empty(&self) -> Box<dyn Store> {
+        drop(self.0.empty());
+        let store = Embedded::at(self.0.file(), keys());
+        tokio::task::block_in_place(|| Handle::current().block_on(store.raise_format())).unwrap();
+        Box::new(store)
+    }
+
+    fn tamper(&self, sql: &str) {
+        self.0.tamper(sql);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_store_of_the_second_format_conforms() {
+    conformance::run(&RaisedFolder(Folder::new())).await;
+}
+
 #[tokio::test]
 async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once() {
     let folder = Folder::new();
@@ -67,7 +89,9 @@ async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once
         store.raise_format().await.unwrap();
         assert_eq!(folder.format(), 2);
         assert_eq!(store.append(store.head().await.unwrap(), middle.clone()).await.unwrap(), 0);
-        assert_eq!(store.following(middle.last().map(Row::head), 9).await.unwrap().len(), 2);
+        // With this time, only the index finds the head.
+        let head = middle.last().map(|row| Head { at: at(100_000), ..row.head() });
+        assert_eq!(store.following(head, 9).await.unwrap().len(), 2);
         assert_eq!(all(&store).await, entries(1..=5));
     }
 }
