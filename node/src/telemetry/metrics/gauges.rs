@@ -37,7 +37,7 @@ const HELP: [(&str, &str); 44] = [
         "Entries that a member is behind the leader's log, as far as this node knows.",
     ),
     ("pq_raft_member_answers", "1 when a member answered when this node last asked every member."),
-    ("pq_state_bytes", "Encoded size of the replicated state. A node needs over twice as much memory."),
+    ("pq_state_bytes", "Encoded size of the replicated state. A node needs about twice as much memory."),
     ("pq_config_revision", "Revision of the realm's configuration."),
     ("pq_clock_ahead_seconds", "How far this node's clock is ahead of the other voters'."),
     ("pq_clock_fit", "1 when this node's clock is close enough to the majority's for this node to lead."),
