@@ -1,4 +1,4 @@
-//! Restores a backup that the previous release wrote (the commit in `ops/previous-release`). The new realm has the
+//! Restores a backup that release 94daba4 wrote. The new realm has the
 //! feature level of the backup.
 
 use crate::program::run;

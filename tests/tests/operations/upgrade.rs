@@ -1,5 +1,5 @@
 //! Upgrades a realm from the previous release, node by node, behind a load balancer and under load. One node is rolled
-//! back before the upgrade is finished. Once it is finished, the realm refuses the old program.
+//! back before the upgrade is finished. If that raises the feature level, the realm then refuses the old program.
 //!
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
@@ -18,6 +18,8 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use tokio::process::Command;
 use tokio::task::JoinSet;
 
+/// The feature level of the previous release.
+const OLD_LEVEL: u64 = 8;
 const READERS: u64 = 3;
 const WRITERS: u64 = 2;
 /// Labels of one writer, which it writes in turn.
@@ -232,7 +234,7 @@ impl Load {
 }
 
 #[tokio::test]
-async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_program_out_at_the_end() {
+async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_rises() {
     let _turn = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.drain().await;
@@ -259,25 +261,30 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
     load.more(50).await;
     let asked = order[0];
     let status = site.json(asked, &["upgrade", "status", "--json"]).await;
-    assert_eq!(status["level"], 7);
+    assert_eq!(status["level"], OLD_LEVEL);
+    let new_level = status["supported"].as_u64().unwrap();
     let of_new = site.sign_in(&direct, asked).await;
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
     let obstacles = status["obstacles"].as_array().unwrap();
-    assert!(obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")));
-    let refusal = site.refusal(&new, asked, &["upgrade", "finalise"]).await;
-    assert!(
-        refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
-        "{refusal}"
-    );
+    if new_level > OLD_LEVEL {
+        assert!(obstacles.len() == 1 && obstacles[0].as_str().unwrap().contains(&format!("node {back} ")));
+        let refusal = site.refusal(&new, asked, &["upgrade", "finalise"]).await;
+        assert!(
+            refusal.contains("PQ-UPGRADE-NOT-READY") && refusal.contains(&format!("node {back} ")),
+            "{refusal}"
+        );
+    } else {
+        assert!(obstacles.is_empty(), "{status}");
+    }
     site.change(back, &new).await;
     load.more(50).await;
 
     let finished = site.json(asked, &["upgrade", "finalize", "--json"]).await;
-    assert_eq!(finished, json!({ "level": 8 }));
+    assert_eq!(finished, json!({ "level": new_level }));
     let again = site.json(back, &["upgrade", "finalise", "--json"]).await;
-    assert_eq!(again, json!({ "level": 8 }), "what is done already is not done again");
+    assert_eq!(again, json!({ "level": new_level }), "what is done already is not done again");
     for held in [&of_old, &of_new] {
         site.continues(&direct, held).await;
     }
@@ -291,9 +298,14 @@ async fn a_realm_is_upgraded_under_load_goes_back_by_a_node_and_keeps_the_old_pr
         assert_eq!(answer.text().await.unwrap(), value, "{label}");
     }
     let raised = in_the_audit(&site, &direct).await;
-    assert_eq!(raised, (2..=8).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
+    assert_eq!(raised, (2..=new_level).map(|level| json!({ "LevelRaised": level })).collect::<Vec<_>>());
 
-    keeps_the_old_program_out(&mut site, back).await;
+    if new_level > OLD_LEVEL {
+        keeps_the_old_program_out(&mut site, back).await;
+    } else {
+        site.change(back, &old).await;
+        site.continues(&direct, &of_new).await;
+    }
     balancer.stop().await.unwrap();
     site.realm.stop().await.unwrap();
 }
@@ -319,7 +331,8 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let (old, new) = (site.old.clone(), site.new.clone());
     site.realm.terminate(id).await.unwrap();
     let refusal = site.refusal(&old, id, &["run"]).await;
-    assert!(refusal.contains("storage format 8, and this release supports up to 7"), "{refusal}");
+    let reason = format!("storage format {}, and this release supports up to {OLD_LEVEL}", OLD_LEVEL + 1);
+    assert!(refusal.contains(&reason), "{refusal}");
 
     let asked = if id == 1 { 2 } else { 1 };
     let token = site.json(asked, &["token", "create", "--role", "voter", "--json"]).await;

@@ -27,9 +27,10 @@ impl FeatureLevel {
     /// The level of release 13072faf. Adds sessions that end early, token records, results of failed mail attempts,
     /// refusals stored as codes, and factors.
     pub const SEVENTH: Self = Self(7);
-    /// Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail open, and lists of methods.
+    /// The level of release 8474ecdc. Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail
+    /// open, and lists of methods.
     pub const EIGHTH: Self = Self(8);
-    /// The highest level that this program supports.
+    /// The highest level that this program supports. Level 8 is released and closed: the next new format adds level 9.
     pub const CURRENT: Self = Self::EIGHTH;
 
     /// The level after this one.
