@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Is the engine the limit? The log writer's pattern on the journal, on sled, on fjall behind the same trait, and as plain appends with
+# Is the engine the limit? The log writer's pattern on the journal and on sled behind the same trait, and as plain appends with
 # fdatasync to a preallocated file: the floor that the disk sets. In turns, in short rounds.
 #
 #   ops/bench/engines.sh [--quick] [--markdown]     45 seconds; --quick: 9

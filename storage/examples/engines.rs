@@ -1,5 +1,5 @@
 //! Measures whether the engine limits the speed of the log. It runs the log writer's pattern (batches of entries with one
-//! sync each, and deletion of old entries) on the journal, on sled, on fjall (a log-structured engine) and as plain appends to a
+//! sync each, and deletion of old entries) on the journal, on sled and as plain appends to a
 //! preallocated file. The last one, the floor, shows what the disk itself can do.
 //!
 //! `cargo run --release -p passquorum-storage --example engines -- DIRECTORY [SECONDS]` prints one JSON line for each
@@ -34,7 +34,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let seconds = arguments.next().map_or(Ok(5), |text| text.parse())?;
     for entries in [1, 16, 64] {
         let folder = tempfile::tempdir_in(&directory)?;
-        let [journal, sled, fjall] = ["journal", "sled", "fjall"].map(|name| folder.path().join(name));
+        let [journal, sled] = ["journal", "sled"].map(|name| folder.path().join(name));
         let floor: Arc<dyn Engine> = Arc::new(Floor::create(&folder.path().join("floor"))?);
         let lock = Arc::new(File::create(folder.path().join("lock"))?);
         let mut runs = [
@@ -46,7 +46,6 @@ fn main() -> Result<(), Box<dyn Error>> {
                 entries,
             ),
             Run::new("sled", &sled, Arc::new(SledEngine::open(&sled, lock)?), entries),
-            Run::new("fjall", &fjall, Arc::new(Fjall::open(&fjall)?), entries),
         ];
         for _ in 0..ROUNDS {
             for run in &mut runs {
@@ -193,62 +192,6 @@ impl Engine for Floor {
     }
 
     fn scan(&self, _: &[u8], _: &[u8], _: Visit<'_>) -> Result<(), StoreError> {
-        Ok(())
-    }
-}
-
-struct Fjall {
-    database: fjall::Database,
-    keyspace: fjall::Keyspace,
-}
-
-impl fmt::Debug for Fjall {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Fjall").finish_non_exhaustive()
-    }
-}
-
-impl Fjall {
-    fn open(path: &Path) -> Result<Self, fjall::Error> {
-        let database = fjall::Database::builder(path).open()?;
-        let keyspace = database.keyspace("log", fjall::KeyspaceCreateOptions::default)?;
-        Ok(Self { database, keyspace })
-    }
-}
-
-impl Engine for Fjall {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
-        let mut changes = self.database.batch();
-        for (from, to) in batch.ranges {
-            for item in self.keyspace.range(from..to) {
-                changes.remove(&self.keyspace, item.key().map_err(failed)?);
-            }
-        }
-        for (key, value) in batch.changes {
-            match value {
-                Some(value) => changes.insert(&self.keyspace, key, value),
-                None => changes.remove(&self.keyspace, key),
-            }
-        }
-        let mode = (durability == Durability::Synced).then_some(fjall::PersistMode::SyncData);
-        changes.durability(mode).commit().map_err(failed)
-    }
-
-    fn sync(&self) -> Result<(), StoreError> {
-        self.database.persist(fjall::PersistMode::SyncData).map_err(failed)
-    }
-
-    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreError> {
-        Ok(self.keyspace.get(key).map_err(failed)?.map(|value| value.to_vec()))
-    }
-
-    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
-        for item in self.keyspace.range(from.to_vec()..to.to_vec()) {
-            let (key, value) = item.into_inner().map_err(failed)?;
-            if !visit(&key, &value)? {
-                break;
-            }
-        }
         Ok(())
     }
 }
