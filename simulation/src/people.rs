@@ -13,7 +13,7 @@ mod breach;
 mod browser;
 mod desk;
 mod factors;
-mod form;
+pub mod form;
 mod persons;
 pub mod plant;
 mod post;

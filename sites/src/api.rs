@@ -6,7 +6,7 @@
 //! pages, sessions or cookies: `self_service::program` runs workflows, and `helpdesk::program` does the helpdesk's work.
 
 mod audit;
-mod auth;
+pub mod auth;
 mod backup;
 mod clear_password;
 mod config;
@@ -15,11 +15,8 @@ mod connection;
 mod directory;
 mod document;
 mod drills;
-#[cfg(test)]
-mod examples;
 mod factors;
 mod first_password;
-#[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 mod helpdesk;
 mod history;
@@ -37,11 +34,11 @@ mod passwords;
 mod problem;
 mod profiles;
 mod reports;
-mod request;
+pub mod request;
 mod rights;
 mod runs;
 mod scripts;
-mod selftest;
+pub mod selftest;
 mod setup;
 mod sign_out;
 mod status;

@@ -1,14 +1,14 @@
 //! The extractors of the handlers: the visit and the form. A form is limited in size and decoded strictly before any
 //! handler sees it. Its CSRF token is checked too, unless the handler passes the form on to code that checks it.
 
-pub(crate) mod computer;
+pub mod computer;
 pub(crate) mod cookies;
 pub(crate) mod entry_point;
 pub(crate) mod path_prefix;
-pub(crate) mod source;
+pub mod source;
 pub(crate) mod stored_cookies;
-pub(crate) mod svg;
-pub(crate) mod tab;
+pub mod svg;
+pub mod tab;
 
 use crate::extract::computer::Computer;
 use crate::extract::path_prefix::PathPrefix;

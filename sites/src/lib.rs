@@ -8,13 +8,14 @@
 //! how many wrong tokens an address sent within a minute, how many tasks it began within five, and the output of
 //! administrators' scripts. No page, log line or cookie holds a password or an answer in clear. This crate must not
 //! know openraft, LDAP or TLS.
+//!
+//! `extract`, `view` and the modules below `admin` and `api` are public only for the tests in `tests/sites/unit`.
 
 pub mod admin;
 pub mod api;
 pub mod helpdesk;
 
-mod extract;
-#[cfg(any(test, fuzzing))]
+pub mod extract;
 #[doc(hidden)]
 pub mod fuzzing;
 mod headers;
@@ -23,7 +24,7 @@ mod page_error;
 mod self_service;
 mod staff;
 mod static_files;
-mod view;
+pub mod view;
 
 pub use crate::extract::path_prefix::under_prefix;
 pub use crate::extract::source::{LocalOperator, PeerAddress};

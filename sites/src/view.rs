@@ -1,6 +1,6 @@
 //! From templates to responses: the shell that all pages share, field messages, and the page for a failure.
 
-pub(crate) mod branding;
+pub mod branding;
 pub(crate) mod flash;
 pub(crate) mod input_attributes;
 pub(crate) mod issuer_link;

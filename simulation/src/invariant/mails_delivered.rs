@@ -67,35 +67,3 @@ fn add(claims: &mut Vec<(Timestamp, MailClaim)>, from: Timestamp, claim: MailCla
         None => claims.push((from, claim)),
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const MAIL: MailId = MailId(uuid::Uuid::nil());
-
-    fn until(second: u64) -> MailClaim {
-        MailClaim { term: 1, until: Timestamp(second * 1000) }
-    }
-
-    fn claim(from: u64, to: u64) -> Fact {
-        Fact::Claimed(MAIL, Timestamp(from * 1000), until(to))
-    }
-
-    fn judged(facts: &[Fact]) -> Result<(), Broken> {
-        check(facts, 0, &State::default())
-    }
-
-    #[test]
-    fn a_try_that_is_allowed_before_the_last_one_is_over_is_told() {
-        assert_eq!(judged(&[claim(60, 180), claim(0, 60)]), Ok(()));
-        assert!(judged(&[claim(0, 60), claim(59, 180)]).is_err());
-    }
-
-    #[test]
-    fn a_prolonged_claim_holds_until_it_is_given_back() {
-        let gave_back = |to| Fact::GaveBack(MAIL, Timestamp(120_000), until(to));
-        assert_eq!(judged(&[claim(0, 60), claim(58, 718), gave_back(718), claim(180, 300)]), Ok(()));
-        assert!(judged(&[claim(0, 60), claim(58, 718), gave_back(700), claim(180, 300)]).is_err());
-    }
-}

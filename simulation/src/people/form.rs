@@ -4,31 +4,31 @@ use passquorum_offline::code::Response;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Page {
-    pub(super) status: u16,
-    pub(super) html: String,
+pub struct Page {
+    pub status: u16,
+    pub html: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct Form {
+pub struct Form {
     /// The URL to which it is sent.
-    pub(super) action: String,
-    pub(super) fields: Vec<Field>,
+    pub action: String,
+    pub fields: Vec<Field>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct Field {
-    pub(super) name: String,
+pub struct Field {
+    pub name: String,
     /// The visible label. Empty for a hidden field.
-    pub(super) label: String,
-    pub(super) value: String,
+    pub label: String,
+    pub value: String,
     /// The options of a choice: the value and the visible text.
-    pub(super) options: Vec<(String, String)>,
+    pub options: Vec<(String, String)>,
 }
 
 impl Page {
     #[must_use]
-    pub(super) fn heading(&self) -> &str {
+    pub fn heading(&self) -> &str {
         between(&self.html, "<h1>", "</h1>").unwrap_or("")
     }
 
@@ -62,13 +62,13 @@ impl Page {
     }
 
     #[must_use]
-    pub(super) fn form(&self) -> Option<Form> {
+    pub fn form(&self) -> Option<Form> {
         self.form_to("")
     }
 
     /// The first form whose URL starts with `address`.
     #[must_use]
-    pub(super) fn form_to(&self, address: &str) -> Option<Form> {
+    pub fn form_to(&self, address: &str) -> Option<Form> {
         let (_, rest) = self.html.split_once(&format!("<form method=\"post\" action=\"{address}"))?;
         let (action, rest) = rest.split_once('"')?;
         let (body, _) = rest.split_once("</form>")?;
@@ -106,19 +106,19 @@ impl Page {
 }
 
 impl Form {
-    pub(super) fn fill(&mut self, name: &str, value: &str) {
+    pub fn fill(&mut self, name: &str, value: &str) {
         for field in self.fields.iter_mut().filter(|field| field.name == name) {
             value.clone_into(&mut field.value);
         }
     }
 
     #[must_use]
-    pub(super) fn value(&self, name: &str) -> Option<&str> {
+    pub fn value(&self, name: &str) -> Option<&str> {
         self.fields.iter().find(|field| field.name == name).map(|field| field.value.as_str())
     }
 
     /// Presses a named button.
-    pub(super) fn press(&mut self, button: &str) {
+    pub fn press(&mut self, button: &str) {
         self.fields.push(Field { name: button.to_owned(), value: "on".to_owned(), ..Field::default() });
     }
 
@@ -129,7 +129,7 @@ impl Form {
 
     /// The body of the request.
     #[must_use]
-    pub(super) fn encoded(&self) -> String {
+    pub fn encoded(&self) -> String {
         let pair = |field: &Field| format!("{}={}", encode(&field.name), encode(&field.value));
         self.fields.iter().map(pair).collect::<Vec<_>>().join("&")
     }
@@ -150,44 +150,4 @@ fn attribute(tag: &str, name: &str) -> Option<String> {
 fn unescape(text: &str) -> String {
     let entities = [("&#60;", "<"), ("&#62;", ">"), ("&#34;", "\""), ("&#39;", "'"), ("&#38;", "&")];
     entities.iter().fold(text.to_owned(), |text, (entity, plain)| text.replace(entity, plain))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_form_is_read_with_labels_hidden_fields_and_choices() {
-        let html = "<h1>Hello</h1><form method=\"post\" action=\"/x\" autocomplete=\"off\">\
-            <input type=\"hidden\" name=\"csrf\" value=\"t&#38;t\"><label for=\"answer-0\">Who&#39;s there?</label>\
-            <input type=\"password\" id=\"answer-0\" name=\"answer-0\" required>\
-            <select id=\"q\" name=\"q\" required><option value=\"\">Please choose</option>\
-            <option value=\"one\">One</option><option value=\"two\" selected>Two</option></select></form>";
-        let page = Page { status: 200, html: html.to_owned() };
-        assert_eq!(page.heading(), "Hello");
-        let mut form = page.form().unwrap();
-        assert_eq!(form.action, "/x");
-        let names: Vec<_> =
-            form.fields.iter().map(|field| (&*field.name, &*field.label, &*field.value)).collect();
-        assert_eq!(names, [("csrf", "", "t&t"), ("answer-0", "Who's there?", ""), ("q", "", "two")]);
-        assert_eq!(
-            form.fields.last().unwrap().options.first().unwrap(),
-            &("one".to_owned(), "One".to_owned())
-        );
-        form.fill("answer-0", "it is me");
-        form.press("q");
-        assert!(form.encoded().contains("%61%6E%73%77%65%72%2D%30=%69%74%20"));
-        assert!(form.encoded().ends_with("&%71=%6F%6E"));
-    }
-
-    #[test]
-    fn of_several_forms_the_one_is_found_that_goes_to_an_address() {
-        let html = "<form method=\"post\" action=\"/out\"><input name=\"a\"></form>\
-            <form method=\"post\" action=\"/find/it\"><input name=\"guid\" value=\"7\"></form>";
-        let page = Page { status: 200, html: html.to_owned() };
-        assert_eq!(page.form().unwrap().action, "/out");
-        let found = page.form_to("/find").unwrap();
-        assert_eq!((&*found.action, found.value("guid")), ("/find/it", Some("7")));
-        assert_eq!(page.form_to("/other"), None);
-    }
 }

@@ -5,6 +5,12 @@ mod checker;
 #[cfg(test)]
 mod directory;
 #[cfg(test)]
+mod form;
+#[cfg(test)]
+mod mails_delivered;
+#[cfg(test)]
+mod membership;
+#[cfg(test)]
 mod people;
 #[cfg(test)]
 mod rogue;

@@ -114,20 +114,7 @@ impl App {
 }
 
 /// The first multiple of `grid` that is not before `elapsed`.
-fn grid_line(elapsed: Duration, grid: Duration) -> Option<Duration> {
+pub fn grid_line(elapsed: Duration, grid: Duration) -> Option<Duration> {
     let lines = elapsed.as_millis().checked_div(grid.as_millis())?.saturating_add(1);
     u32::try_from(lines).ok().and_then(|lines| grid.checked_mul(lines))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_answer_waits_for_the_next_line_of_the_grid() {
-        let ms = Duration::from_millis;
-        assert_eq!(grid_line(ms(3), ms(250)), Some(ms(250)));
-        assert_eq!(grid_line(ms(251), ms(250)), Some(ms(500)));
-        assert_eq!(grid_line(ms(3), ms(0)), None);
-    }
 }

@@ -4,13 +4,15 @@
 //! nearest language, and finally from English, so no page fails for a missing text.
 
 mod catalogue;
-#[cfg(any(test, fuzzing))]
+#[cfg(any(feature = "testing", fuzzing))]
 pub mod fuzzing;
 mod layer;
 pub mod mail;
 mod message;
 mod own;
 pub mod realm_texts;
+#[cfg(feature = "testing")]
+pub mod testing;
 pub mod text;
 
 pub use catalogue::Mistake;
@@ -298,6 +300,3 @@ impl fmt::Debug for Texts {
         f.debug_tuple("Texts").field(&self.language.as_str()).finish()
     }
 }
-
-#[cfg(test)]
-mod tests;

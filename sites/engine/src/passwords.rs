@@ -2,7 +2,7 @@
 
 pub mod age;
 pub mod breaches;
-mod common_passwords;
+pub mod common_passwords;
 pub mod explained;
 mod remembered;
 pub mod what_if;

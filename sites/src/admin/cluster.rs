@@ -1,7 +1,7 @@
 //! The cluster as this node sees it: a diagram of the leader and lagging members, problems with their remedies, and
 //! figures. The page works without a quorum, since that is when operators need it most.
 
-pub(super) mod diagram;
+pub mod diagram;
 pub(super) mod node_url;
 
 use super::context::AdminContext;

@@ -3,10 +3,10 @@
 //! Invariants: everything works with buttons alone; the page's script only presses them. Nothing is stored before
 //! *Save*, which is an edit like any other. The list does not change while a field cannot be parsed.
 
-mod catalogue;
-mod draft;
+pub mod catalogue;
+pub mod draft;
 mod dry_run;
-mod hooks;
+pub mod hooks;
 mod methods;
 mod preview;
 mod settings;

@@ -1,6 +1,6 @@
 //! The general settings.
 
-pub(super) mod leavers_form;
+pub mod leavers_form;
 pub(super) mod looks;
 pub(super) mod persons;
 

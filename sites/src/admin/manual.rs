@@ -1,6 +1,6 @@
 //! Shows the pages of the manual, which are built into the program. Each part of the site links to its own.
 
-pub(super) mod markdown;
+pub mod markdown;
 
 use super::context::AdminContext;
 use crate::page_error::PageError;

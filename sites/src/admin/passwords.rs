@@ -3,7 +3,7 @@
 
 pub(super) mod controllers;
 pub(super) mod policy;
-mod rule_form;
+pub mod rule_form;
 pub(super) mod systems;
 pub(super) mod word_lists;
 

@@ -3,9 +3,9 @@
 pub(super) mod enforcement_form;
 pub(super) mod helpdesk_form;
 pub(super) mod helpdesk_workflows;
-pub(super) mod methods_form;
-pub(super) mod password_form;
-pub(super) mod policy_form;
+pub mod methods_form;
+pub mod password_form;
+pub mod policy_form;
 pub(super) mod policy_list;
 pub(super) mod questions;
 pub(super) mod workflows;

@@ -67,7 +67,7 @@ fn kinds(config: &RealmConfig) -> Vec<Kind> {
     kinds
 }
 
-fn sections(config: &RealmConfig) -> Vec<Section> {
+pub fn sections(config: &RealmConfig) -> Vec<Section> {
     let of_kind = |kind: Kind| {
         let has_role = |group: &&AdministratorGroup| match (&group.role, &kind.role) {
             (AdminRole::PolicyAdministrator(all), AdminRole::PolicyAdministrator(one)) => {
@@ -93,7 +93,7 @@ fn sections(config: &RealmConfig) -> Vec<Section> {
     sections
 }
 
-fn read(fields: &mut Fields, present: &RealmConfig) -> Vec<AdministratorGroup> {
+pub fn read(fields: &mut Fields, present: &RealmConfig) -> Vec<AdministratorGroup> {
     let mut groups: Vec<AdministratorGroup> = Vec::new();
     for Kind { at, role, .. } in kinds(present) {
         for scope in read_groups(fields, &at, present) {
@@ -170,53 +170,4 @@ pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Resul
     editor(&config)
         .save(&context, &fields, edit, |problems| problems.into_iter().map(located).collect())
         .await
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use crate::admin::policy::policy_form;
-    use passquorum_domain::config::DirectoryEndpoint;
-    use passquorum_domain::config::DomainConnection;
-    use passquorum_domain::policy::scope::RoleScope;
-    use uuid::Uuid;
-
-    fn group(name: &str, role: AdminRole) -> AdministratorGroup {
-        let group = DistinguishedName::parse(&format!("CN={name},DC=x")).unwrap();
-        AdministratorGroup { role, ..RoleScope { connection: ConnectionId(Uuid::nil()), group }.into() }
-    }
-
-    #[test]
-    fn a_form_that_is_sent_back_untouched_changes_no_role_whatever_an_import_gave() {
-        let policy = |number| PolicyId(Uuid::from_u128(number));
-        let mut config = RealmConfig::empty();
-        config.connections.push(DomainConnection {
-            id: ConnectionId(Uuid::nil()),
-            alias: "X".into(),
-            endpoint: DirectoryEndpoint::Embedded,
-            profile_attribute: "comment".into(),
-            former_profile_attribute: None,
-        });
-        for number in [1, 2] {
-            let mut blank = policy_form::blank(policy(number), Uuid::nil);
-            blank.name = format!("P{number}");
-            config.policies.push(blank);
-        }
-        config.administrators = vec![
-            group("Both", AdminRole::PolicyAdministrator([policy(2)].into())),
-            group("Both", AdminRole::Auditor),
-            group("All", AdminRole::Full),
-            group("Both", AdminRole::PolicyAdministrator([policy(1)].into())),
-        ];
-        let mut fields = posted(&sections(&config));
-        assert_eq!(read(&mut fields, &config), config.administrators);
-        let mut changed = config.clone();
-        changed.administrators.remove(1);
-        let both = AdminRole::PolicyAdministrator([policy(1), policy(2)].into());
-        assert_eq!(
-            read(&mut posted(&sections(&changed)), &config),
-            [group("All", AdminRole::Full), group("Both", both)]
-        );
-    }
 }

@@ -190,26 +190,11 @@ impl Guard {
 }
 
 /// Parses `Bearer pqa1.<id>.<secret>`.
-pub(super) fn bearer(header: &str) -> Option<(ApiTokenId, &str)> {
+pub fn bearer(header: &str) -> Option<(ApiTokenId, &str)> {
     let (scheme, token) = header.split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("bearer") {
         return None;
     }
     let (id, secret) = token.trim().strip_prefix("pqa1.")?.split_once('.')?;
     Some((id.parse().ok()?, secret)).filter(|(_, secret)| !secret.is_empty())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_bearer_header_is_taken_apart_only_when_it_is_whole() {
-        let id = "0190a3c4-0000-4000-8000-000000000001";
-        assert!(bearer(&format!("Bearer pqa1.{id}.s3cret")).is_some_and(|(_, secret)| secret == "s3cret"));
-        assert!(bearer(&format!("bearer pqa1.{id}.s")).is_some());
-        for broken in ["", "Bearer", "Basic pqa1.x.y", "Bearer pqa1.x.y", &format!("Bearer pqa1.{id}.")] {
-            assert_eq!(bearer(broken), None, "{broken}");
-        }
-    }
 }

@@ -53,7 +53,7 @@ struct Body<'a> {
 
 impl ApiProblem {
     /// A refusal with the usual status of its code.
-    pub(super) fn new(code: ErrorCode, detail: impl Into<String>) -> Self {
+    pub fn new(code: ErrorCode, detail: impl Into<String>) -> Self {
         let (status, detail, fields) = (status_of(code), detail.into(), Vec::new());
         Self { status, code, detail, directory: None, fields, current: None, run: None, wait: None }
     }
@@ -272,24 +272,4 @@ pub(super) async fn no_such_route() -> ApiProblem {
 pub(super) async fn no_such_method() -> ApiProblem {
     ApiProblem::new(ErrorCode::BadInput, "the path does not accept this method")
         .with_status(StatusCode::METHOD_NOT_ALLOWED)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_code_has_a_status_that_says_it_failed() {
-        for code in ErrorCode::ALL {
-            let status = status_of(*code);
-            assert!(status.is_client_error() || status.is_server_error(), "{code}: {status}");
-        }
-    }
-
-    #[test]
-    fn what_was_not_done_and_what_is_unknown_have_different_statuses() {
-        assert_eq!(ApiProblem::from(ProposeError::NoQuorum).status, StatusCode::SERVICE_UNAVAILABLE);
-        assert_eq!(ApiProblem::from(ProposeError::Unknown).status, StatusCode::GATEWAY_TIMEOUT);
-        assert_eq!(ApiProblem::from(Rejection::TooOld).status, StatusCode::GATEWAY_TIMEOUT);
-    }
 }

@@ -23,7 +23,7 @@ const ABANDON: HeaderName = HeaderName::from_static("passquorum-abandon-former-p
 const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
 /// The raw body, within the limit of its route.
-pub(super) struct Body(pub(super) Bytes);
+pub struct Body(pub Bytes);
 
 impl<S: Send + Sync> FromRequest<S> for Body {
     type Rejection = ApiProblem;
@@ -41,13 +41,13 @@ impl<S: Send + Sync> FromRequest<S> for Body {
 
 impl Body {
     /// Parses the body as JSON. An error names its place and unknown fields.
-    pub(super) fn json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
+    pub fn json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
         self.is_an_object()?;
         serde_json::from_slice(&self.0).map_err(|error| ApiProblem::bad_input("body", error.to_string()))
     }
 
     /// The same for a body with a secret. An error names only its place.
-    pub(super) fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
+    pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
         self.is_an_object()?;
         serde_json::from_slice(&self.0).map_err(|error| {
             let message = format!(
@@ -131,7 +131,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Force {
 }
 
 /// The revision in `If-Match: "7"`. None without this header.
-pub(super) fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiProblem> {
+pub fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiProblem> {
     let Some(value) = headers.get(IF_MATCH) else { return Ok(None) };
     let digits = value.to_str().ok().and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'));
     match digits.map(str::parse) {
@@ -141,7 +141,7 @@ pub(super) fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiProblem> {
 }
 
 /// Whether the request has `If-None-Match: *`.
-pub(super) fn if_absent(headers: &HeaderMap) -> Result<bool, ApiProblem> {
+pub fn if_absent(headers: &HeaderMap) -> Result<bool, ApiProblem> {
     match headers.get(IF_NONE_MATCH).map(|value| value.as_bytes()) {
         None => Ok(false),
         Some(b"*") => Ok(true),
@@ -150,7 +150,7 @@ pub(super) fn if_absent(headers: &HeaderMap) -> Result<bool, ApiProblem> {
 }
 
 /// The revision on which an edit is based. Fails if it is missing.
-pub(super) fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiProblem> {
+pub fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiProblem> {
     if_match(headers)?.map(Revision).ok_or_else(|| {
         ApiProblem::bad_input(
             "If-Match",
@@ -229,64 +229,4 @@ async fn propose(
 pub(super) fn unexpected(effect: &Effect) -> ApiProblem {
     tracing::error!(?effect, "the cluster answered a command with the effect of another kind of command");
     ApiProblem::new(ErrorCode::Internal, "the cluster gave an answer that does not belong to the request")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use http::HeaderValue;
-
-    fn with(name: HeaderName, value: &'static str) -> HeaderMap {
-        HeaderMap::from_iter([(name, HeaderValue::from_static(value))])
-    }
-
-    #[test]
-    fn a_condition_is_one_quoted_revision_or_a_star() {
-        assert_eq!(if_match(&HeaderMap::new()), Ok(None));
-        assert_eq!(if_match(&with(IF_MATCH, "\"12\"")), Ok(Some(12)));
-        for broken in ["12", "*", "\"x\"", "W/\"12\"", "\"1\", \"2\"", "\"\""] {
-            assert!(if_match(&with(IF_MATCH, broken)).is_err(), "{broken}");
-        }
-        assert_eq!(if_absent(&with(IF_NONE_MATCH, "*")), Ok(true));
-        assert!(if_absent(&with(IF_NONE_MATCH, "\"1\"")).is_err());
-    }
-
-    #[test]
-    fn an_edit_without_a_base_is_told_to_name_one() {
-        let problem = base_revision(&HeaderMap::new()).unwrap_err();
-        assert_eq!(problem.status, StatusCode::PRECONDITION_REQUIRED);
-    }
-
-    #[test]
-    fn a_list_is_not_taken_for_the_object_whose_fields_it_could_be() {
-        #[derive(Debug, PartialEq, serde::Deserialize)]
-        struct Form {
-            #[serde(default)]
-            to: Option<u64>,
-        }
-        for list in ["[]", "[1]", "", "null", "\"to\""] {
-            let body = Body(Bytes::from_static(list.as_bytes()));
-            assert!(body.json::<Form>().is_err(), "{list}");
-            assert!(body.secret_json::<Form>().is_err(), "{list}");
-        }
-        assert_eq!(Body(Bytes::from_static(b" \r\n{}")).json(), Ok(Form { to: None }));
-    }
-
-    #[test]
-    fn a_body_that_holds_a_secret_is_never_quoted() {
-        #[derive(Debug, serde::Deserialize)]
-        #[serde(deny_unknown_fields)]
-        struct Form {
-            #[expect(dead_code, reason = "only its parsing is tested")]
-            bind_password: bool,
-        }
-        let body = Body(Bytes::from_static(b"{\"bind_password\": \"planted\"}"));
-        assert!(!body.secret_json::<Form>().unwrap_err().detail.contains("planted"));
-        let unknown = Body(Bytes::from_static(b"{\"planted\": 1}"));
-        assert!(!unknown.secret_json::<Form>().unwrap_err().detail.contains("planted"));
-        assert!(
-            unknown.json::<Form>().unwrap_err().detail.contains("planted"),
-            "elsewhere the field is named"
-        );
-    }
 }

@@ -100,7 +100,7 @@ pub(super) async fn run(
 }
 
 /// The leader asks each controller's filter every 15 seconds. These are its last answers.
-fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
+pub fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
     let result = |controller: &str, outcome, observed: &str| SelfTestResult {
         controller: controller.to_owned(),
         check: "password filter".to_owned(),
@@ -133,26 +133,4 @@ fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
         ),
     };
     controllers.iter().map(|controller| one(&controller.name, controller.enforcement)).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use SelfTestOutcome::{Failed, Passed, Skipped};
-    use passquorum_domain::state::controllers::ControllerStatus;
-
-    #[test]
-    fn only_a_filter_that_gave_proof_passes() {
-        let controller = |enforcement| ControllerStatus {
-            name: "dc".into(),
-            enforcement,
-            agent_runs: true,
-            problems: Vec::new(),
-        };
-        let unknown = DomainStatus::unknown(DistinguishedName::parse("CN=rules").unwrap());
-        let all = DomainStatus { controllers: Enforcement::ALL.map(controller).into(), ..unknown.clone() };
-        let outcomes = |status| filters(status).iter().map(|result| result.outcome).collect::<Vec<_>>();
-        assert_eq!(outcomes(Some(&all)), [Passed, Failed, Failed, Failed, Skipped]);
-        assert_eq!([outcomes(None), outcomes(Some(&unknown))], [[Skipped]; 2]);
-    }
 }

@@ -14,7 +14,7 @@ use passquorum_sites_engine::visitor::Form;
 use std::convert::Infallible;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Computer {
+pub struct Computer {
     controller: Option<ClientController>,
     /// Present in an offline reset.
     pub(crate) offline: Option<OfflineFields>,
@@ -28,7 +28,7 @@ pub(crate) struct OfflineFields {
 }
 
 impl Computer {
-    pub(crate) fn of(uri: &Uri) -> Self {
+    pub fn of(uri: &Uri) -> Self {
         let pairs = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
         Self::in_form(&pairs.into_owned().collect::<Vec<_>>().into())
     }
@@ -53,7 +53,7 @@ impl Computer {
     }
 
     /// The query string for a URL, with its `?`, or empty.
-    pub(crate) fn query(&self) -> String {
+    pub fn query(&self) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         query.extend_pairs(self.controller.iter().map(|named| (CONTROLLER, named.as_str())));
         if let Some(OfflineFields { computer, challenge }) = &self.offline {
@@ -74,22 +74,5 @@ impl<S: Send + Sync> FromRequestParts<S> for Computer {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
         Ok(Self::of(&parts.uri))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_hosts_name_is_handed_on() {
-        let query = |uri: &str| Computer::of(&uri.parse().unwrap()).query();
-        assert_eq!(query("/?dc=DC1.corp.example"), "?dc=dc1.corp.example");
-        assert_eq!(query("/x?a=b&dc=%5C%5cDC1&dc=dc2"), "?dc=dc1");
-        for none in
-            ["/", "/?x", "/?dc", "/?dc=", "/?dc=a%0d%0aSet-Cookie", "/?dc=a/b", "/?dc=%22%3E", "/?DC=dc1"]
-        {
-            assert_eq!(query(none), "", "{none}");
-        }
     }
 }

@@ -31,7 +31,7 @@ pub struct LocalOperator;
 
 /// The source address of a request: the peer, or the client that a trusted proxy reports. `X-Forwarded-For` is read
 /// from the right, so that entries which a client prepends do not count.
-pub(crate) fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
+pub fn source_of<B>(request: &Request<B>, settings: &SiteSettings) -> IpAddr {
     let peer =
         request.extensions().get::<PeerAddress>().map_or(IpAddr::V4(Ipv4Addr::UNSPECIFIED), |peer| peer.0);
     let mut source = peer.to_canonical();
@@ -85,62 +85,4 @@ pub(crate) fn counted<B>(request: &Request<B>, settings: &SiteSettings) -> Optio
 pub(crate) fn marked<B>(mut response: Response<B>, limit: Limit) -> Response<B> {
     response.extensions_mut().insert(limit);
     response
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn source(peer: &str, forwarded: &[&str], trusted: &[&str]) -> String {
-        let mut request = Request::new(());
-        request.extensions_mut().insert(PeerAddress(peer.parse().unwrap()));
-        for value in forwarded {
-            request.headers_mut().append("x-forwarded-for", value.parse().unwrap());
-        }
-        let mut settings = SiteSettings::new("n");
-        settings.trusted_proxies = trusted.iter().map(|address| address.parse().unwrap()).collect();
-        source_of(&request, &settings).to_string()
-    }
-
-    #[test]
-    fn only_a_trusted_proxy_may_name_another_source() {
-        assert_eq!(source("192.0.2.1", &["203.0.113.9"], &[]), "192.0.2.1");
-        assert_eq!(source("192.0.2.1", &["203.0.113.9"], &["192.0.2.1"]), "203.0.113.9");
-    }
-
-    #[test]
-    fn what_a_client_puts_in_front_is_not_believed() {
-        assert_eq!(source("192.0.2.1", &["10.0.0.1, 203.0.113.9"], &["192.0.2.1"]), "203.0.113.9");
-        assert_eq!(source("192.0.2.1", &["10.0.0.1", "203.0.113.9"], &["192.0.2.1"]), "203.0.113.9");
-        assert_eq!(source("192.0.2.1", &["garbage"], &["192.0.2.1"]), "192.0.2.1");
-        assert_eq!(
-            source("192.0.2.1", &["198.51.100.7, 192.0.2.2"], &["192.0.2.1", "192.0.2.2"]),
-            "198.51.100.7"
-        );
-    }
-
-    #[test]
-    fn a_clients_port_and_brackets_are_no_part_of_its_address() {
-        for (named, address) in [
-            ("203.0.113.9:51234", "203.0.113.9"),
-            ("[2001:db8::1]:443", "2001:db8::1"),
-            ("[2001:db8::1]", "2001:db8::1"),
-            ("\"[2001:db8::1]:443\"", "2001:db8::1"),
-            ("2001:db8::1", "2001:db8::1"),
-            ("[::ffff:203.0.113.9]:80", "203.0.113.9"),
-            ("10.0.0.1:1, 203.0.113.9:51234", "203.0.113.9"),
-        ] {
-            assert_eq!(source("192.0.2.1", &[named], &["192.0.2.1"]), address, "{named}");
-        }
-        for none in ["unknown", "203.0.113.9:", "203.0.113.9:99999", "[203.0.113.9", "example.com:80", ""] {
-            assert_eq!(source("192.0.2.1", &[none], &["192.0.2.1"]), "192.0.2.1", "{none}");
-        }
-        let hops = ["198.51.100.7:5, 192.0.2.2:6"];
-        assert_eq!(source("192.0.2.1", &hops, &["192.0.2.1", "192.0.2.2"]), "198.51.100.7");
-    }
-
-    #[test]
-    fn an_ipv4_address_in_ipv6_form_is_the_same_source() {
-        assert_eq!(source("::ffff:192.0.2.1", &[], &[]), "192.0.2.1");
-    }
 }

@@ -1,7 +1,7 @@
 //! Rewrites what drawing programs put into an SVG file and the realm's check refuses. The result is still checked.
 
 /// An SVG file in UTF-8 without CDATA sections, processing instructions and a document type. Any other picture stays as it is.
-pub(crate) fn plain(picture: Vec<u8>) -> Vec<u8> {
+pub fn plain(picture: Vec<u8>) -> Vec<u8> {
     let is_raster = picture.starts_with(b"\x89PNG") || picture.starts_with(b"\xff\xd8\xff");
     let Some(decoded) = passquorum_text::decode(&picture).ok().filter(|_| !is_raster) else { return picture };
     let has_declaration =
@@ -37,32 +37,5 @@ fn replaced(tag: &str) -> Option<(String, &str)> {
     } else {
         let (declared, after) = tag.strip_prefix("!DOCTYPE svg")?.split_once('>')?;
         (!declared.contains(['[', '<'])).then(|| (String::new(), after))
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_a_drawing_program_adds_is_rewritten_and_makes_no_element() {
-        let saved = b"<?xml encoding='iso-8859-1'?><svg><?xpacket a?><style><![CDATA[a>b{}<script>]]></style>M\xfcller</svg>";
-        let plain = String::from_utf8(plain(saved.to_vec())).unwrap();
-        assert_eq!(plain, "<svg><style>a&gt;b{}&lt;script&gt;</style>Müller</svg>");
-    }
-
-    #[test]
-    fn the_document_type_of_a_drawing_program_goes_and_one_with_entities_stays() {
-        let taken = |text: &str| String::from_utf8(plain(text.into())).unwrap();
-        let drawn = "<?xml version=\"1.0\"?>\n<!DOCTYPE svg PUBLIC \"-//W3C//DTD SVG 1.1//EN\" \"http://www.w3.org/svg11.dtd\">\n<svg/>";
-        assert_eq!(taken(drawn), "\n\n<svg/>");
-        for kept in [
-            "<!DOCTYPE svg [<!ENTITY a \"b\">]><svg>&a;</svg>",
-            "<!DOCTYPE html><svg/>",
-            "<!DOCTYPE svg <script>",
-            "\u{0}<svg/>",
-        ] {
-            assert_eq!(taken(kept), kept);
-        }
     }
 }

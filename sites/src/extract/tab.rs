@@ -15,10 +15,10 @@ const LENGTH: usize = 8;
 
 /// The task that a URL names, if any.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Tab(Option<String>);
+pub struct Tab(Option<String>);
 
 impl Tab {
-    pub(crate) fn of(uri: &Uri) -> Self {
+    pub fn of(uri: &Uri) -> Self {
         let pairs = uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
         let is_name =
             |value: &str| value.len() == LENGTH && value.bytes().all(|byte| byte.is_ascii_alphanumeric());
@@ -47,25 +47,9 @@ impl Tab {
     }
 
     /// Appends the task's name to a URL.
-    pub(crate) fn onto(&self, address: String) -> String {
+    pub fn onto(&self, address: String) -> String {
         let Some(name) = &self.0 else { return address };
         let mark = if address.contains('?') { '&' } else { '?' };
         format!("{address}{mark}{FIELD}={name}")
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_address_names_a_task_and_nothing_else() {
-        let onto = |uri: &str| Tab::of(&uri.parse().unwrap()).onto("/step?dc=dc1".to_owned());
-        assert_eq!(onto("/step?lang=de&task=0a1b2c3d"), "/step?dc=dc1&task=0a1b2c3d");
-        for none in
-            ["/step", "/step?task=", "/step?task=0a1b2c3", "/step?task=0a1b2c3%", "/step?Task=0a1b2c3d"]
-        {
-            assert_eq!(onto(none), "/step?dc=dc1", "{none}");
-        }
     }
 }

@@ -77,7 +77,7 @@ impl LogoPreview {
 
 /// The URL of the colours' style sheet. It contains the colours, so that any node can serve it whatever revision it
 /// has.
-fn address(accent: Accent) -> Option<String> {
+pub fn address(accent: Accent) -> Option<String> {
     let digits = |colour: Option<Colour>| {
         colour.map(|colour| colour.to_string().trim_start_matches('#').to_owned()).unwrap_or_default()
     };
@@ -125,7 +125,7 @@ async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
 }
 
 /// The CSS variables that are derived from the accent colours.
-fn sheet(accent: Accent) -> String {
+pub fn sheet(accent: Accent) -> String {
     let tokens = |(mode, accent): (ColourScheme, Colour)| {
         format!(
             "@media (prefers-color-scheme: {}) {{ :root {{ --brand: {accent}; --brand-strong: {}; --on-brand: {}; --tint: {}; }} }}\n",
@@ -136,43 +136,4 @@ fn sheet(accent: Accent) -> String {
         )
     };
     accent.colours().map(tokens).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_style_sheet_has_the_grounds_that_colours_are_held_against() {
-        let style = include_str!("../../static/passquorum.css");
-        let (light, dark) = style.split_once("prefers-color-scheme: dark").unwrap();
-        for (mode, part) in [(ColourScheme::Light, light), (ColourScheme::Dark, dark)] {
-            let grounds = ["ground", "card", "good-tint", "warn-tint"].into_iter().zip(mode.grounds());
-            for (token, colour) in grounds.chain(["text", "soft"].into_iter().zip(mode.inks())) {
-                assert!(part.contains(&format!("--{token}: {colour};")), "{mode:?} {token} {colour}");
-            }
-        }
-    }
-
-    #[test]
-    fn style_sheets_take_every_colour_from_the_tokens() {
-        let (_, shared) = include_str!("../../static/passquorum.css").split_once("*::before").unwrap();
-        let others = [include_str!("../../static/admin.css"), include_str!("../../static/reports.css")];
-        for line in [shared].iter().chain(&others).flat_map(|sheet| sheet.lines()) {
-            assert!(!line.contains("rgb(") && !line.contains(": #") && !line.contains("solid #"), "{line}");
-        }
-    }
-
-    #[test]
-    fn a_colour_counts_in_its_own_mode_only() {
-        let accent = Accent { light: Some("#7a1f5c".parse().unwrap()), dark: None };
-        assert_eq!(address(accent).as_deref(), Some("/static/colours/7a1f5c-"));
-        let sheet = sheet(accent);
-        assert!(
-            sheet.starts_with("@media (prefers-color-scheme: light) { :root { --brand: #7a1f5c;"),
-            "{sheet}"
-        );
-        assert_eq!(sheet.lines().count(), 1);
-        assert_eq!(address(Accent::default()), None);
-    }
 }

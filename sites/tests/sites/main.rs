@@ -67,6 +67,8 @@ mod staff;
 mod staff_fuzzing;
 mod static_files;
 mod translations;
+#[cfg(test)]
+mod unit;
 mod ways;
 mod webhooks;
 mod workflows;

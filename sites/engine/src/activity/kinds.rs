@@ -47,19 +47,3 @@ pub fn kinds() -> [Activity; 20] {
 pub fn blank(key: &str) -> Option<Activity> {
     kinds().into_iter().find(|activity| super::key(activity) == key)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::super::kind;
-    use super::*;
-    use std::collections::BTreeSet;
-
-    #[test]
-    fn every_activity_is_there_once_with_words_of_its_own() {
-        let words: Vec<_> = kinds().iter().map(kind).collect();
-        let keys: BTreeSet<_> = words.iter().map(|kind| kind.key).collect();
-        let sentences: BTreeSet<_> = words.iter().map(|kind| kind.about).collect();
-        assert_eq!((keys.len(), sentences.len()), (kinds().len(), kinds().len()));
-        assert!(sentences.iter().all(|sentence| sentence.ends_with('.')));
-    }
-}

@@ -174,7 +174,7 @@ fn pushing(wanted: &Delegation) -> impl Iterator<Item = (&'static str, &'static 
 }
 
 /// Quotes a text as one word for a POSIX shell.
-fn shell(text: &str) -> String {
+pub fn shell(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
@@ -219,88 +219,4 @@ fn batch(text: &str) -> Result<String, String> {
         return Err(format!("{text}: a name with a quotation mark cannot be written in a batch file"));
     }
     Ok(format!("\"{}\"", text.replace('%', "%%")))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-    use std::process::Command;
-
-    fn wanted(ou: &str) -> Delegation {
-        let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        Delegation {
-            account: AccountName { domain: Some("CORP".to_owned()), name: "svc".to_owned() },
-            ous: vec![dn(ou)],
-            attribute: "comment".to_owned(),
-            containers: vec![dn("CN=One Identity,CN=System,DC=a,DC=b")],
-            push: None,
-        }
-    }
-
-    /// The tests of the directory run that file on a Samba controller.
-    #[test]
-    fn the_script_is_the_one_that_was_run_on_samba() {
-        let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        let mut wanted = wanted("OU=People,DC=corp,DC=example,DC=test");
-        wanted.account = AccountName { domain: None, name: "svc-fresh".to_owned() };
-        wanted.ous.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
-        wanted.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
-        assert!(!wanted.samba_tool().contains(SYNCHRONIZE.0), "only pushing changes needs it");
-        wanted.push = Some(Push::Changes);
-        assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/ad_sync/delegation.sh"));
-    }
-
-    #[test]
-    fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
-        let text = wanted("OU=100% us,DC=a,DC=b").dsacls().unwrap();
-        let lines: Vec<_> = text.split("\r\n").collect();
-        let users = "dsacls \"OU=100%% us,DC=a,DC=b\" /I:S /G \"CORP\\svc:CA;Reset Password;user\" \
-                     \"CORP\\svc:RPWP;lockoutTime;user\" \"CORP\\svc:RPWP;pwdLastSet;user\" \
-                     \"CORP\\svc:RPWP;userAccountControl;user\" \"CORP\\svc:RPWP;comment;user\" \
-                     \"CORP\\svc:RP;replPropertyMetaData;user\" \"CORP\\svc:RP;memberOf;user\" \
-                     \"CORP\\svc:RP;accountExpires;user\" \
-                     \"CORP\\svc:RP;msDS-User-Account-Control-Computed;user\" || exit /b 1";
-        assert_eq!(lines[..2], ["@echo off", "chcp 65001 >nul"]);
-        assert_eq!(lines[3], users);
-        let settings = "dsacls \"CN=Password Settings Container,CN=System,DC=a,DC=b\" /I:T /G \"CORP\\svc:LCRPLORC\" || exit /b 1";
-        assert_eq!(lines[4], settings);
-        assert!(
-            lines[5].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"),
-            "{}",
-            lines[5]
-        );
-        assert!(wanted("OU=a\"b,DC=a").dsacls().is_err());
-        let pushing = Delegation { push: Some(Push::Passwords), ..wanted("DC=a,DC=b") };
-        let text = pushing.dsacls().unwrap();
-        for right in ["Replication Synchronization", "Read Only Replication Secret Synchronization"] {
-            assert!(
-                text.contains(&format!("dsacls \"DC=a,DC=b\" /G \"CORP\\svc:CA;{right}\" || exit /b 1")),
-                "{text}"
-            );
-        }
-    }
-
-    #[test]
-    fn an_ou_is_named_as_it_is_however_it_was_typed() {
-        let text = wanted("OU=Größe, DC=corp , DC=example").dsacls().unwrap();
-        assert!(text.contains("dsacls \"OU=Größe,DC=corp,DC=example\" /I:S"), "{text}");
-        assert!(text.contains("CN=System,DC=corp,DC=example\" /I:T"), "{text}");
-    }
-
-    #[test]
-    fn a_name_without_its_domain_is_refused() {
-        assert!(wanted("OU=People").dsacls().is_err());
-        let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        assert_eq!(domain(&dn("OU=x\\,dc=y,DC=Corp,dc=example")).unwrap(), "DC=Corp,dc=example");
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig::with_cases(32))]
-        #[test]
-        fn any_name_is_one_word_to_a_shell(text in "[ -~é]{1,30}") {
-            let echoed = Command::new("sh").arg("-c").arg(format!("printf %s {}", shell(&text))).output().unwrap();
-            prop_assert_eq!(String::from_utf8(echoed.stdout).unwrap(), text);
-        }
-    }
 }

@@ -42,25 +42,8 @@ pub(super) async fn verify(
 }
 
 /// The reason on one line, if its length is within the bounds.
-fn reason(typed: &str) -> Option<String> {
+pub fn reason(typed: &str) -> Option<String> {
     let words = typed.split(|letter: char| letter.is_whitespace() || letter.is_control());
     let reason = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
     (SHORTEST..=LONGEST).contains(&reason.chars().count()).then_some(reason)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-
-    proptest! {
-        #[test]
-        fn a_reason_is_one_bounded_line(typed in "(?s).{0,400}") {
-            if let Some(reason) = reason(&typed) {
-                prop_assert!(reason.chars().count() <= LONGEST);
-                let breaks = |letter: char| letter.is_control() || letter == '\u{2028}';
-                prop_assert!(!reason.contains(breaks));
-            }
-        }
-    }
 }

@@ -20,16 +20,3 @@ pub fn catalogues(data: &[u8]) {
         Err(mistake) => assert!((1..=source.split('\n').count()).contains(&mistake.line), "{mistake}"),
     }
 }
-
-#[cfg(test)]
-#[path = "../../../../tests/fuzz/replay.rs"]
-mod replay;
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn every_input_of_node_settings_passes() {
-        let texts = "-a = b\nsave = { -a } { \"{\" }\nrule-min = { NUMBER($count) ->\n  [one] { save }\n *[other] { $count }\n}\n";
-        super::replay::replay("node_settings", super::catalogues, vec![("catalogue", texts.into())]);
-    }
-}

@@ -26,7 +26,7 @@ impl Layer {
         self.catalogue.get_or_init(|| Catalogue::readable_part(&self.language, &self.source))
     }
 
-    #[cfg(test)]
+    #[cfg(feature = "testing")]
     pub(super) fn is_parsed(&self) -> bool {
         self.catalogue.get().is_some()
     }

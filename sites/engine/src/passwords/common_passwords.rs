@@ -16,27 +16,10 @@ pub(super) fn contains(password: &Password) -> bool {
 
 /// Whether the text is an entry, or one with digits or symbols appended. An entry without letters must be at least half
 /// of it: most long numbers begin with a short entry.
-fn is_listed(text: &str) -> bool {
+pub fn is_listed(text: &str) -> bool {
     let shortest = match text.trim_end_matches(|c: char| !c.is_alphabetic()).len() {
         0 => text.len().div_ceil(2),
         letters => letters,
     };
     (shortest..=text.len()).filter_map(|end| text.get(..end)).any(|start| LIST.contains(start))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_entry_is_found_with_digits_and_symbols_appended_and_nowhere_else() {
-        for text in ["password", "password123!", "trustno1 2026€", "1234567890!!", "qwertyuiop#1"] {
-            assert!(is_listed(text), "{text}");
-        }
-        for text in
-            ["", "correct horse battery staple", "password of mine", "1234-9071-5528-3306", "größe 12"]
-        {
-            assert!(!is_listed(text), "{text}");
-        }
-    }
 }

@@ -85,7 +85,7 @@ fn given(text: &str) -> Option<&str> {
 }
 
 /// The option that a text names by its name or its other spelling.
-fn chosen<'a, T: Copy>(
+pub fn chosen<'a, T: Copy>(
     text: &str,
     options: impl Iterator<Item = (&'a str, String, T)>,
 ) -> Result<Option<T>, String> {
@@ -126,17 +126,4 @@ pub async fn user_named(
             message: "No user has this name, or several have it. Enter the logon name as DOMAIN\\name, or the email address.".to_owned(),
         }),
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::chosen;
-
-    #[test]
-    fn the_exact_name_wins_over_one_that_differs_by_a_blank() {
-        let options = || [(" CORP", "a".to_owned(), 1), ("CORP", "b".to_owned(), 2)].into_iter();
-        assert_eq!(chosen("CORP", options()), Ok(Some(2)));
-        assert_eq!(chosen("A", options()), Ok(Some(1)));
-        assert_eq!(chosen("other", options()), Err("use one of  CORP, CORP".to_owned()));
-    }
 }

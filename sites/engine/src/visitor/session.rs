@@ -24,9 +24,9 @@ use uuid::Uuid;
 use zeroize::Zeroizing;
 
 /// The maximum length of a value before encryption. Sealed and in base64 it stays below the 4,096 bytes that browsers accept.
-pub(crate) const MAX_CLEAR: usize = 3_020;
+pub const MAX_CLEAR: usize = 3_020;
 /// The maximum length of the part of a value that depends on the user.
-pub(crate) const MAX_HIDDEN: usize = 620;
+pub const MAX_HIDDEN: usize = 620;
 
 /// A browser's random id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

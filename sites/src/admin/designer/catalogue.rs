@@ -22,7 +22,7 @@ fn written(activity: &Activity) -> (String, Map<String, Value>) {
 }
 
 /// An activity's own settings as inputs whose names begin with `at`.
-pub(super) fn inputs(
+pub fn inputs(
     at: &str,
     activity: &Activity,
     qa: &QaPolicy,
@@ -48,7 +48,7 @@ pub(super) fn inputs(
 }
 
 /// Reads [`inputs`] back into an activity of this kind.
-pub(super) fn read(fields: &mut Fields, at: &str, blank: Activity) -> Activity {
+pub fn read(fields: &mut Fields, at: &str, blank: Activity) -> Activity {
     match blank {
         Activity::AuthenticateWithQuestions(_) => {
             Activity::AuthenticateWithQuestions(settings::read_questions(fields, at))
@@ -67,107 +67,6 @@ pub(super) fn read(fields: &mut Fields, at: &str, blank: Activity) -> Activity {
                 ))
             };
             described::read_as(fields, at, activity::settings(&plain), values, build).unwrap_or(plain)
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use crate::admin::form::inputs::Section;
-    use passquorum_domain::policy::qa::{Question, QuestionKind};
-    use passquorum_domain::policy::workflow::{
-        AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha, CodeAddress, EditProfile,
-        MailCodeAuthentication, NotificationEvent, PasswordAuthentication, QuestionAuthentication,
-        QuestionSort, RegisterPrivateAddress, ResetPassword, SubscribeToNotifications, TooFew,
-    };
-    use passquorum_domain::types::ids::QuestionId;
-    use passquorum_domain::types::time::Span;
-    use uuid::Uuid;
-
-    fn qa() -> QaPolicy {
-        let question = |id| {
-            let kind = QuestionKind::Mandatory;
-            Question::new(QuestionId(Uuid::from_u128(id)), kind, format!("Question {id}?"))
-        };
-        QaPolicy {
-            questions: vec![question(1), question(2), question(3)],
-            optional_to_register: 0,
-            user_defined_to_register: 0,
-            min_question_length: 1,
-            min_answer_length: 1,
-            reject_same_answer: false,
-            reject_answer_in_question: false,
-            keep_mandatory_answers: false,
-        }
-    }
-
-    #[test]
-    fn settings_that_are_sent_back_untouched_are_the_same() {
-        let id = |id| QuestionId(Uuid::from_u128(id));
-        let asks = |ask, from: &[QuestionSort], too_few, name_wrong| {
-            let from = from.iter().copied().collect();
-            QuestionAuthentication { ask, from, too_few, name_wrong }
-        };
-        let mut activities: Vec<_> = activity::kinds().into();
-        activities.extend([
-            Activity::AuthenticateWithQuestions(asks(
-                AskedQuestions::Random(7),
-                &[QuestionSort::Own],
-                TooFew::Refuse,
-                false,
-            )),
-            Activity::AuthenticateWithQuestions(asks(
-                AskedQuestions::These(vec![id(3), id(1)]),
-                &[],
-                TooFew::AskAll,
-                true,
-            )),
-            Activity::AuthenticationMethods(AuthenticationMethods {
-                offered: vec![
-                    AuthenticationMethod::Password(PasswordAuthentication {}),
-                    AuthenticationMethod::MailCode(MailCodeAuthentication {
-                        digits: 9,
-                        life: Span::minutes(2),
-                        to: CodeAddress::PrivateOrDirectory,
-                    }),
-                    AuthenticationMethod::Questions(asks(
-                        AskedQuestions::Random(1),
-                        &[],
-                        TooFew::AskAll,
-                        true,
-                    )),
-                ],
-                ..AuthenticationMethods::any_of(Vec::new())
-            }),
-            Activity::EditProfile(EditProfile { only_when_out_of_date: true, around: None }),
-            Activity::RegisterPrivateAddress(RegisterPrivateAddress { required: true, around: None }),
-            Activity::Captcha(Captcha { difficulty: 20, pause: Span(9_000) }),
-            Activity::SubscribeToNotifications(SubscribeToNotifications::of([NotificationEvent::Helpdesk])),
-            Activity::ResetPassword(ResetPassword {
-                unlock: false,
-                must_change: true,
-                offline: false,
-                around: None,
-            }),
-            Activity::AcceptAgreement(AcceptAgreement::new("One.\n\nTwo.")),
-            Activity::AcceptAgreement(AcceptAgreement {
-                texts: [("de".parse().unwrap(), "Eins.\n\nZwei.")].into(),
-                ..AcceptAgreement::new("One.")
-            }),
-            Activity::Custom(Box::new(custom::tests::full())),
-        ]);
-        for activity in activities {
-            let sections = [Section::new(
-                "",
-                "",
-                inputs("a.0", &activity, &qa(), &RealmConfig::empty(), &Languages::default()),
-            )];
-            let mut fields = posted(&sections);
-            let blank = activity::blank(activity::key(&activity)).unwrap();
-            assert_eq!(read(&mut fields, "a.0", blank), activity);
-            assert!(fields.take_problems().is_empty());
         }
     }
 }

@@ -13,15 +13,15 @@ use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
 /// A workflow as the form holds it.
-pub(super) struct Draft {
-    pub(super) workflow: Workflow,
+pub struct Draft {
+    pub workflow: Workflow,
     /// What each of its activities was before it was edited, in their order.
-    pub(super) origins: Vec<ActivityOrigin>,
+    pub origins: Vec<ActivityOrigin>,
 }
 
 impl Draft {
     /// The draft of a stored workflow, before any edit.
-    pub(super) fn of(workflow: Workflow) -> Self {
+    pub fn of(workflow: Workflow) -> Self {
         let origins = workflow.activities.iter().map(ActivityOrigin::of).collect();
         Self { workflow, origins }
     }
@@ -33,7 +33,7 @@ impl Draft {
     }
 
     /// Adds an activity at this index, or at the end.
-    pub(super) fn add(&mut self, activity: Activity, place: Option<usize>) -> ButtonEffect {
+    pub fn add(&mut self, activity: Activity, place: Option<usize>) -> ButtonEffect {
         let last = self.workflow.activities.len();
         let at = place.unwrap_or(last).min(last);
         let label = activity::label(&activity);
@@ -55,7 +55,7 @@ impl Draft {
 
 /// The button that an administrator pressed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Press {
+pub enum Press {
     /// Show the page again without a change.
     Show,
     /// Add the activity with this key at this index, or at the end.
@@ -81,7 +81,7 @@ impl Press {
     }
 
     /// Reads a button's value, such as `add.reset`, `add.reset.0` or `move.2.1`.
-    pub(super) fn parse(value: &str) -> Option<Self> {
+    pub fn parse(value: &str) -> Option<Self> {
         let mut parts = value.split('.');
         let verb = parts.next()?;
         let rest: Vec<&str> = parts.collect();
@@ -101,15 +101,15 @@ impl Press {
 }
 
 /// The effect of a button press on the list of activities.
-pub(super) struct ButtonEffect {
+pub struct ButtonEffect {
     /// The new index of the affected activity.
-    pub(super) at: Option<usize>,
+    pub at: Option<usize>,
     /// The message for the administrator.
-    pub(super) told: String,
+    pub told: String,
 }
 
 /// Applies a button press to the list of activities. Returns `None` if the list does not change.
-pub(super) fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect> {
+pub fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect> {
     let last = draft.workflow.activities.len();
     match press {
         Press::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
@@ -252,7 +252,7 @@ pub(super) const ONLY_HERE: &str = "here";
 
 /// What an activity of a draft was before it was edited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct ActivityOrigin {
+pub struct ActivityOrigin {
     /// The digest of a custom activity. `None` for a built-in activity or a custom one that is still empty.
     pub(super) was: Option<Uuid>,
     /// Whether an edit is for this workflow alone.
@@ -270,7 +270,7 @@ impl ActivityOrigin {
     }
 
     /// The origin of an unsaved activity. It may be a copy, and adapting a copy must not change the original.
-    pub(super) fn unsaved(activity: &Activity) -> Self {
+    pub fn unsaved(activity: &Activity) -> Self {
         Self { only_here: true, ..Self::of(activity) }
     }
 
@@ -278,71 +278,5 @@ impl ActivityOrigin {
     pub(super) fn read(fields: &Fields, at: &str) -> Self {
         let was = fields.raw(&format!("{at}.was")).parse().ok();
         Self { was, only_here: fields.raw(&format!("{at}.for")) == ONLY_HERE }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use passquorum_domain::policy::workflow::CustomActivity;
-    use passquorum_domain::types::ids::WorkflowId;
-
-    /// A draft without activities.
-    fn empty() -> Draft {
-        let fresh = || WorkflowId(Uuid::nil());
-        let workflow = Workflow::defaults(fresh).remove(0);
-        Draft::of(Workflow { activities: Vec::new(), ..workflow })
-    }
-
-    fn names(draft: &Draft) -> Vec<&'static str> {
-        draft.workflow.activities.iter().map(activity::key).collect()
-    }
-
-    #[test]
-    fn a_press_says_what_it_does_and_nonsense_is_none() {
-        assert_eq!(Press::parse("add.reset.0"), Some(Press::Add("reset", Some(0))));
-        let copied = format!("add.{}.0", Uuid::from_u128(7));
-        assert_eq!(Press::parse(&copied), Some(Press::Copy(Uuid::from_u128(7), Some(0))));
-        assert_eq!(Press::parse("move.2.1"), Some(Press::Move { from: 2, to: 1 }));
-        assert_eq!(Press::parse(""), Some(Press::Show));
-        for nonsense in ["add", "add.nothing", "move.1", "move.1.x", "remove.-1", "save.1", "burn"] {
-            assert_eq!(Press::parse(nonsense), None, "{nonsense}");
-        }
-    }
-
-    #[test]
-    fn activities_are_added_moved_and_taken_out() {
-        let mut draft = empty();
-        let mut press = |value: &str| {
-            let done = carry_out(&mut draft, Press::parse(value).unwrap()).map(|done| (done.at, done.told));
-            (done, names(&draft).join(" "))
-        };
-        assert_eq!(press("add.reset").1, "reset");
-        assert_eq!(press("add.questions.0").1, "questions reset");
-        assert_eq!(press("add.unlock.99").1, "questions reset unlock");
-        let (done, list) = press("move.2.1");
-        assert_eq!(done, Some((Some(1), "Moved “Unlock account” to position 2 of 3.".to_owned())));
-        assert_eq!(list, "questions unlock reset");
-        assert_eq!(press("move.0.2").1, "unlock reset questions");
-        assert_eq!(
-            press("remove.1"),
-            (Some((None, "Removed “Reset password”.".to_owned())), "unlock questions".to_owned())
-        );
-        for nothing in ["move.0.2", "move.2.0", "move.1.1", "remove.2", "show"] {
-            assert_eq!(press(nothing), (None, "unlock questions".to_owned()), "{nothing}");
-        }
-    }
-
-    #[test]
-    fn what_an_activity_was_moves_with_it() {
-        let mut draft = empty();
-        let badge = CustomActivity { name: "Badge".into(), ..CustomActivity::default() };
-        draft.add(Activity::Custom(Box::new(badge)), None);
-        for press in ["add.reset", "add.unlock", "move.0.2", "remove.0"] {
-            carry_out(&mut draft, Press::parse(press).unwrap());
-        }
-        assert_eq!(names(&draft), ["unlock", "custom"]);
-        let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
-        assert_eq!(draft.origins, origins);
     }
 }

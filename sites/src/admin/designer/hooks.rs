@@ -8,7 +8,7 @@ use passquorum_domain::policy::workflow::{Activity, Hooks, Identifier};
 const SCRIPT: &str = "Written in Rhai, at most 20000 characters. Leave empty for no script. pre_load(run) runs before the page and may show(text). post_load(run) and pre_executing(run) run before the activity does its work and may set(name, value) for later activities. Each function may refuse(why). run.user contains the attributes below. run.time contains the date, weekday, hour and minute in UTC. run.values contains the values that were set before. The script does not see what the user types on the page. Administrators see the output of print(text) on the Scripts page and in a dry run: print no secrets.";
 
 /// Returns no inputs for an activity that cannot have a script or a command.
-pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
+pub fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
     if !activity.acts() {
         return Vec::new();
     }
@@ -27,7 +27,7 @@ pub(super) fn inputs(at: &str, activity: &Activity) -> Vec<Input> {
 }
 
 /// Reads [`inputs`] back into the activity.
-pub(super) fn read(fields: &mut Fields, at: &str, activity: &mut Activity) {
+pub fn read(fields: &mut Fields, at: &str, activity: &mut Activity) {
     let Some(place) = activity.place_around() else { return };
     let command = format!("{at}.around.command");
     let around = Hooks {
@@ -36,29 +36,4 @@ pub(super) fn read(fields: &mut Fields, at: &str, activity: &mut Activity) {
         command: if fields.text(&command).is_empty() { None } else { identifier(fields, &command) },
     };
     *place = (around != Hooks::default()).then(|| Box::new(around));
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use crate::admin::form::inputs::Section;
-    use passquorum_domain::policy::workflow::UnlockAccount;
-
-    #[test]
-    fn what_is_sent_back_untouched_is_the_same() {
-        let full = Hooks {
-            script: "fn pre_load(run) {\n    show(\"Hello.\");\n}\n".to_owned(),
-            reads: ["mail", "department"].map(|name| name.parse().unwrap()).into(),
-            command: Some("ask_them".parse().unwrap()),
-        };
-        for around in [None, Some(Box::new(full))] {
-            let activity = Activity::UnlockAccount(UnlockAccount { around });
-            let mut fields = posted(&[Section::new("", "", inputs("a.0", &activity))]);
-            let mut read_back = Activity::UnlockAccount(UnlockAccount::default());
-            read(&mut fields, "a.0", &mut read_back);
-            assert_eq!(read_back, activity);
-            assert!(fields.take_problems().is_empty());
-        }
-    }
 }

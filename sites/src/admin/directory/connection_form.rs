@@ -193,20 +193,8 @@ pub(crate) fn located(problems: Vec<Problem>) -> Vec<Problem> {
     problems.into_iter().map(|problem| Problem { field: input_of(&problem.field), ..problem }).collect()
 }
 
-fn input_of(field: &str) -> String {
+pub fn input_of(field: &str) -> String {
     let path =
         field.strip_prefix("connections[").and_then(|rest| rest.split_once("].")).map_or(field, |(_, p)| p);
     path.split('[').next().unwrap_or(path).to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_problem_with_one_of_the_servers_belongs_to_the_servers() {
-        assert_eq!(input_of("connections[3].servers[1]"), "servers");
-        assert_eq!(input_of("connections[3].alias"), "alias");
-        assert_eq!(input_of("base"), "base");
-    }
 }

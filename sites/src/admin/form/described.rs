@@ -15,7 +15,7 @@ fn name(at: &str, field: &str) -> String {
 }
 
 /// The inputs for the settings of the object at the path `at`. Skips settings for which the form has its own control.
-pub(crate) fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) -> Vec<Input> {
+pub fn inputs(at: &str, settings: &[Setting], object: &impl Serialize) -> Vec<Input> {
     let values = fields_of(object);
     settings.iter().flat_map(|setting| inputs_of(at, setting, values.get(setting.field))).collect()
 }
@@ -77,7 +77,7 @@ fn whole_seconds(value: Option<&Value>) -> u64 {
 
 /// Returns the object with the entered values. An invalid value leaves its setting unchanged and is recorded as a
 /// problem in `fields`.
-pub(crate) fn read<T>(fields: &mut Fields, at: &str, settings: &[Setting], present: &T) -> T
+pub fn read<T>(fields: &mut Fields, at: &str, settings: &[Setting], present: &T) -> T
 where
     T: Clone + Serialize + DeserializeOwned,
 {
@@ -168,46 +168,4 @@ fn enter(fields: &mut Fields, at: &str, setting: &Setting, values: &mut Map<Stri
         }
     };
     put(values, setting.field, value);
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::inputs::Section;
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use passquorum_domain::config::RealmConfig;
-    use passquorum_sites_engine::configuration::settings::general::{MONITORING, ORGANISATION};
-    use passquorum_sites_engine::visitor::Form;
-
-    #[test]
-    fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
-        let general = RealmConfig::empty().general;
-        let settings = [ORGANISATION, MONITORING].concat();
-        let typed = [
-            ("g.organisation", "Corp"),
-            ("g.session", "soon"),
-            ("g.monitors", "10.0.0.1\nnonsense"),
-            ("g.logging", "debug"),
-        ];
-        let pairs: Vec<_> =
-            typed.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-        let mut fields = Fields::new(Form::from(pairs));
-        let read = read(&mut fields, "g", &settings, &general);
-        assert_eq!((read.organisation.as_str(), read.session), ("Corp", general.session));
-        assert_eq!((read.monitors.len(), read.logging.len()), (0, 1));
-        let problems = fields.take_problems();
-        let named: Vec<_> = problems.iter().map(|problem| problem.field.as_str()).collect();
-        assert_eq!(named, ["g.session", "g.monitors"]);
-        assert!(problems[1].message.starts_with("entry 2 cannot be read: "), "{problems:?}");
-    }
-
-    #[test]
-    fn a_form_that_is_sent_back_untouched_changes_nothing() {
-        let mut general = RealmConfig::empty().general;
-        general.session.0 = 61_500;
-        let settings = [ORGANISATION, MONITORING].concat();
-        let mut fields = posted(&[Section::new("", "", inputs("g", &settings, &general))]);
-        assert_eq!(read(&mut fields, "g", &settings, &general), general);
-        assert!(fields.take_problems().is_empty());
-    }
 }

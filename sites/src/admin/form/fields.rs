@@ -11,13 +11,13 @@ use std::fmt::Display;
 use std::str::FromStr;
 
 /// The fields of one form. Not `Debug`: one of them may be a password.
-pub(crate) struct Fields {
+pub struct Fields {
     form: Form,
     problems: Vec<Problem>,
 }
 
 impl Fields {
-    pub(crate) fn new(form: Form) -> Self {
+    pub fn new(form: Form) -> Self {
         Self { form, problems: Vec::new() }
     }
 
@@ -64,7 +64,7 @@ impl Fields {
     }
 
     /// Whether a box is ticked.
-    pub(crate) fn is_checked(&self, name: &str) -> bool {
+    pub fn is_checked(&self, name: &str) -> bool {
         self.raw(name) == "on"
     }
 
@@ -88,7 +88,7 @@ impl Fields {
     }
 
     /// Parses a whole number. If it is invalid, records a problem and returns `fallback`.
-    pub(crate) fn number<T: FromStr>(&mut self, name: &str, fallback: T) -> T {
+    pub fn number<T: FromStr>(&mut self, name: &str, fallback: T) -> T {
         self.raw(name).trim().parse().unwrap_or_else(|_| {
             self.refuse(name, "use a whole number");
             fallback
@@ -106,7 +106,7 @@ impl Fields {
     }
 
     /// Parses a length of time. An unchanged one keeps its milliseconds.
-    pub(crate) fn seconds(&mut self, name: &str, present: Span) -> Span {
+    pub fn seconds(&mut self, name: &str, present: Span) -> Span {
         match duration::seconds(self.raw(name)) {
             Some(typed) if typed == present.0 / 1000 => present,
             Some(typed) => Span::seconds(typed),
@@ -123,7 +123,7 @@ impl Fields {
     }
 
     /// Parses one DN per line.
-    pub(crate) fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
+    pub fn distinguished_names(&mut self, name: &str) -> Vec<DistinguishedName> {
         // The search for a short name has already said what is wrong.
         if self.problems.iter().any(|problem| problem.field == name) {
             return self.lines(name).iter().filter_map(|line| DistinguishedName::parse(line).ok()).collect();
@@ -166,7 +166,7 @@ impl Fields {
     }
 
     /// Every problem so far.
-    pub(crate) fn take_problems(&mut self) -> Vec<Problem> {
+    pub fn take_problems(&mut self) -> Vec<Problem> {
         std::mem::take(&mut self.problems)
     }
 }
@@ -244,51 +244,6 @@ pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Probl
 }
 
 /// Fills the inputs with the posted values, except secrets.
-pub(crate) fn refill(sections: &mut [Section], fields: &Fields) {
+pub fn refill(sections: &mut [Section], fields: &Fields) {
     sections.iter_mut().flat_map(|section| &mut section.inputs).for_each(|input| input.fill(fields));
-}
-
-/// The fields that a browser sends if the form is left unchanged.
-#[cfg(test)]
-pub(crate) fn posted(sections: &[Section]) -> Fields {
-    let inputs = sections.iter().flat_map(|section| &section.inputs);
-    let pairs: Vec<_> = inputs.filter_map(|input| Some((input.name.clone(), input.untouched()?))).collect();
-    Fields::new(Form::from(pairs))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::inputs::mark;
-
-    #[test]
-    fn what_was_typed_comes_back_but_a_secret_does_not() {
-        let inputs = vec![
-            Input::line("name", "Name", "", "old"),
-            Input::check("on", "On", "", true),
-            Input::new("password", "Password", "", Control::Secret(None)),
-        ];
-        let mut sections = [Section::new("S", "", inputs)];
-        let form = Form::parse(b"name=new&password=planted").unwrap();
-        refill(&mut sections, &Fields::new(form));
-        let problem = Problem { field: "name".into(), message: "too short".into() };
-        mark(&mut sections, &[problem]);
-        let [section] = &sections;
-        assert!(matches!(&section.inputs[0].control, Control::Line(value) if value == "new"));
-        assert_eq!(section.inputs[0].problem.as_deref(), Some("too short"));
-        assert!(matches!(section.inputs[1].control, Control::Check(false)));
-        assert!(matches!(section.inputs[2].control, Control::Secret(None)));
-    }
-
-    #[test]
-    fn every_unreadable_field_is_named_and_the_rest_is_kept() {
-        let posted = b"threshold=five&duration=+60+&groups=CN%3Da,DC%3Dx%0D%0A%0D%0Anonsense%0D%0A&on=on";
-        let mut fields = Fields::new(Form::parse(posted).unwrap());
-        assert_eq!(fields.number("threshold", 3u32), 3);
-        assert_eq!(fields.seconds("duration", Span(0)), Span::seconds(60));
-        assert_eq!(fields.distinguished_names("groups").len(), 1);
-        assert!(fields.is_checked("on") && !fields.is_checked("off"));
-        let named: Vec<_> = fields.take_problems().into_iter().map(|problem| problem.field).collect();
-        assert_eq!(named, ["threshold", "groups"]);
-    }
 }

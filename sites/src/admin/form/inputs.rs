@@ -6,10 +6,10 @@ use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::ConnectionId;
 
 /// A group of inputs under one heading.
-pub(crate) struct Section {
+pub struct Section {
     pub(crate) title: String,
     pub(crate) note: String,
-    pub(crate) inputs: Vec<Input>,
+    pub inputs: Vec<Input>,
     /// Whether only administrators with the full role may change it, on any page.
     pub(crate) is_reserved: bool,
     /// Whether it is read-only for this administrator.
@@ -27,12 +27,12 @@ pub(crate) struct Section {
     pub(crate) fingerprints: Vec<String>,
 }
 
-pub(crate) struct Input {
-    pub(crate) name: String,
+pub struct Input {
+    pub name: String,
     pub(crate) label: String,
     pub(crate) hint: String,
-    pub(crate) control: Control,
-    pub(crate) problem: Option<String>,
+    pub control: Control,
+    pub problem: Option<String>,
     /// What the directory offers for it while the administrator types.
     pub(crate) lookup: Option<Lookup>,
     /// Whether it is folded away at the end of its section.
@@ -40,7 +40,7 @@ pub(crate) struct Input {
 }
 
 /// The kind of an input, with its value.
-pub(crate) enum Control {
+pub enum Control {
     /// One line.
     Line(String),
     /// A whole number.
@@ -70,7 +70,7 @@ pub(crate) enum Control {
 }
 
 impl Section {
-    pub(crate) fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
+    pub fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
         let (title, note) = (title.into(), note.into());
         Self {
             title,
@@ -134,7 +134,7 @@ impl Section {
 }
 
 impl Input {
-    pub(crate) fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
+    pub fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
         let (label, hint) = (label.to_owned(), hint.to_owned());
         Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
     }
@@ -158,7 +158,7 @@ impl Input {
     }
 
     /// One line.
-    pub(crate) fn line(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
+    pub fn line(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
         Self::new(name, label, hint, Control::Line(value.to_owned()))
     }
 
@@ -197,7 +197,7 @@ impl Input {
     }
 
     /// A checkbox.
-    pub(crate) fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
+    pub fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
         Self::new(name, label, hint, Control::Check(checked))
     }
 
@@ -212,7 +212,7 @@ impl Input {
     }
 
     /// The value that a browser sends if the input is left unchanged.
-    pub(crate) fn untouched(&self) -> Option<String> {
+    pub fn untouched(&self) -> Option<String> {
         match &self.control {
             Control::Line(value)
             | Control::Number(value)
@@ -233,7 +233,7 @@ pub(crate) fn element_id(name: &str) -> String {
 }
 
 /// Puts each problem beside its input.
-pub(crate) fn mark(sections: &mut [Section], problems: &[Problem]) {
+pub fn mark(sections: &mut [Section], problems: &[Problem]) {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
         input.problem = problems
             .iter()

@@ -2,7 +2,7 @@
 //!
 //! Invariant: every value comes from a [`FieldDifference`], which hides secrets, or is the name of something.
 
-mod labels;
+pub mod labels;
 
 use crate::view::branding::LogoPreview;
 use labels::{FieldLabel, heading};

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 /// The languages that texts may be translated into, with their names.
 #[derive(Clone, Default)]
-pub(crate) struct Languages(BTreeMap<Language, String>);
+pub struct Languages(BTreeMap<Language, String>);
 
 /// With more languages, the empty inputs are folded away.
 const MAX_SHOWN: usize = 4;

@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
 /// The page after its title. `address` turns the target of a link or a picture into a URL; one without a URL becomes text.
-pub(in crate::admin) fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
+pub fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
     let text = page.split_once('\n').map_or("", |(_, text)| text);
     let (mut events, mut heading, mut has_url) = (Vec::new(), 0, Vec::new());
     for mut event in Parser::new_ext(text, Options::ENABLE_TABLES) {
@@ -51,21 +51,4 @@ fn anchor(heading: &[Event<'_>]) -> String {
         _ => None,
     });
     words.collect::<String>().replace(' ', "-").replace(|c: char| !c.is_alphanumeric() && c != '-', "")
-}
-
-#[cfg(test)]
-mod tests {
-    #[test]
-    fn markup_stays_text_and_only_known_targets_become_urls() {
-        let page = "# Title\n## A `b`\n<script>x</script>\n\n[in](a.md) [out](javascript:x) ![picture](a.svg) ![gone](b.svg)";
-        let html = super::to_html(page, &|target| target.starts_with("a.").then(|| format!("/{target}")));
-        let links = r#"<p><a href="/a.md">in</a> out <img src="/a.svg" alt="picture" /> gone</p>"#;
-        assert_eq!(
-            html,
-            format!(
-                "<h2 id=\"a-b\">A <code>b</code></h2>\n&lt;script&gt;x&lt;/script&gt;\n<p>{}\n",
-                &links[3..]
-            )
-        );
-    }
 }

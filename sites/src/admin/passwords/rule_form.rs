@@ -19,7 +19,7 @@ use passquorum_sites_engine::configuration::settings::{Setting, fields_of, passw
 use serde_json::{Map, Value};
 
 /// The values with which each kind of rule begins.
-fn proposed() -> [Rule; 15] {
+pub fn proposed() -> [Rule; 15] {
     let (reversed, substitutions, case_sensitive) = (true, true, false);
     [
         Rule::Length(DEFAULT_LENGTH),
@@ -100,7 +100,7 @@ fn taken_apart(rule: &Rule) -> (String, Map<String, Value>) {
     fields_of(rule).into_iter().next().map(|(kind, values)| (kind, fields_of(&values))).unwrap_or_default()
 }
 
-pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Section> {
+pub fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Section> {
     let section = |Slot { at, rule, is_used }| {
         let (title, own) = described(&rule.rule);
         let mut inputs = vec![Input::check(&at, &format!("Use the rule {title}"), "", is_used)];
@@ -129,7 +129,7 @@ pub(super) fn sections(rules: &[PolicyRule], languages: &Languages) -> Vec<Secti
 }
 
 /// Reads [`sections`] back. Returns each rule with the prefix of its inputs.
-pub(super) fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, PolicyRule)> {
+pub fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, PolicyRule)> {
     let mut rules = Vec::new();
     for Slot { at, rule: PolicyRule { rule: before, .. }, .. } in slots(present) {
         if !fields.is_checked(&at) {
@@ -170,32 +170,4 @@ pub(super) fn input_of(path: &str, prefixes: &[String]) -> Option<String> {
     let at = prefixes.get(index)?;
     let field = rest.strip_prefix("rule").unwrap_or(rest).trim_start_matches('.').split('[').next()?;
     Some(if matches!(field, "" | "layouts") { at.clone() } else { format!("{at}.{field}") })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use passquorum_domain::types::language::Language;
-    use passquorum_rules::corpus::Corpus;
-
-    #[test]
-    fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
-        let by_length = vec![LongerAge { length: 16, days: 365 }];
-        let age = Rule::Age(AgeRule { least_days: Some(1), most_days: Some(90), by_length });
-        let of_corpus = Corpus::read().unwrap().groups.into_iter().flat_map(|group| group.rules);
-        let mut every: Vec<_> = of_corpus.chain([age]).chain(proposed()).map(PolicyRule::from).collect();
-        every[0] = PolicyRule {
-            sites_only: true,
-            text: "Long".into(),
-            texts: [(Language::german(), "Lang")].into(),
-            ..every[0].clone()
-        };
-        for rules in [Vec::new(), every] {
-            let mut fields = posted(&sections(&rules, &Languages::default()));
-            let read: Vec<_> = read(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
-            assert_eq!(read, rules);
-            assert!(fields.take_problems().is_empty());
-        }
-    }
 }

@@ -31,7 +31,7 @@ const REMINDERS: [u16; 3] = [14, 45, 75];
 
 /// What the tab needs to know beyond the configuration.
 #[derive(Default)]
-pub(crate) struct MethodsContext {
+pub struct MethodsContext {
     /// The realm's settings, with the address that passkeys would get.
     pub(crate) factors: FactorSettings,
     now: Timestamp,

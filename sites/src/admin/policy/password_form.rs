@@ -89,7 +89,7 @@ impl Sequences {
     }
 }
 
-pub(crate) fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
+pub fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
     let rules = Rules::of(rules);
     let switch = |name: &str, label: &str, hint: &str, is_on| vec![Input::check(name, label, hint, is_on)];
     let anywhere = rules.dictionary.is_none_or(|rule| rule.anywhere);
@@ -133,7 +133,7 @@ pub(crate) fn is_rare(input: &Input, rules: &[PasswordRule]) -> bool {
 
 /// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
 /// stay.
-pub(crate) fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {
+pub fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {
     let before = Rules::of(present);
     let mut rules = Vec::new();
     if fields.is_checked("length") {
@@ -201,45 +201,4 @@ pub(crate) fn input_of(path: &str, rules: &[PasswordRule]) -> Option<String> {
     let input = rest.trim_start_matches('.').split('[').next().filter(|input| !input.is_empty());
     let input = input.filter(|input| *input != "properties").unwrap_or(usual);
     Some(format!("{}.{input}", name(rule)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::admin::form::fields::posted;
-    use crate::admin::form::inputs::Section;
-    use passquorum_domain::policy::password_rules::UserProperty;
-
-    #[test]
-    fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
-        let every = vec![
-            PasswordRule::Length(LengthRule { min: 3, max: 4 }),
-            PasswordRule::Complexity(ComplexityRule { min_kinds: 2, forbid_names: false }),
-            PasswordRule::Repetition(RepetitionRule {
-                in_a_row: None,
-                anywhere: Some(2),
-                case_sensitive: true,
-            }),
-            PasswordRule::Sequence(SequenceRule { longest: 3, case_sensitive: true }),
-            PasswordRule::Symmetry(SymmetryRule {
-                refuse_whole: false,
-                ends: None,
-                part: Some(4),
-                case_sensitive: false,
-            }),
-            PasswordRule::Dictionary(DictionaryRule {
-                words: ["summer".to_owned(), "Winter".to_owned()].into(),
-                anywhere: false,
-            }),
-            PasswordRule::Properties(PropertiesRule { properties: [UserProperty::Mail].into(), shortest: 5 }),
-            PasswordRule::Breached(BreachedRule {}),
-            PasswordRule::Sequence(SequenceRule { longest: 9, case_sensitive: false }),
-        ];
-        for rules in std::iter::once(Vec::new()).chain((1..=every.len()).map(|count| every[..count].to_vec()))
-        {
-            let mut fields = posted(&[Section::new("", "", inputs(&rules))]);
-            assert_eq!(read(&mut fields, &rules), rules);
-            assert!(fields.take_problems().is_empty());
-        }
-    }
 }

@@ -8,7 +8,7 @@ use passquorum_sites_engine::configuration::settings::{self, Entry, Setting, fie
 
 /// The members that lead to other settings: the member before it if that matters, the member, its label unless a setting has one,
 /// and the type of its settings in [`settings::ALL`]. A member with the label `-` is left out of labels.
-const MEMBERS: &[(&str, &str, &str, &str)] = &[
+pub const MEMBERS: &[(&str, &str, &str, &str)] = &[
     ("", "general", "General settings", "General"),
     ("", "connections", "Domain", "Connection"),
     ("", "endpoint", "-", ""),
@@ -106,7 +106,7 @@ fn in_words(name: &str) -> String {
     words
 }
 
-fn settings_of(schema: &str) -> Vec<Setting> {
+pub fn settings_of(schema: &str) -> Vec<Setting> {
     settings::ALL.iter().filter(|one| one.schema == schema).flat_map(|one| one.settings.concat()).collect()
 }
 
@@ -191,24 +191,5 @@ impl FieldLabel {
         };
         let label = if self.parts.is_empty() { in_words(&self.member) } else { self.parts.join(" › ") };
         if self.is_item { (format!("{label}: {shown}"), YES.to_owned()) } else { (label, shown) }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_described_type_can_be_reached_and_every_member_names_one() {
-        let named: Vec<_> =
-            MEMBERS.iter().map(|(.., schema)| *schema).filter(|schema| !schema.is_empty()).collect();
-        assert_eq!(Vec::from_iter(named.iter().filter(|schema| settings_of(schema).is_empty())), [&""; 0]);
-        let is_reached = |schema: &&str| {
-            named.contains(schema) || schema.ends_with("Rule") || *schema == "AuthenticationMethods"
-        };
-        assert_eq!(
-            Vec::from_iter(settings::ALL.iter().map(|one| one.schema).filter(|schema| !is_reached(schema))),
-            [""; 0]
-        );
     }
 }

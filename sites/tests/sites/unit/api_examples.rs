@@ -4,7 +4,7 @@ use passquorum_sites_engine::helpdesk::api::{CallerSaid, SearchRequest, SignIn, 
 use passquorum_sites_engine::self_service::api::{Beginning, StepRequest};
 use serde::de::DeserializeOwned;
 
-const PAGE: &str = include_str!("../../../docs/api.md");
+const PAGE: &str = include_str!("../../../../docs/api.md");
 
 /// Reads the body of a line such as `api run '{…}'`.
 fn read<T: DeserializeOwned>(request: &str) {

@@ -1,6 +1,9 @@
 //! Tests that the catalogues have the same texts as each other, and those that the pages use.
 
-use super::*;
+use passquorum_domain::config::GeneralSettings;
+use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::locale::testing::{SOURCES, known_keys, parsed_languages, unparsed_locales};
+use passquorum_sites_engine::locale::{Key, LanguagePreferences, LocaleError, Locales, Message, Texts};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -36,14 +39,10 @@ fn quoted_behind(source: &str, beginnings: &[&str]) -> BTreeSet<String> {
 
 #[test]
 fn only_a_language_that_is_used_is_parsed() {
-    let layer = |(tag, source): &(&str, &'static str)| Layer::new(tag.parse().unwrap(), (*source).into());
-    let all = LanguageSettings { offered: Locales::built_in().known(), ..LanguageSettings::default() };
-    let locales = Locales::of(BUILT_IN.iter().map(layer).collect(), BTreeSet::new(), &all, ClockZone::UTC);
+    let locales = unparsed_locales();
     assert_eq!(locales.all().map(Texts::name).collect::<BTreeSet<_>>().len(), 18);
     assert_eq!(locales.first_of([&"sv-fi".parse().unwrap()]).text("save"), "Spara");
-    let parsed =
-        locales.0.layers.iter().filter(|layer| layer.is_parsed()).map(|layer| layer.language.as_str());
-    assert_eq!(parsed.collect::<Vec<_>>(), ["sv"]);
+    assert_eq!(parsed_languages(&locales), ["sv"]);
 }
 
 #[test]
@@ -58,7 +57,7 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
     assert_eq!(told("en", "03:00"), "2026-03-04 09:05 UTC");
     assert_eq!(told("en", "07:00-09:30"), "2026-03-03 23:35 UTC-09:30");
     assert_eq!(told("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 Europe/Berlin");
-    for (tag, _) in BUILT_IN {
+    for (tag, _) in SOURCES {
         let digits: String =
             told(tag, "03:00").chars().filter(|c| c.is_ascii_alphanumeric() && *c != '0').collect();
         assert!(
@@ -71,17 +70,16 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
 #[test]
 fn what_the_pages_use_is_what_the_catalogues_have() {
     let mut used = BTreeSet::from(["language-name".to_owned()]);
-    for path in below("../templates", "html") {
+    for path in below("templates", "html") {
         used.extend(quoted_behind(&std::fs::read_to_string(path).unwrap(), &["page.t(", "page.with("]));
     }
-    for path in below("..", "rs").into_iter().filter(|path| !path.ends_with("locale/tests.rs")) {
+    for path in below(".", "rs").into_iter().filter(|path| !path.ends_with("unit/locale.rs")) {
         used.extend(quoted_behind(
             &std::fs::read_to_string(path).unwrap(),
             &["Key(", "self.t(", "texts.text("],
         ));
     }
-    let there: BTreeSet<String> = catalogue::KNOWN.keys().cloned().collect();
-    assert_eq!(used, there);
+    assert_eq!(used, known_keys());
 }
 
 /// The words that a browser would show of a template itself, without tags and template instructions.
@@ -107,7 +105,7 @@ fn no_template_of_the_sites_in_many_languages_says_anything_by_itself() {
         path.parent().is_some_and(|folder| folder.ends_with("admin")) && !path.ends_with("sign_in.html")
     };
     let templates: Vec<_> =
-        below("../templates", "html").into_iter().filter(|path| !admin_alone(path)).collect();
+        below("templates", "html").into_iter().filter(|path| !admin_alone(path)).collect();
     assert!(templates.len() >= 13, "{templates:?}");
     for path in templates {
         let mut template = std::fs::read_to_string(&path).unwrap();
@@ -131,7 +129,7 @@ fn no_word_leaves_a_single_letter_at_the_end_of_a_line() {
         let mut letters = word.trim_start_matches(|c: char| !c.is_alphanumeric()).chars();
         letters.next().is_some() && letters.next() == Some('-')
     };
-    for (tag, source) in BUILT_IN {
+    for (tag, source) in SOURCES {
         assert_eq!(source.split_whitespace().find(leaves_one), None, "{tag}");
     }
 }

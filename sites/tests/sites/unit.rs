@@ -1,0 +1,47 @@
+//! Unit tests of the sites and their engine. They are here so that neither crate is compiled a second time.
+
+mod activity_form;
+mod activity_kinds;
+mod api_auth;
+mod api_examples;
+mod api_problem;
+mod api_request;
+mod api_selftest;
+mod branding;
+mod cluster_diagram;
+mod common_passwords;
+mod computer;
+mod connection_form;
+mod delegation;
+mod described_form;
+mod designer_draft;
+mod email_texts;
+mod failure_texts;
+mod fixed_timing;
+mod fixtures;
+mod form_fields;
+mod form_parsing;
+mod fuzz_corpus;
+mod hooks_form;
+mod leavers_form;
+mod locale;
+mod markdown;
+mod origin;
+mod password_form;
+mod permission;
+mod policy_form;
+#[path = "../../../tests/fuzz/replay.rs"]
+mod replay;
+mod report_filters;
+mod review_labels;
+mod roles_form;
+mod rule_form;
+mod run_plan;
+mod run_progress;
+mod run_values;
+mod script_runs;
+mod source_address;
+mod svg;
+mod tab;
+mod verification_reason;
+mod word_list;

@@ -1,0 +1,57 @@
+//! The preconditions and bodies of API requests.
+
+use bytes::Bytes;
+use http::header::{IF_MATCH, IF_NONE_MATCH};
+use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
+use passquorum_sites::api::request::{Body, base_revision, if_absent, if_match};
+
+fn with(name: HeaderName, value: &'static str) -> HeaderMap {
+    HeaderMap::from_iter([(name, HeaderValue::from_static(value))])
+}
+
+#[test]
+fn a_condition_is_one_quoted_revision_or_a_star() {
+    assert_eq!(if_match(&HeaderMap::new()), Ok(None));
+    assert_eq!(if_match(&with(IF_MATCH, "\"12\"")), Ok(Some(12)));
+    for broken in ["12", "*", "\"x\"", "W/\"12\"", "\"1\", \"2\"", "\"\""] {
+        assert!(if_match(&with(IF_MATCH, broken)).is_err(), "{broken}");
+    }
+    assert_eq!(if_absent(&with(IF_NONE_MATCH, "*")), Ok(true));
+    assert!(if_absent(&with(IF_NONE_MATCH, "\"1\"")).is_err());
+}
+
+#[test]
+fn an_edit_without_a_base_is_told_to_name_one() {
+    let problem = base_revision(&HeaderMap::new()).unwrap_err();
+    assert_eq!(problem.status, StatusCode::PRECONDITION_REQUIRED);
+}
+
+#[test]
+fn a_list_is_not_taken_for_the_object_whose_fields_it_could_be() {
+    #[derive(Debug, PartialEq, serde::Deserialize)]
+    struct Form {
+        #[serde(default)]
+        to: Option<u64>,
+    }
+    for list in ["[]", "[1]", "", "null", "\"to\""] {
+        let body = Body(Bytes::from_static(list.as_bytes()));
+        assert!(body.json::<Form>().is_err(), "{list}");
+        assert!(body.secret_json::<Form>().is_err(), "{list}");
+    }
+    assert_eq!(Body(Bytes::from_static(b" \r\n{}")).json(), Ok(Form { to: None }));
+}
+
+#[test]
+fn a_body_that_holds_a_secret_is_never_quoted() {
+    #[derive(Debug, serde::Deserialize)]
+    #[serde(deny_unknown_fields)]
+    struct Form {
+        #[expect(dead_code, reason = "only its parsing is tested")]
+        bind_password: bool,
+    }
+    let body = Body(Bytes::from_static(b"{\"bind_password\": \"planted\"}"));
+    assert!(!body.secret_json::<Form>().unwrap_err().detail.contains("planted"));
+    let unknown = Body(Bytes::from_static(b"{\"planted\": 1}"));
+    assert!(!unknown.secret_json::<Form>().unwrap_err().detail.contains("planted"));
+    assert!(unknown.json::<Form>().unwrap_err().detail.contains("planted"), "elsewhere the field is named");
+}

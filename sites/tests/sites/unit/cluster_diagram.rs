@@ -1,0 +1,65 @@
+//! The diagram of the cluster.
+
+use passquorum_domain::ports::{ClusterStatus, LogPositions, MemberRole, MemberStatus};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_sites::admin::cluster::diagram::{GAP, HEIGHT, Picture, WIDTH};
+
+fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
+    let member = |id| MemberStatus {
+        id: NodeId(id),
+        name: format!("node-{id} with a long name"),
+        role: MemberRole::Voter,
+        joined_as: None,
+        cluster_address: String::new(),
+        leader: leader == Some(id),
+        site_url: String::new(),
+        applied: Some(1),
+        lag: Some(0),
+        answers: Some(id != 2),
+        engine: None,
+    };
+    ClusterStatus {
+        node: NodeId(1),
+        leader: leader.map(NodeId),
+        term: 1,
+        revision: 0,
+        quorum: leader.is_some(),
+        checked: None,
+        clock_ahead_ms: None,
+        clock_fit: true,
+        takes_part: true,
+        state_bytes: 0,
+        level: FeatureLevel::CURRENT,
+        log: LogPositions::default(),
+        members: (1..=members).map(member).collect(),
+    }
+}
+
+#[test]
+fn every_member_has_a_place_of_its_own_inside_the_drawing() {
+    for members in 0..=11 {
+        for leader in [None, Some(1), Some(members)] {
+            let picture = Picture::of(&status(members, leader), |_| "Voter");
+            assert_eq!(picture.boxes.len() as u64, members);
+            let leads = leader.is_some_and(|leader| (1..=members).contains(&leader));
+            assert_eq!(picture.lines.len() as u64, if leads { members - 1 } else { 0 });
+            let mut places: Vec<_> = picture.boxes.iter().map(|one| (one.x, one.y)).collect();
+            assert!(
+                places.iter().all(|(x, y)| x + WIDTH <= picture.width && y + HEIGHT <= picture.height + GAP)
+            );
+            places.sort_unstable();
+            places.dedup();
+            assert_eq!(places.len() as u64, members, "none lies on another");
+        }
+    }
+}
+
+#[test]
+fn who_does_not_answer_is_drawn_and_told_so() {
+    let picture = Picture::of(&status(3, Some(1)), |_| "Voter");
+    assert!(picture.told.contains("node-2 with a long name does not answer"), "{}", picture.told);
+    let looks: Vec<_> = picture.boxes.iter().map(|one| (one.look, one.mark)).collect();
+    assert_eq!(looks, [("leads", "★"), ("bad", "×"), ("good", "✓")]);
+    assert_eq!(picture.boxes[1].name, "node-2 with a lon…");
+}

@@ -1,0 +1,40 @@
+//! Forms that are built from the descriptions of settings.
+
+use super::fixtures::posted;
+use passquorum_domain::config::RealmConfig;
+use passquorum_sites::admin::form::described::{inputs, read};
+use passquorum_sites::admin::form::fields::Fields;
+use passquorum_sites::admin::form::inputs::Section;
+use passquorum_sites_engine::configuration::settings::general::{MONITORING, ORGANISATION};
+use passquorum_sites_engine::visitor::Form;
+
+#[test]
+fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
+    let general = RealmConfig::empty().general;
+    let settings = [ORGANISATION, MONITORING].concat();
+    let typed = [
+        ("g.organisation", "Corp"),
+        ("g.session", "soon"),
+        ("g.monitors", "10.0.0.1\nnonsense"),
+        ("g.logging", "debug"),
+    ];
+    let pairs: Vec<_> = typed.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
+    let mut fields = Fields::new(Form::from(pairs));
+    let read = read(&mut fields, "g", &settings, &general);
+    assert_eq!((read.organisation.as_str(), read.session), ("Corp", general.session));
+    assert_eq!((read.monitors.len(), read.logging.len()), (0, 1));
+    let problems = fields.take_problems();
+    let named: Vec<_> = problems.iter().map(|problem| problem.field.as_str()).collect();
+    assert_eq!(named, ["g.session", "g.monitors"]);
+    assert!(problems[1].message.starts_with("entry 2 cannot be read: "), "{problems:?}");
+}
+
+#[test]
+fn a_form_that_is_sent_back_untouched_changes_nothing() {
+    let mut general = RealmConfig::empty().general;
+    general.session.0 = 61_500;
+    let settings = [ORGANISATION, MONITORING].concat();
+    let mut fields = posted(&[Section::new("", "", inputs("g", &settings, &general))]);
+    assert_eq!(read(&mut fields, "g", &settings, &general), general);
+    assert!(fields.take_problems().is_empty());
+}

@@ -1,0 +1,66 @@
+//! How the designer's buttons change a draft.
+
+use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow};
+use passquorum_domain::types::ids::WorkflowId;
+use passquorum_sites::admin::designer::draft::{ActivityOrigin, Draft, Press, carry_out};
+use passquorum_sites_engine::activity;
+use uuid::Uuid;
+
+/// A draft without activities.
+fn empty() -> Draft {
+    let fresh = || WorkflowId(Uuid::nil());
+    let workflow = Workflow::defaults(fresh).remove(0);
+    Draft::of(Workflow { activities: Vec::new(), ..workflow })
+}
+
+fn names(draft: &Draft) -> Vec<&'static str> {
+    draft.workflow.activities.iter().map(activity::key).collect()
+}
+
+#[test]
+fn a_press_says_what_it_does_and_nonsense_is_none() {
+    assert_eq!(Press::parse("add.reset.0"), Some(Press::Add("reset", Some(0))));
+    let copied = format!("add.{}.0", Uuid::from_u128(7));
+    assert_eq!(Press::parse(&copied), Some(Press::Copy(Uuid::from_u128(7), Some(0))));
+    assert_eq!(Press::parse("move.2.1"), Some(Press::Move { from: 2, to: 1 }));
+    assert_eq!(Press::parse(""), Some(Press::Show));
+    for nonsense in ["add", "add.nothing", "move.1", "move.1.x", "remove.-1", "save.1", "burn"] {
+        assert_eq!(Press::parse(nonsense), None, "{nonsense}");
+    }
+}
+
+#[test]
+fn activities_are_added_moved_and_taken_out() {
+    let mut draft = empty();
+    let mut press = |value: &str| {
+        let done = carry_out(&mut draft, Press::parse(value).unwrap()).map(|done| (done.at, done.told));
+        (done, names(&draft).join(" "))
+    };
+    assert_eq!(press("add.reset").1, "reset");
+    assert_eq!(press("add.questions.0").1, "questions reset");
+    assert_eq!(press("add.unlock.99").1, "questions reset unlock");
+    let (done, list) = press("move.2.1");
+    assert_eq!(done, Some((Some(1), "Moved “Unlock account” to position 2 of 3.".to_owned())));
+    assert_eq!(list, "questions unlock reset");
+    assert_eq!(press("move.0.2").1, "unlock reset questions");
+    assert_eq!(
+        press("remove.1"),
+        (Some((None, "Removed “Reset password”.".to_owned())), "unlock questions".to_owned())
+    );
+    for nothing in ["move.0.2", "move.2.0", "move.1.1", "remove.2", "show"] {
+        assert_eq!(press(nothing), (None, "unlock questions".to_owned()), "{nothing}");
+    }
+}
+
+#[test]
+fn what_an_activity_was_moves_with_it() {
+    let mut draft = empty();
+    let badge = CustomActivity { name: "Badge".into(), ..CustomActivity::default() };
+    draft.add(Activity::Custom(Box::new(badge)), None);
+    for press in ["add.reset", "add.unlock", "move.0.2", "remove.0"] {
+        carry_out(&mut draft, Press::parse(press).unwrap());
+    }
+    assert_eq!(names(&draft), ["unlock", "custom"]);
+    let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::unsaved).collect();
+    assert_eq!(draft.origins, origins);
+}

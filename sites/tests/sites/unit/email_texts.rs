@@ -1,0 +1,59 @@
+//! The texts of emails, and the choice of their language.
+
+use passquorum_domain::config::{GeneralSettings, RealmConfig};
+use passquorum_domain::mail::{MailSettings, MailTemplate, MailText, Parameters, check};
+use passquorum_domain::types::language::Language;
+use passquorum_sites_engine::locale::Locales;
+use passquorum_sites_engine::locale::mail::{own_or_built_in, words};
+
+fn settings(texts: Vec<MailText>) -> MailSettings {
+    let (sender, sender_name) = ("realm@corp.example".parse().unwrap(), "Realm".to_owned());
+    MailSettings {
+        servers: Vec::new(),
+        sender,
+        sender_name,
+        administrators: Vec::new(),
+        language: Language::english(),
+        texts,
+    }
+}
+
+#[test]
+fn every_mail_is_whole_in_every_language() {
+    let mut general = RealmConfig::empty().general;
+    general.languages.offered = Locales::built_in().known();
+    let values = Parameters::examples("Org", "https://one.example");
+    for language in &general.languages.offered {
+        for template in MailTemplate::ALL {
+            let (subject, body) = own_or_built_in(&settings(Vec::new()), *template, language).unwrap();
+            assert_eq!(check(*template, &(subject + &body)), Ok(()), "{} in {language}", template.name());
+            let mail = words((&general, &settings(Vec::new())), *template, Some(language), &values);
+            assert!(
+                mail.language == *language && !mail.text.contains('{') && !mail.subject.is_empty(),
+                "{}",
+                mail.text
+            );
+        }
+    }
+}
+
+#[test]
+fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
+    let own = |language: &str| MailText {
+        template: MailTemplate::Test,
+        language: language.parse().unwrap(),
+        subject: "own".to_owned(),
+        body: "{time}".to_owned(),
+    };
+    let (mut general, mut settings) = (RealmConfig::empty().general, settings(vec![own("fr"), own("de")]));
+    let mail = |realm: (&GeneralSettings, &MailSettings), wanted: &str| {
+        words(realm, MailTemplate::Test, wanted.parse().ok().as_ref(), &Parameters::examples("Org", ""))
+    };
+    assert_eq!(mail((&general, &settings), "fr-ca").subject, "own");
+    assert_eq!(mail((&general, &settings), "de-at").text, "25.11.2026, 23:00 UTC");
+    assert_eq!(mail((&general, &settings), "zh-hk").subject, "Test email from Org");
+    settings.language = "fr".parse().unwrap();
+    assert_eq!(["zh-hk", ""].map(|wanted| mail((&general, &settings), wanted).subject), ["own"; 2]);
+    general.languages.offered = Locales::built_in().known();
+    assert_eq!(mail((&general, &settings), "zh-hk").language.as_str(), "zh-tw");
+}

@@ -1,0 +1,127 @@
+//! The form of a management policy.
+
+use super::fixtures::{custom_activity, posted};
+use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::enforcement::ReminderRule;
+use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskTask, HelpdeskWorkflow, TaskOrder};
+use passquorum_domain::policy::password_rules::{
+    ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule, SequenceRule,
+    SymmetryRule,
+};
+use passquorum_domain::policy::scope::{RoleScope, UserScope};
+use passquorum_domain::types::ids::{ConnectionId, PolicyId, WorkflowId};
+use passquorum_sites::admin::form::translations::Languages;
+use passquorum_sites::admin::policy::methods_form::MethodsContext;
+use passquorum_sites::admin::policy::policy_form::{blank, located, read, sections};
+use uuid::Uuid;
+
+fn realm() -> (RealmConfig, ManagementPolicy) {
+    let connection = ConnectionId(Uuid::from_u128(1));
+    let mut config = RealmConfig::empty();
+    config.connections.push(DomainConnection {
+        id: connection,
+        alias: "EXAMPLE".into(),
+        endpoint: DirectoryEndpoint::Embedded,
+        profile_attribute: "comment".into(),
+        former_profile_attribute: None,
+    });
+    let mut number = 0;
+    let mut policy = blank(PolicyId(Uuid::from_u128(2)), || {
+        number += 1;
+        Uuid::from_u128(number)
+    });
+    policy.name = "Everyone".into();
+    policy.scope.push(UserScope {
+        connection,
+        allowed_groups: vec![DistinguishedName::parse("CN=Staff,DC=x").unwrap()],
+        allowed_ous: Vec::new(),
+        denied_groups: Vec::new(),
+        denied_ous: vec![DistinguishedName::parse("OU=Admins,DC=x").unwrap()],
+    });
+    (config, policy)
+}
+
+fn workflow() -> HelpdeskWorkflow {
+    HelpdeskWorkflow {
+        id: WorkflowId(Uuid::from_u128(77)),
+        name: "New starter".into(),
+        names: [("de".parse().unwrap(), "Neu hier")].into(),
+        description: "On the first day.".into(),
+        descriptions: [("de".parse().unwrap(), "Am ersten Tag.")].into(),
+        enabled: false,
+        tasks: TaskOrder::try_from(Vec::from_iter(HelpdeskTask::in_workflows())).unwrap(),
+        first: Some(Box::new(custom_activity())),
+    }
+}
+
+#[test]
+fn a_form_that_is_sent_back_untouched_changes_nothing() {
+    let (config, policy) = realm();
+    let mut fields = posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
+    assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+    assert!(fields.take_problems().is_empty());
+}
+
+#[test]
+fn what_an_import_gave_beyond_the_form_stays() {
+    let (config, mut policy) = realm();
+    policy.scope.push(UserScope { denied_ous: Vec::new(), ..policy.scope[0].clone() });
+    policy.password_rules.push(PasswordRule::Length(LengthRule { min: 9, max: 99 }));
+    policy.lockout.duration.0 = 1_500;
+    let verification = CallerVerification::typing(1, passquorum_domain::types::time::Span(90_500));
+    policy.helpdesk.verification = Some(verification);
+    policy.helpdesk.tasks = HelpdeskTask::ALL.into();
+    policy.helpdesk.workflows = vec![workflow()];
+    let group = DistinguishedName::parse("CN=Guests,DC=x").unwrap();
+    let except = vec![RoleScope { connection: policy.scope[0].connection, group }];
+    policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::on([5, 50]) });
+    let mut fields = posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
+    assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
+}
+
+#[test]
+fn each_problem_of_the_configuration_finds_its_input() {
+    let (config, mut policy) = realm();
+    policy.name = String::new();
+    policy.lockout.threshold = 0;
+    policy.qa.min_answer_length = 0;
+    policy.enforcement.password_expiry = Some(ReminderRule::on([]));
+    let verification = CallerVerification::typing(9, passquorum_domain::types::time::Span::hours(2));
+    policy.helpdesk.verification = Some(verification);
+    let mut first = custom_activity();
+    first.controls[1].label = String::new();
+    first.controls[2].labels = [("de".parse().unwrap(), "")].into();
+    policy.helpdesk.workflows = vec![HelpdeskWorkflow {
+        name: String::new(),
+        names: [("de".parse().unwrap(), "")].into(),
+        first: Some(Box::new(first)),
+        ..workflow()
+    }];
+    policy.password_rules = vec![
+        PasswordRule::Length(LengthRule { min: 9, max: 3 }),
+        PasswordRule::Complexity(ComplexityRule { min_kinds: 9, forbid_names: false }),
+        PasswordRule::Repetition(RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false }),
+        PasswordRule::Sequence(SequenceRule { longest: 1, case_sensitive: false }),
+        PasswordRule::Symmetry(SymmetryRule {
+            refuse_whole: true,
+            ends: Some(0),
+            part: Some(999),
+            case_sensitive: false,
+        }),
+        PasswordRule::Dictionary(DictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
+        PasswordRule::Properties(PropertiesRule { properties: [].into(), shortest: 0 }),
+    ];
+    let problems = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
+    let names: Vec<String> = sections(&policy, &config, &Languages::default(), &MethodsContext::default())
+        .into_iter()
+        .flat_map(|section| section.inputs)
+        .map(|input| input.name)
+        .collect();
+    let located = located(problems, &policy);
+    assert_eq!(located.len(), 19);
+    for problem in located {
+        assert!(names.contains(&problem.field), "{} has no input", problem.field);
+    }
+}

@@ -1,0 +1,42 @@
+//! The form of roles.
+
+use super::fixtures::{group, posted};
+use passquorum_domain::config::admin_role::AdminRole;
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::types::ids::{ConnectionId, PolicyId};
+use passquorum_sites::admin::policy::policy_form;
+use passquorum_sites::admin::roles::{read, sections};
+use uuid::Uuid;
+
+#[test]
+fn a_form_that_is_sent_back_untouched_changes_no_role_whatever_an_import_gave() {
+    let policy = |number| PolicyId(Uuid::from_u128(number));
+    let mut config = RealmConfig::empty();
+    config.connections.push(DomainConnection {
+        id: ConnectionId(Uuid::nil()),
+        alias: "X".into(),
+        endpoint: DirectoryEndpoint::Embedded,
+        profile_attribute: "comment".into(),
+        former_profile_attribute: None,
+    });
+    for number in [1, 2] {
+        let mut blank = policy_form::blank(policy(number), Uuid::nil);
+        blank.name = format!("P{number}");
+        config.policies.push(blank);
+    }
+    config.administrators = vec![
+        group("Both", AdminRole::PolicyAdministrator([policy(2)].into())),
+        group("Both", AdminRole::Auditor),
+        group("All", AdminRole::Full),
+        group("Both", AdminRole::PolicyAdministrator([policy(1)].into())),
+    ];
+    let mut fields = posted(&sections(&config));
+    assert_eq!(read(&mut fields, &config), config.administrators);
+    let mut changed = config.clone();
+    changed.administrators.remove(1);
+    let both = AdminRole::PolicyAdministrator([policy(1), policy(2)].into());
+    assert_eq!(
+        read(&mut posted(&sections(&changed)), &config),
+        [group("All", AdminRole::Full), group("Both", both)]
+    );
+}
