@@ -2,7 +2,8 @@
 
 pub mod branding;
 pub(crate) mod flash;
-pub(crate) mod input_attributes;
+mod fragments;
+mod input_attributes;
 pub(crate) mod issuer_link;
 pub(crate) mod navigation;
 pub(crate) mod qr_code;

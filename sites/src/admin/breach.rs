@@ -5,7 +5,7 @@ pub(super) mod task;
 
 use super::context::AdminContext;
 use super::form::fields::{Fields, refill};
-use super::form::inputs::{Control, Section, element_id, mark};
+use super::form::inputs::{Section, element_id, mark};
 use super::form::lookup;
 use crate::extract::Checked;
 use crate::page_error::PageError;

@@ -16,7 +16,7 @@ use super::context::AdminContext;
 use super::form::confirm;
 use super::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
 use super::form::fields::{Fields, refill};
-use super::form::inputs::{Control, Input, Section, element_id, mark};
+use super::form::inputs::{Input, Section, element_id, mark};
 use super::form::translations::Languages;
 use super::policy::workflows::kind_label;
 use super::policy::{PART, parse};

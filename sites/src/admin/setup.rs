@@ -9,7 +9,7 @@ mod forms;
 
 use super::form::confirm;
 use super::form::fields::{Fields, refill};
-use super::form::inputs::{Control, Section, element_id, mark};
+use super::form::inputs::{Section, element_id, mark};
 use super::form::lookup;
 use super::form::lookup::Suggestion;
 use super::form::upload::Upload;

@@ -4,9 +4,9 @@ use super::operator::OperatorRequest;
 use crate::extract::computer::{Computer, OfflineFields};
 use crate::extract::{Checked, cookies};
 use crate::page_error::{self, PageError};
-use crate::view::input_attributes::InputAttributes;
 use crate::view::{Page, render_as, status_with};
 use askama::Template;
+use askama::filters::HtmlSafe;
 use axum::response::Response;
 use http::header;
 use passquorum_domain::authentication::passcode::PasscodeText;
@@ -28,7 +28,7 @@ use passquorum_sites_engine::helpdesk::{
 };
 use passquorum_sites_engine::locale::{Key, Message, text};
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
+use passquorum_sites_engine::visitor::step_form::StepForm;
 use std::sync::Arc;
 
 pub(super) const START: &str = "/helpdesk/";
@@ -49,7 +49,22 @@ struct UserPage {
     offline: OfflineFields,
 }
 
+#[derive(Template)]
+#[template(path = "helpdesk/form_start.html")]
+struct FormStartHtml<'a> {
+    page: &'a Page,
+    user: &'a PersonStatus,
+    once: &'a str,
+    action: &'a str,
+}
+
+impl HtmlSafe for FormStartHtml<'_> {}
+
 impl UserPage {
+    fn form_start<'a>(&'a self, action: &'a str) -> FormStartHtml<'a> {
+        FormStartHtml { page: &self.page, user: &self.user, once: &self.once, action }
+    }
+
     fn entered(&self, field: &str) -> &str {
         self.said.entered.iter().find(|(name, _)| *name == field).map_or("", |(_, value)| value)
     }

@@ -5,7 +5,6 @@ use super::identify::task;
 use crate::extract::computer::Computer;
 use crate::extract::{Unchecked, Visit};
 use crate::page_error::PageError;
-use crate::view::input_attributes::InputAttributes;
 use crate::view::{self, Page};
 use askama::Template;
 use axum::extract::{Path, State};
@@ -19,7 +18,7 @@ use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::{Key, text};
 use passquorum_sites_engine::self_service::{FoundPerson, SearchOutcome};
 use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
+use passquorum_sites_engine::visitor::step_form::StepForm;
 
 #[derive(Template)]
 #[template(path = "self_service/search.html")]

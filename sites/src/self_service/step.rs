@@ -4,7 +4,6 @@ use super::{Front, TASKS};
 use crate::extract::entry_point::EntryPoint;
 use crate::extract::{Unchecked, Visit, cookies};
 use crate::page_error::PageError;
-use crate::view::input_attributes::InputAttributes;
 use crate::view::issuer_link::Waiting;
 use crate::view::{self, Page};
 use askama::Template;
@@ -23,7 +22,7 @@ use passquorum_sites_engine::self_service::run_page::{PageContent, Part, ProofKi
 use passquorum_sites_engine::self_service::{SelfServiceAnswer, ShownStep};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
+use passquorum_sites_engine::visitor::step_form::StepForm;
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]

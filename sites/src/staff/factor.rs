@@ -4,7 +4,6 @@ use super::entry::enter;
 use super::{sign_in_path, site_of, with_cookie};
 use crate::extract::{Checked, Visit, cookies};
 use crate::page_error::PageError;
-use crate::view::input_attributes::InputAttributes;
 use crate::view::issuer_link::Waiting;
 use crate::view::{Page, go, render_as, status_with};
 use askama::Template;
@@ -20,7 +19,7 @@ use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::locale::Key;
 use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SigningIn};
 use passquorum_sites_engine::visitor::session::SealedCookie;
-use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
+use passquorum_sites_engine::visitor::step_form::StepForm;
 
 #[derive(Template)]
 #[template(path = "admin/sign_in_factor.html")]

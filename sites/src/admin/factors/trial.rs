@@ -3,7 +3,6 @@
 use crate::admin::context::AdminContext;
 use crate::extract::Checked;
 use crate::page_error::PageError;
-use crate::view::input_attributes::InputAttributes;
 use crate::view::{Page, render_as, status_with};
 use askama::Template;
 use axum::extract::Query;

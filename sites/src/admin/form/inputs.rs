@@ -1,6 +1,8 @@
 //! An edit form as data: sections of inputs, each with its value and what is wrong with it. One template shows them all.
 
 use crate::view::branding::LogoPreview;
+use askama::Template;
+use askama::filters::HtmlSafe;
 use passquorum_domain::config::{DomainConnection, Problem, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::ConnectionId;
@@ -133,7 +135,19 @@ impl Section {
     }
 }
 
+#[derive(Template)]
+#[template(path = "admin/input.html")]
+pub(crate) struct InputHtml<'a> {
+    input: &'a Input,
+}
+
+impl HtmlSafe for InputHtml<'_> {}
+
 impl Input {
+    pub(crate) fn html(&self) -> InputHtml<'_> {
+        InputHtml { input: self }
+    }
+
     pub fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
         let (label, hint) = (label.to_owned(), hint.to_owned());
         Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }

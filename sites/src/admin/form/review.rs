@@ -5,6 +5,8 @@
 pub mod labels;
 
 use crate::view::branding::LogoPreview;
+use askama::Template;
+use askama::filters::HtmlSafe;
 use labels::{FieldLabel, heading};
 use passquorum_domain::config::{
     FieldDifference, ObjectChange, ObjectDifference, PathPart, RealmConfig, differences,
@@ -37,7 +39,22 @@ pub(crate) struct ReviewRow {
     pub(crate) after: Option<String>,
 }
 
+#[derive(Template)]
+#[template(path = "admin/review.html")]
+pub(crate) struct ReviewHtml<'a> {
+    review: &'a ChangeReview,
+    before: &'a str,
+    after: &'a str,
+}
+
+impl HtmlSafe for ReviewHtml<'_> {}
+
 impl ChangeReview {
+    /// The tables, with these headings above the two versions.
+    pub(crate) fn html<'a>(&'a self, before: &'a str, after: &'a str) -> ReviewHtml<'a> {
+        ReviewHtml { review: self, before, after }
+    }
+
     pub(crate) fn of(present: &RealmConfig, next: &RealmConfig) -> Self {
         let differences = differences(present, next);
         let is_in_whole = |object: &ObjectDifference| {

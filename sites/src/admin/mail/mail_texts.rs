@@ -6,7 +6,7 @@ use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
 use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
 use crate::admin::form::fields::{Fields, refill};
-use crate::admin::form::inputs::{Control, Input, Section, element_id, mark};
+use crate::admin::form::inputs::{Input, Section, element_id, mark};
 use crate::admin::form::review::ChangeReview;
 use crate::extract::Checked;
 use crate::page_error::PageError;
