@@ -43,6 +43,7 @@ use bundles::FakeBundles;
 use directories::OneDomain;
 use host::{NoVault, RealEntropy};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
@@ -216,6 +217,7 @@ fn settings(name: &str, requests_per_source: usize) -> SiteSettings {
     let mut settings = SiteSettings::new(name);
     settings.requests_per_source = requests_per_source;
     settings.answer_grid = Duration::ZERO;
+    settings.answer_cost = HashCost::LEAST;
     settings.hashing = Hashing::InPlace;
     settings.manual = &[
         ManualPage {
