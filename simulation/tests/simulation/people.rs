@@ -8,6 +8,7 @@ const UNMIXED: &[&str] = &["--unmixed"];
 
 fn run(seed: u64, plant: &str, arguments: &[&str]) -> Line {
     let mut command = Command::new(env!("CARGO_BIN_EXE_simulate"));
+    command.args(["--out", env!("CARGO_TARGET_TMPDIR")]);
     command.args(["--json", "--seed", &seed.to_string(), "--plant", plant]).args(arguments);
     let output = command.output().unwrap();
     let line = String::from_utf8(output.stdout).unwrap();

@@ -75,7 +75,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(32))]
     #[test]
     fn any_name_is_one_word_to_a_shell(text in "[ -~é]{1,30}") {
-        let echoed = Command::new("sh").arg("-c").arg(format!("printf %s {}", shell(&text))).output().unwrap();
+        let echoed = Command::new("/bin/sh").arg("-c").arg(format!("printf %s {}", shell(&text))).output().unwrap();
         prop_assert_eq!(String::from_utf8(echoed.stdout).unwrap(), text);
     }
 }
