@@ -134,6 +134,11 @@ pub struct Problem {
 }
 
 impl RealmConfig {
+    /// Parses a configuration without validating it. Not generic, so that the parser is compiled here and not in each crate.
+    pub fn from_json(json: &[u8]) -> Result<Self, serde_json::Error> {
+        serde_json::from_slice(json)
+    }
+
     /// The rules against guesses at one place, for a user of this policy.
     #[must_use]
     pub fn guess_rules(&self, place: AttemptPlace, policy: Option<PolicyId>) -> GuessRules {

@@ -55,7 +55,7 @@ pub(super) async fn replace(
     body: Body,
 ) -> Result<Response, ApiProblem> {
     let base = base_revision(&headers)?;
-    let config: RealmConfig = body.json()?;
+    let config = body.parse_with(RealmConfig::from_json)?;
     let change = ConfigChange::Replace(Box::new(config));
     let edit = Edit { abandon, ..Edit::new(base, change, Passwords::Sent(BTreeSet::new())) };
     change_config(&ports, caller.actor, edit).await

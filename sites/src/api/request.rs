@@ -42,8 +42,13 @@ impl<S: Send + Sync> FromRequest<S> for Body {
 impl Body {
     /// Parses the body as JSON. An error names its place and unknown fields.
     pub fn json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
+        self.parse_with(|json| serde_json::from_slice(json))
+    }
+
+    /// The same with the type's own parser.
+    pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiProblem> {
         self.is_an_object()?;
-        serde_json::from_slice(&self.0).map_err(|error| ApiProblem::bad_input("body", error.to_string()))
+        parse(&self.0).map_err(|error| ApiProblem::bad_input("body", error.to_string()))
     }
 
     /// The same for a body with a secret. An error names only its place.
