@@ -1,15 +1,19 @@
 #!/usr/bin/env bash
 # Builds the program of the release before this one, which the upgrade tests start beside this one:
 # target/previous/passquorum, from the commit that ops/previous-release names. Exits 2 when the repository does not hold
-# that commit, as a shallow clone may not.
+# that commit, as a shallow clone may not. The program is cached by its commit, so that other clones need not build it.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 readonly here=target/previous
 commit=$(<ops/previous-release)
+readonly cached=${XDG_CACHE_HOME:-~/.cache}/passquorum/$commit/passquorum
 
-if [[ -x $here/passquorum && $(cat "$here/commit" 2>/dev/null) == "$commit" ]]; then
-    echo "previous release: $commit is built already"
+rm -rf "$here"
+# A cache may come from a machine whose programs do not run here.
+if "$cached" --version >/dev/null 2>&1; then
+    echo "previous release: taken from $cached"
+    install -D "$cached" "$here/passquorum"
     exit 0
 fi
 if ! git cat-file -e "$commit^{commit}" 2>/dev/null; then
@@ -17,7 +21,6 @@ if ! git cat-file -e "$commit^{commit}" 2>/dev/null; then
     exit 2
 fi
 
-rm -rf "$here"
 mkdir -p "$here/source" "$here/target/debug"
 git archive "$commit" | tar --extract --directory "$here/source"
 # What both releases depend on is built once. The project's own crates have the same names in both trees, so their
@@ -34,7 +37,9 @@ unset RUSTC_WORKSPACE_WRAPPER
 # With an example among what is built, cargo gives dependencies the features that they have in tests, and takes those
 # that were built for them where both releases want the same of one.
 CARGO_TARGET_DIR=$PWD/$here/target cargo build --quiet --manifest-path "$here/source/Cargo.toml" --locked \
-    --profile test --workspace --bin passquorum --example engines
+    --profile test --workspace --bin passquorum --example corpus
 mv "$here/target/debug/passquorum" "$here/passquorum"
 rm -rf "$here/target" "$here/source"
-echo "$commit" >"$here/commit"
+if ! { install -D "$here/passquorum" "$cached.$$" && mv "$cached.$$" "$cached"; }; then
+    echo "previous release: cannot write $cached, so the next run builds it again; set XDG_CACHE_HOME to a writable folder" >&2
+fi
