@@ -10,7 +10,7 @@ set -euo pipefail
 script=$(realpath "${BASH_SOURCE[0]}")
 cd "$(dirname "$script")/.."
 # These start servers or nodes, or take minutes.
-readonly system_suites=' ad_sync agent cli e2e faults history laptop operations rig samba simulation window '
+readonly system_suites=' cli e2e faults laptop operations otlp rig simulation window '
 
 if (($# < 1 || $# > 2)) || [[ $1 == -* ]]; then
     sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p}' "$script" >&2
@@ -33,7 +33,8 @@ for path in "$folder"/tests/*.rs "$folder"/tests/*/main.rs; do
     if (($# == 1)) && [[ $system_suites == *" $suite "* ]]; then left_out+=("$suite"); else tested+=(--test "$suite"); fi
 done
 units=()
-if [[ -f $folder/src/lib.rs ]]; then units+=(--lib); fi
+# --lib would compile a library a second time, also one that has no unit tests.
+if [[ -f $folder/src/lib.rs ]] && ! sed -n '/^\[lib\]/,/^$/p' "$folder/Cargo.toml" | grep --quiet '^test = false'; then units+=(--lib); fi
 if [[ -f $folder/src/main.rs || -d $folder/src/bin ]]; then units+=(--bins); fi
 
 export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh

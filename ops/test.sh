@@ -172,14 +172,6 @@ seeds() {
     return "$code"
 }
 
-# The simulation knows no clock but its own, so its tests take what time the others leave, and plain `cargo test` leaves them out.
-simulation() {
-    local code=0
-    wait "$simulation_tested" || code=$?
-    tee --append "$test_log" <target/simulation.log
-    return "$code"
-}
-
 # The test of an upgrade starts the program of the release before too. That is built from the history while the other tests
 # run, which leave processor time where they wait.
 upgrade_test=a_realm_is_upgraded_under_load
@@ -203,29 +195,27 @@ export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # All is built at once, and so each dependency once. The simulation needs bugs that it can plant, so the other programs have their
 # places too, where nobody plants any. What ships is built without them.
 tested=(--workspace --locked)
-build() {
-    cargo test "${tested[@]}" --no-run
-    cargo test "${tested[@]}" --test simulation --test e2e --test laptop --test window --no-run
-}
-
-# The test harness reports times only if it takes the toolchain for a nightly one. The compiler must not, so the runner says it.
-timed_tests=(cargo --config 'target."cfg(unix)".runner = ["env", "RUSTC_BOOTSTRAP=1"]' test "${tested[@]}" --no-fail-fast)
-with_times=(-Zunstable-options --report-time)
 
 # A failed test does not keep the later steps from running.
+# The test harness reports times only if it takes the toolchain for a nightly one. The compiler must not, so the runner says it.
 run_tests() {
-    "${timed_tests[@]}" "$@" "${with_times[@]}" | tee --append "$test_log" || failed+=("$current")
+    cargo --config "target.'cfg(unix)'.runner = ['env', 'RUSTC_BOOTSTRAP=1'${runner:+, '$runner'}]" \
+        test "${tested[@]}" --no-fail-fast "$@" -Zunstable-options --report-time |
+        tee --append "$test_log" || failed+=("$current")
 }
 
-skips=(--skip "$upgrade_test")
-if is_skipped planted-bugs; then skips+=(--skip _caught); fi
+# The README's first test command.
+quick_tests() {
+    local runner=$PWD/ops/unprivileged.sh
+    if is_skipped planted-bugs; then run_tests -- --skip _caught; else run_tests --; fi
+}
 
 # Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
 windows() {
     wait "$windows_built" || true
     ops/windows.sh test
 }
-step 'lint and build' build
+step 'lint and build' cargo build "${tested[@]}" --profile test --tests --test '*' --examples --timings
 prepare_seeds >target/fresh-seeds.log 2>&1 &
 seeds_tried=$!
 aside ops/previous-release.sh &
@@ -236,17 +226,16 @@ if ! is_skipped windows; then
 fi
 prepare_deny &
 deny_prepared=$!
-aside "${timed_tests[@]}" --test simulation -- "${skips[@]}" "${with_times[@]}" >target/simulation.log 2>&1 &
-simulation_tested=$!
 # Each end-to-end test waits most of its time, so more of them are begun than there are processors.
 step 'end to end' run_tests --test e2e -- --test-threads 4
-# No comment has an example to run, and --tests saves the minute that it takes to find that out.
-step 'all other tests' run_tests --tests -- "${skips[@]}"
+step 'directories and servers' run_tests --test rig --
+step 'operations' run_tests --test operations -- --skip "$upgrade_test"
 is_skipped laptop || step 'laptop' run_tests --test laptop --
 is_skipped login-screen || step 'login screen' run_tests --test window --
+step 'cargo test, without privileges' quick_tests
+step 'real faults' run_tests --test faults --
 is_skipped windows || step 'filter, agent and client for Windows' windows
 step 'upgrade from the release before' upgrade
-step 'simulation' simulation
 step 'fresh seeds of the simulation' seeds
 step 'licences, bans and sources' deny
 step 'advisories' advisories

@@ -1,5 +1,6 @@
 //! Tests the demonstration directory: the conformance suite, its file, lockouts, and its use by several processes.
 
+use crate::operator_search::{PEOPLE, finds_by_department_and_number};
 use crate::people::{CONNECTION, Layout, dn, first_password, fixture, one, password};
 use passquorum_ad_sync::conformance;
 use passquorum_ad_sync::demo::{self, DemoDirectory, Person, Seed};
@@ -161,4 +162,15 @@ async fn a_lockout_ends_by_itself_and_old_attempts_are_forgotten() {
     assert!(!one(&directory, "bob").await.status.locked);
     let right = password("Amber-Bridge-2");
     assert_eq!(directory.check_password(&bob, &right).await.unwrap(), PasswordCheck::Right);
+}
+
+#[tokio::test]
+async fn the_demonstration_directory_finds_by_department_and_number() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("directory.json");
+    let person = |(account, department, number)| {
+        Person::new(account, account, "any", &[]).working_in(department, number)
+    };
+    demo::seed(&path, &Seed { people: PEOPLE.map(person).into(), nested: Vec::new() }).unwrap();
+    finds_by_department_and_number(&DemoDirectory::open(path, CONNECTION)).await;
 }

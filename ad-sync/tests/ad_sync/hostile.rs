@@ -5,8 +5,8 @@ use crate::fake_controller::{
     Act, Asked, BIND, FakeController, MODIFY, PERSON, SEARCH, element, empty_page, entry, honest, message,
     person, result, text,
 };
+use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
-use crate::samba::open;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{LoginName, ObjectGuid, UserRef};
 use passquorum_domain::ports::{Directory, DirectoryReason, Found, Listing, ResetOptions, Retry};

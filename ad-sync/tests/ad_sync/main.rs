@@ -1,22 +1,23 @@
-//! Tests the directories of this crate with the conformance suite and with faults. The Samba tests start a real domain
-//! controller. They need root and the packages that `ops/rig/install.sh` installs, and fail without them.
+//! Tests the demonstration directory, the mirror, and LDAP with stand-ins for a domain controller and for AD LDS.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails by a panic")]
 
+#[path = "../shared/connections.rs"]
+#[expect(dead_code, reason = "the other suite uses the rest")]
+mod connections;
+#[path = "../shared/ldaps.rs"]
+mod ldaps;
+#[path = "../shared/operator_search.rs"]
+mod operator_search;
+#[path = "../shared/people.rs"]
+mod people;
+
+mod ad_lds;
 mod container;
 mod demo;
-mod domain_controller;
 mod fake_controller;
 mod hostile;
-mod kinds;
+mod lds_instance;
+mod lds_requests;
 mod mirror;
-mod operator_search;
-mod people;
-mod points;
-mod relay;
-mod results;
-mod rights;
-mod samba;
-mod samba_faults;
-mod two_controllers;
-mod two_writers;
+mod start_tls;
 mod windows;

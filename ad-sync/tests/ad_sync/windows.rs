@@ -2,8 +2,8 @@
 
 use crate::fake_controller::{Act, Asked, FakeController, MODIFY, PERSON, SEARCH, entry, honest, result};
 use crate::hostile::directory;
+use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
-use crate::samba::open;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{LoginName, ObjectGuid, UserRef};
 use passquorum_domain::policy::scope::Belonging;

@@ -9,7 +9,7 @@
     reason = "it prints its measurements, and its samples are fixed"
 )]
 
-#[path = "../tests/history/samples.rs"]
+#[path = "../tests/shared/samples.rs"]
 mod samples;
 
 use async_trait::async_trait;

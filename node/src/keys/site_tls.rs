@@ -294,23 +294,16 @@ pub(crate) mod tests {
         assert!(refused(&own, &key.replace("PRIVATE", "ENCRYPTED PRIVATE")).contains("openssl pkey"));
     }
 
-    /// Opens a PKCS#12 file that OpenSSL wrote with these options, and returns the number of certificates that browsers get.
-    fn open_pkcs12(options: &str, password_file: Option<&[u8]>) -> Result<usize, String> {
+    /// Opens a PKCS#12 file that OpenSSL wrote, and returns the number of certificates that browsers get.
+    fn open_pkcs12(file: &str, password_file: Option<&[u8]>) -> Result<usize, String> {
         let folder = tempfile::tempdir().unwrap();
-        let authority =
-            NewAuthority::create(RealmId(uuid::Uuid::from_u128(1)), Timestamp(0)).unwrap().certificate;
-        let (own, key) = pair(Timestamp(60_000));
-        std::fs::write(folder.path().join("all.pem"), format!("{key}{authority}{own}")).unwrap();
-        let arguments = "pkcs12 -export -in all.pem".split(' ').chain(options.split(' '));
-        let openssl =
-            std::process::Command::new("openssl").args(arguments).current_dir(&folder).output().unwrap();
-        assert!(openssl.status.success(), "{}", String::from_utf8_lossy(&openssl.stderr));
+        let fixture = format!("{}/tests/pkcs12/{file}", env!("CARGO_MANIFEST_DIR"));
         let save = |name: &str, content: &[u8]| {
             let path = folder.path().join(name);
             secret_file::write(&path, content).unwrap();
             path
         };
-        let pfx = save("site.pfx", &openssl.stdout);
+        let pfx = save("site.pfx", &std::fs::read(fixture).unwrap());
         let key_password_file = password_file.map(|content| save("password", content));
         let files = SiteCertificate { certificate: pfx.clone(), key: pfx, key_password_file };
         let used = Content::read(&files).unwrap().certified(&files).map_err(|error| error.to_string())?;
@@ -320,24 +313,24 @@ pub(crate) mod tests {
     #[test]
     fn a_pkcs12_file_opens_with_new_and_old_ciphers_however_its_password_was_saved() {
         let utf16: Vec<u8> = "\u{feff}Größe\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
-        for (options, password) in [
-            ("-passout pass:Größe", Some("Größe\n".as_bytes())),
-            ("-passout pass:Größe -keypbe PBE-SHA1-3DES -certpbe PBE-SHA1-3DES -macalg sha1", Some(&utf16)),
-            ("-passout pass:Größe -legacy", Some(b"Gr\xf6\xdfe")),
-            ("-passout pass:", None),
+        for (file, password) in [
+            ("aes.pfx", Some("Größe\n".as_bytes())),
+            ("3des.pfx", Some(&utf16)),
+            ("rc2.pfx", Some(b"Gr\xf6\xdfe")),
+            ("no-password.pfx", None),
         ] {
-            assert_eq!(open_pkcs12(options, password), Ok(2), "{options}");
+            assert_eq!(open_pkcs12(file, password), Ok(2), "{file}");
         }
     }
 
     #[test]
     fn a_pkcs12_file_that_cannot_be_used_is_named_with_the_cause() {
-        for (options, password, cause) in [
-            ("-passout pass:right", None, "needs a password"),
-            ("-passout pass:right", Some("wrong"), "does not open"),
-            ("-passout pass:right -nokeys", Some("right"), "has 0 private keys"),
+        for (file, password, cause) in [
+            ("aes.pfx", None, "needs a password"),
+            ("aes.pfx", Some("wrong"), "does not open"),
+            ("no-key.pfx", Some("Größe"), "has 0 private keys"),
         ] {
-            let error = open_pkcs12(options, password.map(str::as_bytes)).unwrap_err();
+            let error = open_pkcs12(file, password.map(str::as_bytes)).unwrap_err();
             assert!(error.contains("site.pfx") && error.contains(cause), "{error}");
         }
     }

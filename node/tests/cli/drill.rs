@@ -1,32 +1,8 @@
 //! The drills. Each makes a cluster of its own and must leave no trace.
 
+use crate::drill_report::{drill, timeline};
 use crate::program::command;
-use crate::released::hold_drill;
 use serde_json::Value;
-
-/// Runs a drill to its end and returns its report.
-fn drill(name: &str, more: &[&str]) -> Value {
-    let folder = tempfile::tempdir().unwrap();
-    let ran =
-        command().args(["drill", name, "--json"]).args(more).env("TMPDIR", folder.path()).output().unwrap();
-    let said = String::from_utf8(ran.stderr).unwrap();
-    assert!(ran.status.success(), "{name}: {said}{}", String::from_utf8_lossy(&ran.stdout));
-    assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{name} leaves something behind");
-    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
-    assert_eq!((&report["drill"], &report["ok"]), (&Value::from(name), &Value::from(true)), "{report}");
-    assert_eq!((&report["nodes"], &report["live"]), (&Value::from(3), &Value::from(false)), "{report}");
-    assert!(report["rto_ms"].as_u64().unwrap() > 0, "{report}");
-    assert!(report["requests"].as_u64() > report["requests_failed"].as_u64(), "{report}");
-    assert!(report["timeline"].as_array().unwrap().len() > 1, "{report}");
-    hold_drill(name, &report);
-    report
-}
-
-/// The notes of a timeline in one line.
-fn timeline(report: &Value) -> String {
-    let notes = report["timeline"].as_array().unwrap().iter().map(|note| note["what"].as_str().unwrap());
-    notes.collect::<Vec<_>>().join("; ")
-}
 
 #[test]
 fn a_leader_is_killed_and_nothing_is_lost() {
@@ -53,18 +29,6 @@ fn a_site_in_the_perimeter_reports_that_it_is_cut_off_and_the_voters_are_not_aff
     assert!(measures["dmz_refused"].as_u64().unwrap() > 0, "{report}");
     assert!(measures["dmz_unavailable_ms"].as_u64().unwrap() > 0, "{report}");
     assert!(timeline(&report).ends_with("it has caught up"), "{report}");
-}
-
-#[test]
-fn a_leader_whose_disk_is_full_names_the_reason_and_comes_back() {
-    let allowed = std::process::Command::new("unshare").args(["--mount", "true"]).status();
-    if !allowed.is_ok_and(|status| status.success()) {
-        eprintln!("skipped: this process may not create a mount namespace");
-        return;
-    }
-    let report = drill("full-disk", &[]);
-    assert_eq!(report["rpo_writes"], 0, "{report}");
-    assert!(timeline(&report).contains("PQ-DISK-FAILED"), "{report}");
 }
 
 #[test]

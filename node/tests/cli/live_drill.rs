@@ -1,8 +1,8 @@
 //! Drills on a real realm: which are allowed, which are refused, and how they stop early.
 
+use crate::golden::hold_drill;
 use crate::program::{Ran, command, run};
 use crate::realm::{Realm, until};
-use crate::released::hold_drill;
 use reqwest::Method;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::{Value, json};

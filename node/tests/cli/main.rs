@@ -1,10 +1,18 @@
 //! Tests of the program as operators use it: help, errors, exit codes, and a demo realm of real processes.
-#![allow(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    clippy::panic,
-    reason = "a test that cannot go on should stop loudly"
-)]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails by a panic")]
+
+#[path = "../shared/drill_report.rs"]
+mod drill_report;
+#[path = "../shared/golden.rs"]
+mod golden;
+#[path = "../shared/joined.rs"]
+mod joined;
+#[path = "../shared/program.rs"]
+mod program;
+#[path = "../shared/realm.rs"]
+mod realm;
+#[path = "../shared/visitor.rs"]
+mod visitor;
 
 mod admx;
 mod bundles;
@@ -14,19 +22,15 @@ mod doctor;
 mod drill;
 mod earlier;
 mod engines;
-mod history;
-mod joined;
 mod keys;
 mod live_drill;
 mod manual;
 mod memory;
 mod perimeter;
-mod program;
-mod realm;
 mod realm_key;
 mod recovery;
 mod released;
+mod reset;
 mod site_learner;
 mod spe;
 mod usage;
-mod visitor;

@@ -17,17 +17,9 @@ async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
     let learner = Joined::start(&realm, folder.path(), "site-learner", settle).await;
 
     let alice = &realm.line["accounts"].as_array().unwrap()[0];
-    let answers: Vec<_> = alice["answers"]
-        .as_object()
-        .unwrap()
-        .iter()
-        .map(|(question, answer)| (question.clone(), answer.as_str().unwrap().to_owned()))
-        .collect();
     let mut visitor = Visitor::of(&learner);
     assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page);
-    let given = visitor.in_order(&answers);
-    let given: Vec<_> = given.iter().map(|(field, answer)| (field.as_str(), *answer)).collect();
-    assert_eq!(visitor.step(&given).await, 200, "{}", visitor.page);
+    assert_eq!(visitor.answer_questions(alice).await, 200, "{}", visitor.page);
     assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page);
     assert!(visitor.page.contains("Your password has been changed"), "{}", visitor.page);
     for path in ["/admin/sign-in", "/helpdesk/sign-in", "/status"] {

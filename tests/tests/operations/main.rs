@@ -10,11 +10,9 @@
 )]
 
 mod balancer;
-mod collector;
 mod image;
 mod keepalived;
 mod monitoring;
-mod otlp;
 mod package;
 mod release;
 mod service;

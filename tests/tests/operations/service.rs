@@ -211,11 +211,8 @@ async fn root_is_told_how_to_start_the_node_of_another_user_and_changes_nothing_
     let node = ["--name", "one", "--cluster-address", &peers, "--site-address", &site];
     passquorum(folder.path(), &[&["init"][..], &node].concat()).await;
     let data = folder.path().join("node");
-    let given = Command::new("chown").arg("-R").arg("65534").arg(&data).output().unwrap();
-    if !given.status.success() {
-        // Only root can change a directory's owner, and only root could use another user's directory by mistake.
-        return;
-    }
+    let chown = Command::new("chown").arg("-R").arg("65534").arg(&data).status().unwrap();
+    assert!(chown.success(), "cannot change the owner of a directory; run this suite as root");
     let before = written(&data);
     let ran = Command::new(binary().unwrap()).arg("run").arg("--dir").arg(&data).output().unwrap();
     let said = String::from_utf8_lossy(&ran.stderr);

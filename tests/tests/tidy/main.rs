@@ -10,4 +10,5 @@ mod labels;
 mod links;
 mod modules;
 mod names;
+mod suites;
 mod workspace;

@@ -37,6 +37,16 @@ pub(crate) struct Package {
     pub(crate) name: String,
     pub(crate) manifest_path: PathBuf,
     pub(crate) dependencies: Vec<Dependency>,
+    pub(crate) targets: Vec<BuildTarget>,
+}
+
+/// A library, program, example or test suite of a package.
+#[derive(Deserialize)]
+pub(crate) struct BuildTarget {
+    pub(crate) name: String,
+    pub(crate) kind: Vec<String>,
+    /// Whether plain `cargo test` runs its tests.
+    pub(crate) test: bool,
 }
 
 /// A dependency that a `Cargo.toml` names.

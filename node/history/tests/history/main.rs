@@ -1,11 +1,9 @@
-//! One conformance suite for both stores, and what is special about each.
-#![allow(
-    clippy::unwrap_used,
-    clippy::indexing_slicing,
-    reason = "a test that cannot go on should stop loudly"
-)]
+//! Tests the embedded store: the conformance suite, and what is special about it.
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test fails by a panic")]
 
+#[path = "../shared/conformance.rs"]
 mod conformance;
-mod embedded;
-mod postgres;
+#[path = "../shared/samples.rs"]
 mod samples;
+
+mod embedded;

@@ -1,6 +1,6 @@
 //! The OpenAPI document, which also describes the bodies that webhooks get.
 
-use super::{golden, releases, report};
+use crate::golden::{golden, releases, report};
 use std::path::Path;
 use std::process::Command;
 

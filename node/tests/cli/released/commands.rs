@@ -1,7 +1,7 @@
 //! The command line: each command with its arguments, as its help lists them, and the command lines in the
 //! documentation.
 
-use super::{golden, hold, releases, report};
+use crate::golden::{golden, hold, releases, report};
 use crate::program::{Ran, run};
 use clap::CommandFactory as _;
 use passquorum_node::cli::args::Cli;

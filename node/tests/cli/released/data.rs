@@ -1,6 +1,6 @@
 //! The data directory and the backup of a realm of one node, which `tests/golden/write_data.py` had a release write.
 
-use super::{golden, parts, read_json};
+use crate::golden::{golden, parts, read_json};
 use crate::program::{command, run, run_with_input};
 use crate::realm::until;
 use http::Method;

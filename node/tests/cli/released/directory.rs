@@ -1,6 +1,6 @@
 //! What a realm writes to the directory for agents and clients. Agents refuse rules with a field that they do not know.
 
-use super::{golden, parts, read_json};
+use crate::golden::{golden, parts, read_json};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::RealmConfig;

@@ -1,6 +1,7 @@
 //! A running node: its answers to commands with `--json`, its metrics, its pages, and its messages to a webhook.
 
-use super::{golden, hold, releases, written};
+use super::written;
+use crate::golden::{fields, golden, hold, releases};
 use crate::program::{Ran, run, run_with_input};
 use crate::realm::{Realm, until};
 use axum::Router;
@@ -90,26 +91,6 @@ const LEGACY: &str = r#"<product>
 
 /// Replaces the variable parts of an address.
 const ANY: &str = "00000000-0000-4000-8000-000000000000";
-
-/// Adds each field of a value with its type. The place of the whole answer ends with a colon.
-pub(super) fn fields(place: &str, value: &Value, offered: &mut BTreeSet<String>) {
-    let apart = if place.ends_with(':') { " " } else { "" };
-    let kind = match value {
-        Value::Null => "null",
-        Value::Bool(_) => "boolean",
-        Value::Number(_) => "number",
-        Value::String(_) => "string",
-        Value::Array(items) => {
-            items.iter().for_each(|item| fields(&format!("{place}{apart}[]"), item, offered));
-            "array"
-        }
-        Value::Object(named) => {
-            named.iter().for_each(|(name, field)| fields(&format!("{place}{apart}.{name}"), field, offered));
-            "object"
-        }
-    };
-    offered.insert(format!("{place} {kind}"));
-}
 
 /// Adds the exit code of a command and the fields of its answer.
 fn note(command: &str, ran: &Ran, offered: &mut BTreeSet<String>) {

@@ -1,7 +1,7 @@
 //! The files that operators write: `node.toml`, configuration trees, and text catalogues. `full` contains all
 //! settings, `least` only the required ones.
 
-use super::{golden, releases, report};
+use crate::golden::{golden, releases, report};
 use passquorum_domain::config::RealmConfig;
 use passquorum_node::config::file::{self, FileError};
 use passquorum_node::config_tree::{Tree, folder};

@@ -1,6 +1,6 @@
 //! Files that a release wrote for other realms: a portable configuration, and workflows that its realm signed.
 
-use super::{golden, releases};
+use crate::golden::{golden, releases};
 use crate::program::run;
 use passquorum_domain::config::RealmConfig;
 use std::path::Path;

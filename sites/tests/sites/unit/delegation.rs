@@ -28,7 +28,7 @@ fn the_script_is_the_one_that_was_run_on_samba() {
     wanted.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
     assert!(!wanted.samba_tool().contains(SYNCHRONIZE_RIGHT), "only pushing changes needs it");
     wanted.push = Some(Push::Changes);
-    assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/ad_sync/delegation.sh"));
+    assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/rig/delegation.sh"));
 }
 
 #[test]

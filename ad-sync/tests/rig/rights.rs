@@ -1,0 +1,201 @@
+//! Tests the check of rights and the delegation script. An account starts without rights, the report names the missing
+//! ones, the script grants them, and the conformance suite passes. `passquorum directory delegate` writes the same
+//! script, which a test of the node compares.
+
+use crate::domain_controller::{BASE, DOMAIN, DomainController};
+use crate::ldaps::{names, open};
+use crate::people::{CONNECTION, Layout, dn, fixture, one};
+use crate::samba::settings;
+use passquorum_ad_sync::{ProfileAttributes, conformance, ldaps};
+use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::{AdSite, LoginName};
+use passquorum_domain::ports::{Directory, RightStatus, RightsAsked, RightsReport};
+use passquorum_domain::types::ids::RealmId;
+use std::net::Ipv4Addr;
+use std::sync::Arc;
+
+const ACCOUNT: &str = "svc-fresh";
+const PASSWORD: &str = "Fresh-Passw0rd-1";
+const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/rig/delegation.sh");
+const REALM: RealmId = RealmId(uuid::Uuid::from_u128(7));
+/// A name with characters that are special in a shell.
+const ODD: &str = "OU=O'Brien & $(Sons)";
+
+fn bound_as(samba: &DomainController, account: &str, password: &str) -> Arc<dyn Directory> {
+    let settings =
+        LdapsSettings { bind_name: format!("{account}@{DOMAIN}"), ..settings(samba, &[&samba.url()]) };
+    open(&settings, password)
+}
+
+/// The same account on a connection that pushes changes to a site.
+fn pushing(samba: &DomainController) -> Arc<dyn Directory> {
+    let site = AdSite::parse("Default-First-Site-Name").unwrap();
+    let settings = LdapsSettings {
+        bind_name: format!("{ACCOUNT}@{DOMAIN}"),
+        push_sites: vec![site],
+        ..settings(samba, &[&samba.url()])
+    };
+    open(&settings, PASSWORD)
+}
+
+fn asked() -> RightsAsked {
+    RightsAsked {
+        below: vec![dn(&format!("OU=People,{BASE}")), dn(&format!("{ODD},{BASE}"))],
+        users: vec![LoginName::parse("alice").unwrap()],
+        containers: vec![dn(&format!("OU=Svc,{BASE}"))],
+        mirror: Some(dn(&format!("CN=_QPMStorageContainer,OU=Svc,{BASE}"))),
+        profile_size: 1_600,
+        realm: Some(REALM),
+    }
+}
+
+async fn report(directory: &dyn Directory) -> RightsReport {
+    directory.rights(&asked()).await.unwrap().unwrap()
+}
+
+fn with(report: &RightsReport, standing: RightStatus) -> Vec<String> {
+    let checks = report.checks.iter().filter(|check| check.standing == standing);
+    checks.map(|check| format!("{}: {}", check.right, check.at)).collect()
+}
+
+/// An account that may read the container but not list its content sees no policy.
+async fn policies_that_the_account_may_not_list_are_reported(samba: &DomainController) {
+    let database = samba.database();
+    samba.tool("samba-tool", &["user", "create", "svc-half", PASSWORD, "-H", &database]).await;
+    let found = samba.tool("ldbsearch", &["-H", &database, "(sAMAccountName=svc-half)", "objectSid"]).await;
+    let sid = found.lines().find_map(|line| line.strip_prefix("objectSid: ")).unwrap();
+    let container = format!("--objectdn=CN=Password Settings Container,CN=System,{BASE}");
+    let sddl = format!("--sddl=(A;;RPRC;;;{sid})");
+    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &container, &sddl]).await;
+    let seen = report(bound_as(samba, "svc-half", PASSWORD).as_ref()).await;
+    let right = "read the fine-grained password policies";
+    assert!(
+        with(&seen, RightStatus::Missing).iter().any(|check| check.starts_with(right)),
+        "{:?}",
+        seen.checks
+    );
+}
+
+async fn a_short_attribute_and_the_global_catalog_are_reported(samba: &DomainController) {
+    let catalog = LdapsSettings {
+        bind_name: format!("{ACCOUNT}@{DOMAIN}"),
+        ..settings(samba, &[&format!("{}:3269", samba.url())])
+    };
+    let small = ProfileAttributes::new("info", None);
+    let seen = ldaps::open(CONNECTION, &catalog, names(), PASSWORD.into(), small).unwrap();
+    let missing = with(&report(seen.as_ref()).await, RightStatus::Missing);
+    for right in ["change users through the port that is named", "keep a profile in info"] {
+        assert!(missing.contains(&format!("{right}: {BASE}")), "{missing:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_script_grants_what_was_missing_and_no_more() {
+    let samba = DomainController::start(Ipv4Addr::new(127, 0, 0, 95)).await;
+    let database = samba.database();
+    samba.tool("samba-tool", &["user", "create", ACCOUNT, PASSWORD, "-H", &database]).await;
+    samba.modify(&format!("dn: {ODD},{BASE}\nchangetype: add\nobjectClass: organizationalUnit\n")).await;
+    let odd_user =
+        format!("dn: CN=olga,{ODD},{BASE}\nchangetype: add\nobjectClass: user\nsAMAccountName: olga\n");
+    samba.modify(&odd_user).await;
+    let own = format!("passquorum-{}-1", REALM.0);
+    for name in [own.as_str(), "foreign"] {
+        let point =
+            format!("dn: CN={name},OU=Svc,{BASE}\nchangetype: add\nobjectClass: serviceConnectionPoint\n");
+        samba.modify(&point).await;
+    }
+    let directory = bound_as(&samba, ACCOUNT, PASSWORD);
+
+    let before = report(pushing(&samba).as_ref()).await;
+    let (people, odd) = (format!("OU=People,{BASE}"), format!("{ODD},{BASE}"));
+    let mut missing = Vec::new();
+    for place in [&people, &odd, &format!("CN=alice,{people}")] {
+        missing.push(format!("reset passwords of users: {place}"));
+        for attribute in ["lockoutTime", "pwdLastSet", "userAccountControl", "comment"] {
+            missing.push(format!("write {attribute} of users: {place}"));
+        }
+    }
+    missing.extend([
+        format!("read the fine-grained password policies: CN=Password Settings Container,CN=System,{BASE}"),
+        format!("make service connection points: OU=Svc,{BASE}"),
+        format!("write the realm's service connection points: OU=Svc,{BASE}"),
+        format!("remove service connection points: OU=Svc,{BASE}"),
+        format!("write the mirror: CN=_QPMStorageContainer,OU=Svc,{BASE}"),
+        format!("push changes to other domain controllers: {BASE}"),
+    ]);
+    assert_eq!(with(&before, RightStatus::Missing), missing);
+    let unseen = |report: &RightsReport| match report.warnings.as_slice() {
+        [only] => only.starts_with(&format!("CN=_QPMStorageContainer,OU=Svc,{BASE} does not exist, or")),
+        _ => false,
+    };
+    assert!(unseen(&before), "{:?}", before.warnings);
+    missing.pop();
+    let not_pushing = report(directory.as_ref()).await;
+    assert_eq!(
+        with(&not_pushing, RightStatus::Missing),
+        missing,
+        "only a connection that pushes needs the right to push"
+    );
+    policies_that_the_account_may_not_list_are_reported(&samba).await;
+
+    samba.run_script(SCRIPT).await;
+    let after = report(pushing(&samba).as_ref()).await;
+    assert!(after.is_complete(), "{:?}", after.checks);
+    assert!(unseen(&after) && after.protected.is_empty(), "{after:?}");
+    a_short_attribute_and_the_global_catalog_are_reported(&samba).await;
+    // In an OU without a delegation the account has none of the rights.
+    let outside = RightsAsked { below: vec![dn(&format!("OU=Outside,{BASE}"))], ..RightsAsked::default() };
+    let outside = directory.rights(&outside).await.unwrap().unwrap();
+    assert_eq!(with(&outside, RightStatus::Missing).len(), 5, "{outside:?}");
+
+    let nowhere = RightsAsked { below: vec![dn(&format!("OU=Nobody,{BASE}"))], ..RightsAsked::default() };
+    let nowhere = directory.rights(&nowhere).await.unwrap().unwrap();
+    assert!(
+        !nowhere.is_complete() && nowhere.warnings.len() == 1,
+        "without a user the report is not complete: {nowhere:?}"
+    );
+
+    // The suite's rule on refused changes uses a user outside the delegated OU.
+    let layout = Layout {
+        mail_domain: DOMAIN,
+        base: BASE,
+        groups: &people,
+        admins: &format!("CN=SSPR-Admins,OU=Svc,{BASE}"),
+        primary_group: &format!("CN=Domain Users,CN=Users,{BASE}"),
+    };
+    let skipped = conformance::verify(directory.as_ref(), &fixture(&layout)).await.unwrap();
+    assert_eq!(skipped, ["history of resets", "minimum age"]);
+
+    // Without the right to read versions the report is complete, but warns of the consequence.
+    let denied = "(OD;CIIO;RP;281416c0-1968-11d0-a28f-00aa003049e2;bf967aba-0de6-11d0-a285-00aa003049e2;AU)";
+    let (object, sddl) = (format!("--objectdn={people}"), format!("--sddl={denied}"));
+    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, &sddl]).await;
+    let blind = report(directory.as_ref()).await;
+    assert!(blind.is_complete(), "{:?}", blind.checks);
+    let expected = "an earlier profile that is restored by hand stays undetected in comment";
+    assert!(blind.warnings.iter().any(|warning| warning.contains(expected)), "{:?}", blind.warnings);
+
+    samba.protect(&format!("CN=frank,{people}")).await;
+    let protected = report(directory.as_ref()).await;
+    assert_eq!(protected.protected, [dn(&format!("CN=frank,{people}"))]);
+    assert!(protected.is_complete(), "a protected user is no missing right");
+
+    let mighty = report(bound_as(&samba, "Administrator", "Adm1n-Passw0rd-rig1").as_ref()).await;
+    for warning in ["Domain Admins", "Administrators", "may change the rights", "whom the domain protects"] {
+        assert!(
+            mighty.warnings.iter().any(|found| found.contains(warning)),
+            "{warning}: {:?}",
+            mighty.warnings
+        );
+    }
+
+    // As in a hardened domain, where no ordinary account may read users' groups.
+    let hidden = "(OD;CIIO;RP;bc0ac240-79a9-11d0-9020-00c04fc2d4cf;bf967aba-0de6-11d0-a285-00aa003049e2;AU)";
+    samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, &format!("--sddl={hidden}")]).await;
+    let hardened = report(directory.as_ref()).await;
+    let unread = [&people, &format!("CN=alice,{people}")].map(|at| format!("read memberOf of users: {at}"));
+    assert_eq!(with(&hardened, RightStatus::Missing), unread);
+    let (alice, group) = (one(directory.as_ref(), "alice").await, [dn(&format!("CN=SSPR-Users,{people}"))]);
+    assert_eq!(directory.belonging(&alice, &group, &[]).await.unwrap().to, group, "a direct member");
+    samba.stop().await;
+}

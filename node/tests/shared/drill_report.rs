@@ -1,0 +1,29 @@
+//! Runs a drill and checks its report.
+
+use crate::golden::hold_drill;
+use crate::program::command;
+use serde_json::Value;
+
+/// Runs a drill to its end and returns its report.
+pub(crate) fn drill(name: &str, more: &[&str]) -> Value {
+    let folder = tempfile::tempdir().unwrap();
+    let ran =
+        command().args(["drill", name, "--json"]).args(more).env("TMPDIR", folder.path()).output().unwrap();
+    let said = String::from_utf8(ran.stderr).unwrap();
+    assert!(ran.status.success(), "{name}: {said}{}", String::from_utf8_lossy(&ran.stdout));
+    assert_eq!(std::fs::read_dir(folder.path()).unwrap().count(), 0, "{name} leaves something behind");
+    let report: Value = serde_json::from_slice(&ran.stdout).unwrap();
+    assert_eq!((&report["drill"], &report["ok"]), (&Value::from(name), &Value::from(true)), "{report}");
+    assert_eq!((&report["nodes"], &report["live"]), (&Value::from(3), &Value::from(false)), "{report}");
+    assert!(report["rto_ms"].as_u64().unwrap() > 0, "{report}");
+    assert!(report["requests"].as_u64() > report["requests_failed"].as_u64(), "{report}");
+    assert!(report["timeline"].as_array().unwrap().len() > 1, "{report}");
+    hold_drill(name, &report);
+    report
+}
+
+/// The notes of a timeline in one line.
+pub(crate) fn timeline(report: &Value) -> String {
+    let notes = report["timeline"].as_array().unwrap().iter().map(|note| note["what"].as_str().unwrap());
+    notes.collect::<Vec<_>>().join("; ")
+}
