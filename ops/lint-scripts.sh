@@ -3,10 +3,11 @@
 # no test. A test is a file below a folder named `tests`. The files of ops/lint/exempt.txt are skipped.
 #
 # It needs no root, but packages of ops/rig/install.sh. The first run installs the versions that ops/lint pins into target/lint.
+# actionlint checks the GitHub workflows. Debian has no package of it: without micromamba it is left out, and the output says so.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-readonly config=ops/lint tools=target/lint
+readonly config=ops/lint tools=target/lint actionlint_version=1.7.12
 
 if (($# != 0)); then
     echo "usage: ops/lint-scripts.sh" >&2
@@ -30,6 +31,12 @@ if [[ $(cat "$tools/installed" 2>/dev/null) != "$pins" ]]; then
     "$tools/python/bin/pip" install --quiet --disable-pip-version-check --no-compile --no-deps --only-binary :all: \
         --requirement "$config/requirements.txt"
     echo "$pins" >"$tools/installed"
+fi
+
+actionlint=$tools/actionlint-$actionlint_version
+if [[ ! -x $actionlint/bin/actionlint ]] && command -v micromamba >/dev/null; then
+    rm -rf "$actionlint"
+    micromamba create --yes --quiet --prefix "$PWD/$actionlint" --override-channels --channel conda-forge "actionlint=$actionlint_version"
 fi
 
 failed=()
@@ -116,6 +123,11 @@ check ShellCheck run_shellcheck "${shell[@]}"
 check 'tsc for browsers' run_tsc_browser "${typed_browser[@]}"
 check 'tsc for Node.js' run_tsc_node "${typed_node[@]}"
 check mypy run_mypy "${typed_python[@]}"
+if [[ -x $actionlint/bin/actionlint ]]; then
+    check actionlint "$actionlint/bin/actionlint" .github/workflows/*
+else
+    echo "scripts: actionlint is LEFT OUT; install micromamba to check .github/workflows" >&2
+fi
 
 if ((${#failed[@]} > 0)); then
     printf -v names '%s, ' "${failed[@]}"
