@@ -1,61 +1,38 @@
-#!/usr/bin/env python3
+#!/usr/bin/env -S python3 -B
 """Prints the CycloneDX list of the crates that are linked into the released programs.
 
     ops/package/components.py > passquorum.cdx.json
-
-It asks `cargo tree`, since `cargo metadata` would also list what only the tests' features bring.
 """
 
 import json
-import re
-import subprocess
 import sys
 import tomllib
-from pathlib import Path
 
-TOP = Path(__file__).resolve().parents[2]
-WINDOWS = "x86_64-pc-windows-gnu"
-# What ops/package/release.sh builds together. None is this host.
-BUILDS: list[tuple[str | None, list[str]]] = [
-    (None, ["passquorum"]),
-    (None, ["passquorum-agent", "passquorum-check", "passquorum-linux", "passquorum-pam", "passquorum-window"]),
-    (WINDOWS, ["passquorum-agent", "passquorum-filter", "passquorum-provider", "passquorum-windows-client"]),
-    ("wasm32-unknown-unknown", ["passquorum-rules-browser"]),
-]
-LINE = re.compile(r"(?P<depth>\d+)(?P<name>\S+) v(?P<version>\S+).*\|(?P<licence>[^|]*)\|.*")
-
-
-def tree(target: str | None, packages: list[str]) -> list[re.Match[str]]:
-    command = ["cargo", "tree", "--locked", "--edges", "normal,no-proc-macro", "--prefix", "depth", "--format", "{p} |{l}|"]
-    command += [f"--package={package}" for package in packages] + ([f"--target={target}"] if target else [])
-    printed = subprocess.run(command, cwd=TOP, check=True, stdout=subprocess.PIPE, text=True).stdout
-    return [found for line in printed.splitlines() if (found := LINE.fullmatch(line))]
+import crates
 
 
 def main() -> None:
-    locked = tomllib.loads((TOP / "Cargo.lock").read_text(encoding="utf-8"))["package"]
+    locked = tomllib.loads((crates.TOP / "Cargo.lock").read_text(encoding="utf-8"))["package"]
     checksums = {(crate["name"], crate["version"]): crate.get("checksum") for crate in locked}
     version = next(crate["version"] for crate in locked if crate["name"] == "passquorum")
     components: dict[str, dict[str, object]] = {}
     uses: dict[str, set[str]] = {"release": set()}
-    for target, packages in BUILDS:
-        path = ["release"]
-        for crate in tree(target, packages):
-            reference = f"{crate['name']}@{crate['version']}"
-            path[int(crate["depth"]) + 1:] = [reference]
-            uses[path[-2]].add(reference)
-            uses.setdefault(reference, set())
-            component = components.setdefault(reference, {
-                "bom-ref": reference,
-                "type": "application" if crate["depth"] == "0" else "library",
-                "name": crate["name"],
-                "version": crate["version"],
-                # Old crates write a slash for OR.
-                "licenses": [{"expression": re.sub(r" ?/ ?", " OR ", crate["licence"])}],
+    for build in (crates.NODE, crates.LINUX, crates.WINDOWS, crates.BROWSER):
+        for crate, dependencies in crates.read_graph(build).items():
+            uses.setdefault(crate.reference, set()).update(dependency.reference for dependency in dependencies)
+            component = components.setdefault(crate.reference, {
+                "bom-ref": crate.reference,
+                "type": "library",
+                "name": crate.name,
+                "version": crate.version,
+                "licenses": [{"expression": crate.licence}],
             })
+            if crate.name in build.programs:
+                component["type"] = "application"
+                uses["release"].add(crate.reference)
             # Our own crates are in no registry.
-            if checksum := checksums[crate["name"], crate["version"]]:
-                component["purl"] = "pkg:cargo/" + reference.replace("+", "%2B")
+            if checksum := checksums[crate.name, crate.version]:
+                component["purl"] = "pkg:cargo/" + crate.reference.replace("+", "%2B")
                 component["hashes"] = [{"alg": "SHA-256", "content": checksum}]
     json.dump({
         "bomFormat": "CycloneDX",

@@ -12,12 +12,15 @@ build_package() {
     install -D --mode 644 /dev/stdin "$doc/copyright" <<COPYRIGHT
 Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/
 Upstream-Name: passquorum
+Comment: The programs contain code and data of others. Their copyright notices
+ and licenses are in /usr/share/doc/$name/THIRD-PARTY-NOTICES.txt.
 
 Files: *
 Copyright: 2026 the passquorum maintainers
 License: Apache-2.0
  On Debian systems the license is in /usr/share/common-licenses/Apache-2.0.
 COPYRIGHT
+    "$(dirname "${BASH_SOURCE[0]}")/notices.py" "$name" | install --mode 644 /dev/stdin "$doc/THIRD-PARTY-NOTICES.txt"
     gzip --best --no-name <<CHANGELOG | install --mode 644 /dev/stdin "$doc/changelog.gz"
 $name ($version) stable; urgency=medium
 

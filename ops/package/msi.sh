@@ -33,6 +33,7 @@ copy_signed() {
 # package NAME PROPERTIES: those that an installation by a user without rights may pass on to the part that runs as SYSTEM.
 package() {
     local unsigned=$work/$1.msi target=$out/passquorum-$1-$version-x64.msi action type
+    "$here/notices.py" "windows-$1" >"$work/THIRD-PARTY-NOTICES.txt"
     (cd "$work" && wixl --arch x64 --define "Version=$version" --output "$unsigned" "$1.wxs")
     # wixl has no syntax for these two.
     msibuild "$unsigned" -q "DELETE FROM Property WHERE Property='SecureCustomProperties'" \

@@ -43,6 +43,9 @@ printf '%s\n' 'root:x:0:0::/:/nonexistent' "passquorum:x:$user:$user::/$data:/no
 printf '%s\n' 'root:x:0:' "passquorum:x:$user:" >"$root/etc/group"
 echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
 install -D --mode 644 "$top/LICENSE" "$root/usr/share/doc/passquorum/copyright"
+"$top/ops/package/notices.py" passquorum >"$root/usr/share/doc/passquorum/THIRD-PARTY-NOTICES.txt"
+# The copyright files of Debian's packages refer to these texts.
+install -D --mode 644 --target-directory "$root/usr/share/common-licenses" /usr/share/common-licenses/*
 # Scanners for vulnerabilities read here which packages the files come from.
 install --mode 644 /etc/os-release "$root/etc/os-release"
 for package in libc6 libgcc-s1 ca-certificates; do

@@ -32,6 +32,12 @@ build --package=passquorum-{agent,check,linux,pam,window}
 built=$top/target/dist
 version=$("$built/passquorum" --version)
 version=${version#passquorum }
+check_notices() { "$here/notices.py" "$1" | "$here/check-notices.sh" /dev/stdin "${@:2}"; }
+check_notices passquorum "$built/passquorum"
+check_notices passquorum-controller "$built"/passquorum-{agent,check}
+check_notices passquorum-client "$built"/{passquorum-client,libpam_passquorum.so,passquorum-window}
+check_notices windows-controller "$work"/passquorum*
+check_notices windows-client "$work"/client/passquorum*
 "$here/deb.sh" "$built/passquorum" "$out"
 "$here/rpm.sh" "$built/passquorum" "$out"
 "$here/oci.sh" "$built/passquorum" "$out"
@@ -39,7 +45,7 @@ version=${version#passquorum }
 "$here/client.sh" "$built"/{passquorum-client,libpam_passquorum.so,passquorum-window} "$out"
 lintian --fail-on error "$out"/*.deb
 "$here/msi.sh" "$work" "$out" "${@:2}"
-(cd "$work/client/admx" && python3 -m zipfile --create "$out/passquorum-admx-$version.zip" ./*)
+"$here/admx.sh" "$out/passquorum-admx-$version.zip"
 "$here/components.py" >"$out/passquorum-$version.cdx.json"
 (cd "$out" && sha256sum -- * >"$work/sums")
 cp "$work/sums" "$out/SHA256SUMS"

@@ -28,6 +28,7 @@ trap 'rm -rf "$work"' EXIT
 umask 022
 install_node_files "$binary" "$work/tree" usr/lib/systemd/system zsh/site-functions
 install -D --mode 644 --target-directory "$work/tree/usr/share/licenses/passquorum" "$here/../../LICENSE"
+"$here/notices.py" passquorum >"$work/tree/usr/share/licenses/passquorum/THIRD-PARTY-NOTICES.txt"
 
 payload=w6.xzdio
 if [[ ${PASSQUORUM_RPM_COMPRESSION:-} == none ]]; then payload=w0.gzdio; fi

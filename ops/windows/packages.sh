@@ -63,6 +63,13 @@ is_first() { cmp "$1" "$work/shipped/$2" >&2 || fail "$1 is not of the first rel
 is_second() { is_signed "$1" || fail "$1 is not of the second release"; }
 products() { windows reg query 'HKLM\SOFTWARE\Microsoft\Windows\CurrentVersion\Uninstall' /s | grep --count "DisplayName.*$1" || true; }
 
+# has_notices FOLDER PROGRAM...
+has_notices() {
+    local notices=$1/THIRD-PARTY-NOTICES.txt
+    grep --quiet 'MinGW-w64 runtime' "$notices" || fail "$notices is missing, or lacks the C runtime"
+    "$top/ops/package/check-notices.sh" "$notices" "${@:2}" >&2 || fail "$notices lacks a crate"
+}
+
 has_no_filter() {
     lsa_lists 'rassfm\0scecli'
     if has_service passquorum-agent; then fail 'the service is left'; fi
@@ -95,6 +102,7 @@ the_filter_is_installed_upgraded_and_removed() {
     rm "$drive/protected"
     has "$(windows "$installed_agent" selftest || true)" 'fix: restart Windows'
     is_first "$installed_filter" passquorum_filter.dll
+    has_notices "${installed_agent%/*}" "$installed_agent" "$installed_filter"
     is_signed "$drive/2/controller.msi" || fail 'the package has no valid signature'
     sed s/CN=rules/CN=other/ "$drive/agent.toml" >"$drive/2/agent.toml"
     replaces /i 'C:\2\controller.msi'
@@ -146,6 +154,7 @@ $separate_tile
     wait_until 60 'the service logs' grep --quiet --no-messages 'in no Active Directory domain' "$state/sync.log"
     touch "$state/kept"
     is_first "$programs/passquorum_provider.dll" client/passquorum_provider.dll
+    has_notices "$programs" "$programs"/{passquorum_provider.dll,passquorum-windows-client.exe}
     replaces /i 'C:\2\client.msi'
     is_second "$programs/passquorum_provider.dll"
     is_second "$programs/passquorum-windows-client.exe"

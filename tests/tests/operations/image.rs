@@ -1,7 +1,8 @@
 //! The container image: built of the binary that the tests run, read by skopeo, unpacked by umoci, and run by runc with
 //! the image's own user and command. The container has a network of its own, with loopback only.
 
-use crate::package::run;
+use crate::notices::assert_node_notices;
+use crate::package::{read_stdout, run};
 use passquorum_tests::rig::cluster::binary;
 use serde_json::{Value, json};
 use std::fs;
@@ -74,8 +75,9 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
     let _turn = crate::TURN.lock().await;
     let folder = tempfile::tempdir().unwrap();
     let mut build = Command::new(crate::shipped("package/oci.sh"));
-    let archive =
-        run(build.arg(binary().unwrap()).arg(folder.path()).env("PASSQUORUM_OCI_COMPRESSION", "none"));
+    let archive = read_stdout(
+        build.arg(binary().unwrap()).arg(folder.path()).env("PASSQUORUM_OCI_COMPRESSION", "none"),
+    );
     let archive = archive.trim();
     let read =
         run(Command::new("skopeo").args(["inspect", "--config", &format!("docker-archive:{archive}")]));
@@ -87,6 +89,7 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
 
     let bundle =
         Bundle::unpack(Path::new(archive), &format!("localhost/passquorum:{version}"), folder.path());
+    assert_node_notices(&bundle.folder.join("rootfs/usr/share/doc/passquorum"));
     assert_eq!(bundle.spec["process"]["user"]["uid"], 65_532);
     assert!(ends_with(bundle.start(None), 1).contains("passquorum init"), "an empty volume makes no realm");
     let elsewhere =

@@ -13,6 +13,7 @@ mod balancer;
 mod image;
 mod keepalived;
 mod monitoring;
+mod notices;
 mod package;
 mod release;
 mod service;

@@ -2,6 +2,7 @@
 //!
 //! dpkg uses that folder as its root, also for the package's scripts, so that the machine itself does not change.
 
+use crate::notices::assert_node_notices;
 use passquorum_tests::rig::cluster::binary;
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
@@ -16,16 +17,20 @@ pub(crate) fn run(command: &mut Command) -> String {
     told
 }
 
+pub(crate) fn read_stdout(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).unwrap()
+}
+
+pub(crate) fn write_script(path: &Path, body: &str) {
+    fs::write(path, format!("#!/bin/sh\n{body}\n")).unwrap();
+    fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
+}
+
 fn build(program: &Path, out: &Path) -> PathBuf {
-    let script = crate::shipped("package/deb.sh");
-    let output = Command::new(script)
-        .arg(program)
-        .arg(out)
-        .env("PASSQUORUM_DEB_COMPRESSION", "none")
-        .output()
-        .unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    PathBuf::from(String::from_utf8(output.stdout).unwrap().trim())
+    let mut script = Command::new(crate::shipped("package/deb.sh"));
+    read_stdout(script.args([program, out]).env("PASSQUORUM_DEB_COMPRESSION", "none")).trim().into()
 }
 
 /// A folder that dpkg uses as its root directory.
@@ -78,6 +83,7 @@ fn the_package_installs_keeps_what_was_edited_and_leaves_the_data_of_a_node() {
         assert!(fs::metadata(machine.at("usr/share").join(help)).unwrap().len() > 100, "{help}");
     }
     let documents = machine.at("usr/share/doc/passquorum");
+    assert_node_notices(&documents);
     for example in [
         "haproxy/haproxy.cfg",
         "haproxy/errors/no-node.html",
@@ -101,8 +107,7 @@ fn the_package_installs_keeps_what_was_edited_and_leaves_the_data_of_a_node() {
     fs::write(machine.at("var/lib/passquorum/node.toml"), "name = 'one'\n").unwrap();
     // The next release, as far as dpkg can tell.
     let next = folder.path().join("next");
-    fs::write(&next, "#!/bin/sh\necho passquorum 99.0.0\n").unwrap();
-    fs::set_permissions(&next, fs::Permissions::from_mode(0o755)).unwrap();
+    write_script(&next, "echo passquorum 99.0.0");
     let second = build(&next, folder.path());
     assert!(second.to_str().unwrap().contains("_99.0.0_"), "{}", second.display());
     // With the tests' large binary this takes a minute. ops/package/release.sh checks the real packages.

@@ -1,5 +1,6 @@
 //! The RPM and the list of components.
 
+use crate::notices::assert_node_notices;
 use crate::package::run;
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{Cluster, binary};
@@ -28,6 +29,7 @@ async fn the_rpm_needs_no_newer_glibc_than_rhel_9_has_and_its_program_runs_the_d
         assert!(files.lines().any(|listed| listed == file), "{file}");
     }
     assert_eq!(rpm(&["--query", "--configfiles", "passquorum"]), "/etc/default/passquorum\n");
+    assert_node_notices(&root.join("usr/share/licenses/passquorum"));
     let required = rpm(&["--query", "--requires", "passquorum"]);
     let minor = |rest: &str| rest.split(['.', ')']).next().unwrap().parse::<u32>().unwrap();
     assert_eq!(required.split("GLIBC_2.").skip(1).map(minor).max(), Some(34), "{required}");
