@@ -14,7 +14,7 @@ crates() {
 case $#:${2:-} in
     2:windows)
         own=$(crates passquorum-{filter,agent,provider,windows-client})
-        scripts=(ops/windows.sh ops/windows ops/package/msi.sh ops/package/windows ops/cross.sh ops/admx ops/rig)
+        scripts=(ops/windows.sh ops/windows ops/package ops/cross.sh ops/admx ops/rig)
         ;;
     2:laptop)
         # The crate `tests` also holds all other system tests, of which only the rig is used.
