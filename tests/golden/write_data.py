@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Lets a release's program write `data/` of its golden files: write_data.py PROGRAM FOLDER"""
+"""Lets a release's program write `data/` and `data-sled/` of its golden files: write_data.py PROGRAM FOLDER"""
 
 import base64
 import hmac
@@ -13,19 +13,25 @@ import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
-program, golden = sys.argv[1], Path(sys.argv[2])
+# What these print must stay when a later release opens the data.
+COMMANDS = ["connected-system list --json", "methods list bob --json", "offline status --json", "token list --json"]
+
+program = sys.argv[1]
+golden = Path(sys.argv[2])
 temporary = tempfile.TemporaryDirectory()
 demo = Path(temporary.name) / "demo"
 node = demo / "node-1"
 
 
-def run(*words, text=None):
+def run(*words: str | Path, text: str | None = None) -> str:
     return subprocess.run([program, *words, "--dir", node], input=text, check=True, text=True, stdout=subprocess.PIPE).stdout
 
 
-def ask(method, path, body=None):
+def ask(method: str, path: str, body: dict[str, Any] | str | None = None) -> Any:
     connection = http.client.HTTPConnection("node")
     connection.sock = socket.socket(socket.AF_UNIX)
     connection.sock.connect(str(node / "admin.sock"))
@@ -36,81 +42,143 @@ def ask(method, path, body=None):
     return json.loads(text)
 
 
-def until(condition):
+def until(condition: Callable[[], bool]) -> None:
     end = time.monotonic() + 60
     while not condition():
         assert time.monotonic() < end
         time.sleep(0.2)
 
 
-def configure():
+def configure() -> None:
     config = json.loads(run("config", "show"))
     connection = config["connections"][0]["id"]
     register = next(one for one in config["policies"][0]["workflows"] if one["kind"] == "register")
     register["activities"][1] = {"RegisterMethods": {"offered": ["app"], "least": 1}}
     passwords = json.loads((golden / "config/config.json").read_text())["general"]["passwords"]
-    del passwords["controllers"]
+    del passwords["controllers"], passwords["connected_systems"]
     for policy in passwords["policies"]:
         policy["scope"] = [{"connection": connection}]
         policy["rules"] = [rule for rule in policy["rules"] if "Breached" not in rule["rule"]]
     config["general"]["passwords"] = passwords
     config["general"]["offline"] = {"computers": ["CN=SSPR-Users,OU=Groups,DC=demo,DC=example"], "address": "https://pw.example"}
+    import_config(config)
+
+
+def import_config(config: dict[str, Any]) -> None:
     (demo / "config.json").write_text(json.dumps(config))
     run("config", "import", demo / "config.json")
 
 
-def register_app():
+def configure_eighth_level() -> None:
+    for kind in ["openldap", "389", "ad-lds"]:
+        flags = f"--alias DIR-{kind} --kind {kind} --passwords-only --server ldaps://127.0.0.1:9 --base DC={kind} --bind-name CN=svc,DC={kind}"
+        run("connection", "set", *flags.split(), "--authorities", node / "keys/authority.crt", "--json", text="a password\n")
+    for flags in ["unix --label Unix --connection DIR-openldap", "wiki --label Wiki --scim-url https://127.0.0.1:9/scim"]:
+        run("connected-system", "set", *flags.split(), "--policy", "Everyone", text="a-token\n")
+    config = json.loads(run("config", "show"))
+    full = json.loads((golden / "config/config.json").read_text())
+    config["general"].update({name: full["general"][name] for name in ["languages", "attempts", "looks"]})
+    policy = config["policies"][0]
+    policy["methods"] = {"offered": ["app", "questions"]}
+    policy["safeguards"] = {"separate_counters": True, "max_failures": 10}
+    workflows = {workflow["kind"]: workflow for workflow in policy["workflows"]}
+    workflows["unlock-account"]["activities"][0] = {"AuthenticateWithPolicyMethods": {}}
+    workflows["use-passcode"]["activities"][1] = {"RegisterPolicyMethods": {}}
+    import_config(config)
+    run("token", "create", "--api", "--name", "hr", "--scope", "first-password,reports")
+
+
+def register_app() -> None:
     turn = ask("POST", "workflows/run", {"workflow": "register", "name": "bob"})
-    step = lambda fields: ask("POST", "workflows/step", {"run": turn["run"], "fields": fields})
+
+    def step(fields: dict[str, str]) -> Any:
+        return ask("POST", "workflows/step", {"run": turn["run"], "fields": fields})
+
     turn = step({"password": "Amber-Bridge-2"})
     turn = step({"add-app": "on"})
-    key = re.search(r'"((?:[A-Z2-7]{4} ?){8})"', json.dumps(turn["step"]))[1]
+    key = re.findall(r'"((?:[A-Z2-7]{4} ?){8})"', json.dumps(turn["step"]))[0]
     mac = hmac.digest(base64.b32decode(key.replace(" ", "")), struct.pack(">Q", int(time.time()) // 30), "sha1")
     code = (struct.unpack_from(">I", mac, mac[-1] & 15)[0] & 0x7FFFFFFF) % 10**6
     step({"code": f"{code:06}", "name": "Work phone"})
 
 
-def is_ready():
+def is_ready() -> bool:
     return subprocess.run([program, "history", "verify", "--dir", node], check=False, capture_output=True).returncode == 0
 
 
-def extent():
+def extent() -> Any:
     return json.loads(run("history", "status", "--json"))["embedded"]["extent"]
 
 
-def while_running(words, work):
+def while_running(words: list[str | Path], work: Callable[[], None]) -> None:
     process = subprocess.Popen([program, *words], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
     try:
-        process.stdout.readline() if words[0] == "demo" else until(is_ready)
+        if words[0] == "demo" and process.stdout:
+            process.stdout.readline()
+        until(is_ready)
         work()
-        until(lambda: (extent()["last"] or {}).get("seq") == ask("GET", "audit?limit=1000")["records"][-1]["seq"])
+        until(lambda: (extent()["last"] or {}).get("seq") == audit()[-1]["seq"])
     finally:
         process.terminate()
         process.wait()
 
 
-def before_the_snapshot():
+def fill_new_realm() -> None:
     configure()
     register_app()
+    configure_eighth_level()
     ask("PUT", "labels/in-snapshot", "one")
 
 
-def after_the_snapshot():
+def upgrade() -> None:
+    run("upgrade", "finalise")
+    configure_eighth_level()
+
+
+def audit() -> Any:
+    return ask("GET", "audit?limit=1000")["records"]
+
+
+def record(target: Path, engine: str) -> None:
     ask("PUT", "labels/in-log", "two")
+    passcode = json.loads(run("methods", "passcode", "bob", "--json"))["passcode"]
     run("tasks", "run", "statistics")
-    until(lambda: extent()["users"] > 0 and "DailyTaskEnded" in str(ask("GET", "audit?limit=1000")["records"][-1]))
-    run("backup", golden / "data/realm.backup", "--passphrase-file", "-", text="a long enough passphrase\n")
-    answers = {"audit": ask("GET", "audit?limit=1000")["records"], "config": json.loads(run("config", "show"))}
-    answers.update(users=extent()["users"], written=int(time.time() * 1000))
-    (golden / "data/held.json").write_text(json.dumps(answers) + "\n")
+    until(lambda: extent()["users"] > 0 and "DailyTaskEnded" in str(audit()[-1]))
+    if target.name == "data":
+        run("backup", target / "realm.backup", "--passphrase-file", "-", text="a long enough passphrase\n")
+    held = {
+        "audit": audit(),
+        "config": json.loads(run("config", "show")),
+        "engine": engine,
+        "outputs": {command: json.loads(run(*command.split())) for command in COMMANDS},
+        "passcode": passcode,
+        "users": extent()["users"],
+        "written": audit()[-1]["at"],
+    }
+    (target / "held.json").write_text(json.dumps(held) + "\n")
 
 
-(golden / "data").mkdir()
-while_running(["demo", "--nodes", "1", "--json", "--dir", demo], before_the_snapshot)
-# A recovery writes a snapshot. Otherwise that takes 5,000 entries.
+def save(target: Path, engine: str) -> None:
+    target.mkdir()
+    # A recovery writes a snapshot. Otherwise that takes 5,000 entries.
+    run("recover", "--yes-i-accept-data-loss")
+    while_running(["run", "--dir", node], lambda: record(target, engine))
+    for part in ["keys", "store", "history"]:
+        shutil.copytree(node / part, target / "node" / part, ignore=shutil.ignore_patterns("*-shm"))
+    shutil.copy(demo / "directory.json", target)
+
+
+while_running(["demo", "--nodes", "1", "--json", "--base-port", "31400", "--dir", demo], fill_new_realm)
+save(golden / "data", "journal")
+
+# Only a history store that 13072faf created keeps the first format.
+settings = (node / "node.toml").read_text()
+shutil.rmtree(demo)
+shutil.copytree(golden.parent / "13072faf/data", demo)
+(demo / "node").rename(node)
+(node / "node.toml").write_text(settings + '\n[storage]\nengine = "sled"\n')
+subprocess.run(["chmod", "-R", "go=", demo], check=True)
+# This also replaces the node's certificate, which may have expired.
 run("recover", "--yes-i-accept-data-loss")
-while_running(["run", "--dir", node], after_the_snapshot)
-
-for part in ["keys", "store", "history"]:
-    shutil.copytree(node / part, golden / "data/node" / part, ignore=shutil.ignore_patterns("*-shm"))
-shutil.copy(demo / "directory.json", golden / "data")
+while_running(["run", "--dir", node], upgrade)
+save(golden / "data-sled", "sled")

@@ -4,11 +4,15 @@ mod api;
 mod commands;
 mod data;
 mod directory;
+mod metrics;
+mod mock_node;
+mod openapi;
+mod outputs;
 mod running;
 mod settings;
 mod written;
 
-pub(crate) use running::hold_perimeter_metrics;
+pub(crate) use metrics::hold_perimeter_metrics;
 
 use crate::golden::lacks;
 

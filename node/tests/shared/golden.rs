@@ -19,12 +19,13 @@ pub(crate) fn golden() -> PathBuf {
 pub(crate) fn releases() -> Vec<String> {
     let entries = golden().read_dir().unwrap().map(Result::unwrap);
     let folders = entries.filter(|entry| entry.file_type().unwrap().is_dir());
-    let names: Vec<_> = folders.map(|entry| entry.file_name().into_string().unwrap()).collect();
+    let mut names: Vec<_> = folders.map(|entry| entry.file_name().into_string().unwrap()).collect();
     assert!(!names.is_empty());
+    names.sort();
     names
 }
 
-/// This part of each release that has it. The first release lacks some.
+/// This part of each release that has it. Older releases lack some.
 pub(crate) fn parts(name: &str) -> Vec<PathBuf> {
     let all = releases().into_iter().map(|release| golden().join(release).join(name));
     let parts: Vec<_> = all.filter(|part| part.exists()).collect();
@@ -36,8 +37,8 @@ pub(crate) fn read_json(path: &Path) -> Value {
     serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap()
 }
 
-/// Compares what this program offers, one line each, with a golden file of every release. If PASSQUORUM_RELEASE names a new
-/// release, writes its file instead.
+/// Compares what this program offers, one line each, with a golden file of every release that has it. If PASSQUORUM_RELEASE
+/// names a new release, writes its file instead.
 pub(crate) fn hold(file: &str, offered: &BTreeSet<String>) {
     if let Ok(release) = std::env::var("PASSQUORUM_RELEASE") {
         let lines: Vec<_> = offered.iter().map(String::as_str).collect();
@@ -46,9 +47,10 @@ pub(crate) fn hold(file: &str, offered: &BTreeSet<String>) {
         let mut golden = File::create_new(path).unwrap();
         return golden.write_all((lines.join("\n") + "\n").as_bytes()).unwrap();
     }
-    for release in releases() {
-        let text = std::fs::read_to_string(golden().join(&release).join(file)).unwrap();
-        report(&release, file, lacks(&text.lines().collect(), offered));
+    for path in parts(file) {
+        let release = path.strip_prefix(golden()).unwrap().iter().next().unwrap().to_str().unwrap();
+        let text = std::fs::read_to_string(&path).unwrap();
+        report(release, file, lacks(&text.lines().collect(), offered));
     }
 }
 

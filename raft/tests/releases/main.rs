@@ -7,6 +7,7 @@
 
 mod commands;
 mod daily_tasks;
+mod eighth;
 mod mail_codes;
 mod mails;
 mod refused;
@@ -143,17 +144,25 @@ async fn the_log_and_the_snapshot_of_the_first_release_are_read() {
     read_released(6, &commands::all()).await;
 }
 
-#[tokio::test]
-async fn at_the_seventh_level_this_release_writes_the_same_bytes() {
-    let (commands, accepted): (Vec<_>, Vec<_>) = seventh::all().into_iter().unzip();
-    let outcomes = write_as_released(7, &commands).await;
-    let all = commands.iter().zip(accepted).zip(outcomes);
-    let wrong: Vec<_> = all.filter(|((_, accepted), outcome)| outcome.is_ok() != *accepted).collect();
-    assert!(wrong.is_empty(), "{wrong:?}");
+/// The commands of each level after the first release, with whether the realm accepts them.
+fn later_levels() -> [(u32, Vec<(Command, bool)>); 2] {
+    [(7, seventh::all()), (8, eighth::all())]
 }
 
 #[tokio::test]
-async fn the_log_and_the_snapshot_of_the_seventh_level_are_read() {
-    let commands: Vec<_> = seventh::all().into_iter().map(|(command, _)| command).collect();
-    read_released(7, &commands).await;
+async fn at_each_later_level_this_release_writes_the_same_bytes() {
+    for (level, steps) in later_levels() {
+        let commands: Vec<_> = steps.iter().map(|(command, _)| command.clone()).collect();
+        let all = steps.iter().zip(write_as_released(level, &commands).await);
+        let wrong: Vec<_> = all.filter(|((_, accepted), outcome)| outcome.is_ok() != *accepted).collect();
+        assert!(wrong.is_empty(), "level {level}: {wrong:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_log_and_the_snapshot_of_each_later_level_are_read() {
+    for (level, steps) in later_levels() {
+        let commands: Vec<_> = steps.into_iter().map(|(command, _)| command).collect();
+        read_released(level, &commands).await;
+    }
 }

@@ -12,25 +12,25 @@ use uuid::Uuid;
 
 /// Every setting of the level.
 const CONFIG: &str = include_str!("../../../tests/golden/13072faf/config/config.json");
-const CONNECTION: &str = "00000000-0000-4000-8000-000000000001";
-const WEBHOOK: &str = "00000000-0000-4000-8000-000000000101";
-const ALICE: KeyedHash = KeyedHash([1; 32]);
-const BOB: KeyedHash = KeyedHash([2; 32]);
-const CAROL: KeyedHash = KeyedHash([3; 32]);
-const HOUR: u64 = 3_600_000;
+pub(crate) const CONNECTION: &str = "00000000-0000-4000-8000-000000000001";
+pub(crate) const WEBHOOK: &str = "00000000-0000-4000-8000-000000000101";
+pub(crate) const ALICE: KeyedHash = KeyedHash([1; 32]);
+pub(crate) const BOB: KeyedHash = KeyedHash([2; 32]);
+pub(crate) const CAROL: KeyedHash = KeyedHash([3; 32]);
+pub(crate) const HOUR: u64 = 3_600_000;
 
 /// An action, and whether the realm accepts it.
-type Step = (Value, bool);
+pub(crate) type Step = (Value, bool);
 
-fn done(action: Value) -> Step {
+pub(crate) fn done(action: Value) -> Step {
     (action, true)
 }
 
-fn refused(action: Value) -> Step {
+pub(crate) fn refused(action: Value) -> Step {
     (action, false)
 }
 
-fn hash(byte: u8) -> KeyedHash {
+pub(crate) fn hash(byte: u8) -> KeyedHash {
     KeyedHash([byte; 32])
 }
 
@@ -58,7 +58,7 @@ fn realm() -> Vec<Step> {
     ]
 }
 
-fn add(subject: KeyedHash, number: u128, kind: &str) -> Value {
+pub(crate) fn add(subject: KeyedHash, number: u128, kind: &str) -> Value {
     let codes = if kind == "recovery-codes" { vec![hash(20), hash(21)] } else { Vec::new() };
     json!({ "AddCredential": { "subject": subject, "credential": { "id": id(number), "kind": kind,
         "content": sealed(1), "added": START, "last_used": null, "counter": 0, "drift": 0, "codes": codes } } })
@@ -68,7 +68,7 @@ fn assign_passcode(subject: KeyedHash) -> Step {
     done(json!({ "AssignPasscode": { "subject": subject, "secret": hash(9), "life": HOUR } }))
 }
 
-fn spend_passcode(subject: KeyedHash) -> Value {
+pub(crate) fn spend_passcode(subject: KeyedHash) -> Value {
     json!({ "SpendPasscode": { "subject": subject, "secret": hash(9) } })
 }
 
@@ -225,12 +225,23 @@ fn events() -> Vec<Step> {
     events.map(|event| done(json!({ "Record": { "event": event, "subject": CAROL } }))).to_vec()
 }
 
-/// All commands, each with whether the realm accepts it. The actors take turns, so nobody approves their own request.
+/// All commands, each with whether the realm accepts it.
 pub(crate) fn all() -> Vec<(Command, bool)> {
+    after_sixth_level(&[
+        realm(),
+        proofs(),
+        exchanges(),
+        bulk_tasks(),
+        offline_reset(),
+        work_of_the_leader(),
+        events(),
+    ])
+}
+
+/// The commands that create a realm, these steps, and a sweep. The actors take turns, so nobody approves their own request.
+pub(crate) fn after_sixth_level(parts: &[Vec<Step>]) -> Vec<(Command, bool)> {
     let to_sixth_level = commands::all().into_iter().take(6).map(|command| (command, true));
-    let parts =
-        [realm(), proofs(), exchanges(), bulk_tasks(), offline_reset(), work_of_the_leader(), events()];
-    let steps = parts.into_iter().flatten().chain([done(json!("Sweep"))]);
+    let steps = parts.concat().into_iter().chain([done(json!("Sweep"))]);
     let actors = [Actor::Administrator(hash(5)), Actor::Helpdesk(hash(6)), Actor::User(ALICE)];
     let command = |((number, (action, accepted)), actor): ((u64, Step), Actor)| {
         let at = Timestamp(START + number * 10);

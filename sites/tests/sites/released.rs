@@ -5,9 +5,10 @@
 
 mod recording;
 
-use crate::browser::{ANSWERS, Browser, STEP};
+use crate::browser::{ANSWERS, Browser, Page, STEP, start};
 use crate::fakes::World;
 use crate::helpdesk_tasks::{act, named};
+use crate::method_list::first_password;
 use crate::staff::{location, look};
 use axum::body::Body;
 use http::{Request, StatusCode};
@@ -23,7 +24,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 1] = ["13072faf"];
+const RELEASES: [&str; 2] = ["13072faf", "8474ecdc"];
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 const FACTOR: &str = "/admin/sign-in/factor";
 
@@ -44,19 +45,29 @@ struct Released {
 impl Released {
     /// Each release at its own feature level, and at the newest.
     fn all() -> impl Iterator<Item = Self> {
-        RELEASES.into_iter().flat_map(|release| [Self::of(release), Self::of(release).raised()])
+        Self::all_at("")
     }
 
-    fn of(release: &str) -> Self {
-        let held: Value = serde_json::from_slice(&std::fs::read(golden(release)).unwrap()).unwrap();
+    /// The same for a further realm in the file, from the releases that have it.
+    fn all_at(pointer: &str) -> impl Iterator<Item = Self> {
+        let read =
+            |release| serde_json::from_slice::<Value>(&std::fs::read(golden(release)).unwrap()).unwrap();
+        let realms: Vec<_> =
+            RELEASES.map(read).iter().filter_map(|file| file.pointer(pointer)).cloned().collect();
+        assert!(!realms.is_empty(), "no release has {pointer}");
+        realms.into_iter().flat_map(|held| [Self::of(held.clone()), Self::of(held).raised()])
+    }
+
+    fn of(held: Value) -> Self {
         let (world, mut state) = (World::new(), State::default());
         for (key, cell) in typed::<Vec<_>>(&held["state"]) {
             state.restore_cell(key, cell).unwrap();
         }
         *world.consensus.state.lock().unwrap() = state;
         world.clock.forward(typed::<Timestamp>(&held["now"]).since(world.clock.now()));
-        let (sealed, digest) = typed(&held["profile"]);
-        world.directory.edit("alice", |alice| alice.profile = Some(ProfileValue { sealed, digest }));
+        let profile =
+            typed::<Option<_>>(&held["profile"]).map(|(sealed, digest)| ProfileValue { sealed, digest });
+        world.directory.edit("alice", |alice| alice.profile = profile);
         Self { world, held }
     }
 
@@ -98,6 +109,13 @@ fn fields(fields: &[(&str, &str)]) -> Value {
 fn alice(world: &World, proof: &Value) -> Value {
     let guid = world.directory.user("alice").record.user.guid.to_string();
     json!({ "name": "EXAMPLE\\alice", "guid": guid, "proof": proof })
+}
+
+/// Begins Alice's reset under the preset `standard`, and enters a code of her app.
+async fn enter_app_code(browser: &mut Browser, code: &str) -> Page {
+    start(browser, "forgot-password", "alice").await;
+    browser.post(STEP, &[("method", "1")]).await;
+    browser.post(STEP, &[("code", code)]).await
 }
 
 #[tokio::test]
@@ -165,5 +183,30 @@ async fn a_session_a_verification_and_a_run_of_the_api_go_on() {
         call(world, &api["token"], "workflows/step", json!({ "run": api["run"], "fields": fields(&NEW) }))
             .await;
         released.assert_reset();
+    }
+}
+
+#[tokio::test]
+async fn a_link_for_a_first_password_opens_and_its_run_goes_on() {
+    for released in Released::all_at("/first password") {
+        let world = &released.world;
+        world.directory.edit("alice", |alice| alice.created = Some(world.clock.now()));
+        let (_, page) = first_password::open(world, released.held["link"].as_str().unwrap()).await;
+        assert_eq!(page.heading(), "Choose a new password");
+        released.browser("run").post(STEP, &NEW).await;
+        released.assert_reset();
+    }
+}
+
+#[tokio::test]
+async fn a_known_browser_passes_the_lock_that_a_stranger_caused() {
+    for released in Released::all_at("/known browser") {
+        let code = released.held["code"].as_str().unwrap();
+        let page = enter_app_code(&mut released.browser("stranger"), code).await;
+        assert!(page.html.contains("This method is locked here"), "{}", page.html);
+        assert_eq!(
+            enter_app_code(&mut released.browser("own"), code).await.heading(),
+            "Choose a new password"
+        );
     }
 }

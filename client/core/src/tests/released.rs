@@ -4,7 +4,7 @@
 use super::*;
 use std::fs;
 
-const RELEASES: [&str; 1] = ["13072faf"];
+const RELEASES: [&str; 2] = ["13072faf", "8474ecdc"];
 const FILES: [&str; 3] = ["state/keys.json", "state/challenges.json", "public/site.json"];
 const NEW: &str = "correct horse ü";
 
@@ -54,7 +54,7 @@ fn a_reset_that_a_release_began_is_answered_and_finished() {
         world.laptop.hardware.draws.set(8);
         for name in FILES {
             fs::create_dir_all(world.laptop.path(name).parent().unwrap()).unwrap();
-            fs::copy(golden(release, name), world.laptop.path(name)).unwrap();
+            fs::write(world.laptop.path(name), read(release, name)).unwrap();
         }
         world.directory.set(
             ENROLMENT,

@@ -1,5 +1,6 @@
-//! The data directory and the backup of a realm of one node, which `tests/golden/write_data.py` had a release write.
+//! The data directories and the backup of a realm of one node, which `tests/golden/write_data.py` had a release write.
 
+use super::openapi::{entries, items};
 use crate::golden::{golden, parts, read_json};
 use crate::program::{command, run, run_with_input};
 use crate::realm::until;
@@ -7,7 +8,7 @@ use http::Method;
 use passquorum_node::cli::client::Client;
 use passquorum_node::host::data_dir::DataDir;
 use serde_json::{Value, json};
-use std::net::TcpListener;
+use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::SystemTime;
@@ -15,29 +16,40 @@ use tempfile::TempDir;
 
 const PASSPHRASE: &str = "a long enough passphrase\n";
 
+fn free_addresses() -> [SocketAddr; 2] {
+    let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+    listeners.map(|listener| listener.local_addr().unwrap())
+}
+
+/// What `init`, `join` and `restore` require.
+pub(super) fn new_node_flags(name: &str) -> String {
+    let [site, cluster] = free_addresses();
+    format!("--name {name} --cluster-address {cluster} --site-address {site}")
+}
+
 /// A running node. Dropping this kills its process.
-struct Node {
+pub(super) struct Node {
     dir: PathBuf,
     process: Child,
 }
 
 impl Node {
     /// Starts the node in `folder` on free ports. Its clock shows the time of the writing, so nothing has expired.
-    async fn start(folder: &Path, held: &Value) -> Self {
-        let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-        let [site, cluster] = listeners.map(|listener| listener.local_addr().unwrap());
+    pub(super) async fn start(folder: &Path, held: &Value) -> Self {
+        let [site, cluster] = free_addresses();
         let now = i64::try_from(SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis()).unwrap();
         let offset = held["written"].as_i64().unwrap() + 1000 - now;
         let directory = folder.join("directory.json");
+        let engine = held.get("engine").map(|name| format!("storage.engine = {name}\n")).unwrap_or_default();
         let settings = format!(
             "name = 'node-1'\ncluster.address = '{cluster}'\nsite.address = '{site}'\nsite.url = 'https://{site}'\n\
-             demo.directory = {directory:?}\ndrill.clock_offset_ms = {offset}\n"
+             demo.directory = {directory:?}\ndrill.clock_offset_ms = {offset}\n{engine}"
         );
         let dir = folder.join("node");
         std::fs::write(dir.join("node.toml"), settings).unwrap();
         let process = command().args(["run", "--dir"]).arg(&dir).stderr(Stdio::null()).spawn().unwrap();
         let node = Self { dir, process };
-        until("the node answers", || node.ask(Method::GET, "labels/in-log", String::new())).await;
+        until("the node answers", || node.ask(Method::GET, "config", String::new())).await;
         node
     }
 
@@ -77,6 +89,12 @@ impl Node {
         self.assert_config_and_audit(held).await;
         let methods = self.run("methods list bob --json").to_string();
         assert!(methods.contains("Work phone"), "{methods}");
+        // The node tries to connect only once it has opened the system's secret.
+        for system in items(&held["config"]["general"]["passwords"]["connected_systems"]) {
+            let path = format!("connected-systems/{}/check", system["name"].as_str().unwrap());
+            let check = self.post(&path, json!({})).await.to_string();
+            assert!(check.contains("cannot be reached"), "{check}");
+        }
 
         let turn =
             self.post("workflows/run", json!({ "workflow": "forgot-password", "name": "alice" })).await;
@@ -90,6 +108,13 @@ impl Node {
             turn["step"]["fields"].as_array().unwrap().iter().map(answer).collect();
         let turn = self.post("workflows/step", json!({ "run": turn["run"], "fields": fields })).await;
         assert_eq!(turn["step"]["kind"], "ResetPassword", "{turn}");
+    }
+
+    async fn assert_passcode(&self, passcode: &Value) {
+        let turn = self.post("workflows/run", json!({ "workflow": "use-passcode", "name": "bob" })).await;
+        let fields = json!({ "passcode": passcode });
+        let turn = self.post("workflows/step", json!({ "run": turn["run"], "fields": fields })).await;
+        assert_eq!(turn["step"]["kind"], "RegisterMethods", "{turn}");
     }
 }
 
@@ -105,17 +130,36 @@ fn copy_of(data: &Path) -> (TempDir, Value) {
     let folder = tempfile::tempdir().unwrap();
     let succeeds = |command: &mut Command| assert!(command.arg(folder.path()).status().unwrap().success());
     succeeds(Command::new("cp").arg("-R").arg(data.join(".")));
-    // Git keeps no rights.
-    succeeds(Command::new("chmod").args(["-R", "go="]));
+    // Git keeps no rights, and the checkout may be read-only.
+    succeeds(Command::new("chmod").args(["-R", "u+w,go="]));
     (folder, read_json(&data.join("held.json")))
+}
+
+/// Whether two values are equal, apart from fields that only the second has.
+fn is_part_of(part: &Value, whole: &Value) -> bool {
+    match (part, whole) {
+        (Value::Object(fields), _) => fields.iter().all(|(name, field)| is_part_of(field, &whole[name])),
+        (Value::Array(part), Value::Array(whole)) => {
+            part.len() == whole.len() && part.iter().zip(whole).all(|(part, whole)| is_part_of(part, whole))
+        }
+        _ => part == whole,
+    }
 }
 
 #[tokio::test]
 async fn the_data_directory_of_each_release_opens_whole() {
-    for data in parts("data") {
+    for data in [parts("data"), parts("data-sled")].concat() {
         let (folder, held) = copy_of(&data);
         let node = Node::start(folder.path(), &held).await;
+        for (command, output) in entries(&held["outputs"]) {
+            let now = node.run(command);
+            assert!(is_part_of(output, &now), "{command} printed {output}, and now {now}");
+        }
         node.assert_whole(&held).await;
+        if let Some(passcode) = held.get("passcode") {
+            node.assert_passcode(passcode).await;
+        }
+        assert_eq!(node.dir.join("store/raft").exists(), held["engine"] == "sled");
 
         let stores = node.run("history verify --json");
         assert_eq!(stores["stores"][0]["findings"], json!([]), "{stores}");
@@ -124,6 +168,9 @@ async fn the_data_directory_of_each_release_opens_whole() {
         // A new store would get the entries from the audit, but not the users of the last census.
         assert_eq!(extent["users"], held["users"], "{extent}");
         assert!(extent["entries"].as_u64() >= u64::try_from(held["audit"].as_array().unwrap().len()).ok());
+
+        node.run("upgrade finalise --json");
+        node.assert_config_and_audit(&held).await;
     }
 }
 
@@ -133,8 +180,7 @@ async fn the_backup_of_each_release_is_restored_whole() {
         let (folder, held) = copy_of(&data);
         let (backup, dir) = (data.join("realm.backup"), folder.path().join("node"));
         std::fs::remove_dir_all(&dir).unwrap();
-        let words =
-            "--name node-1 --cluster-address 127.0.0.1:1 --site-address 127.0.0.1:2 --passphrase-file -";
+        let words = new_node_flags("node-1") + " --passphrase-file -";
         let restore = ["restore", backup.to_str().unwrap(), "--dir", dir.to_str().unwrap()];
         let restored =
             run_with_input(&restore.into_iter().chain(words.split(' ')).collect::<Vec<_>>(), PASSPHRASE);
@@ -167,9 +213,7 @@ async fn the_journal_is_refused_at_the_sixth_level_by_join_and_by_run() {
     let settings = std::fs::read_to_string(node.dir.join("node.toml")).unwrap();
     let site = settings.lines().find_map(|line| line.strip_prefix("site.url = ")).unwrap().trim_matches('\'');
     let token = run(&["token", "create", "--role", "site-learner", "--dir", &dir]).out;
-    let words = format!(
-        "--name n2 --cluster-address 127.0.0.1:1 --site-address 127.0.0.1:2 --server {site} --engine journal"
-    );
+    let words = format!("{} --server {site} --engine journal", new_node_flags("n2"));
     let join = ["join", "--dir", new.to_str().unwrap(), "--token", token.trim()];
     let refused = run(&join.into_iter().chain(words.split(' ')).collect::<Vec<_>>());
     assert!(refused.code != 0 && refused.err.contains("needs feature level 7"), "{}", refused.err);

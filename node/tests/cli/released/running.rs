@@ -1,5 +1,6 @@
 //! A running node: its answers to commands with `--json`, its metrics, its pages, and its messages to a webhook.
 
+use super::metrics::hold_metrics;
 use super::written;
 use crate::golden::{fields, golden, hold, releases};
 use crate::program::{Ran, run, run_with_input};
@@ -8,8 +9,6 @@ use axum::Router;
 use axum::body::Bytes;
 use axum::routing::post;
 use http::{HeaderMap, Method, StatusCode};
-use passquorum_node::cli::client::Client as LocalClient;
-use passquorum_node::host::data_dir::DataDir;
 use passquorum_sites::{admin, helpdesk};
 use reqwest::Client;
 use reqwest::redirect::Policy;
@@ -25,7 +24,7 @@ use tokio::sync::mpsc;
 
 /// The order matters: some commands show what earlier ones did. FOLDER has files for them, URL is
 /// the node's own, and SERVER a mail server.
-const COMMANDS: [&str; 47] = [
+pub(super) const COMMANDS: [&str; 48] = [
     "config plan FOLDER/tree",
     "config apply FOLDER/tree",
     "backup FOLDER/realm.backup --passphrase-file FOLDER/passphrase",
@@ -57,6 +56,7 @@ const COMMANDS: [&str; 47] = [
     "directory check --alias DEMO",
     "directory points list",
     "directory mirror show",
+    "policy audit",
     "policy users",
     "policy users --names",
     "policy explain alice",
@@ -76,7 +76,7 @@ const COMMANDS: [&str; 47] = [
 ];
 
 /// These take no `--dir`. FOLDER and URL are as above.
-const WITHOUT_DIR: [&str; 3] = [
+pub(super) const WITHOUT_DIR: [&str; 3] = [
     "config legacy FOLDER/legacy.xml",
     "spe diagnose --authorities FOLDER/authority.crt --url URL/PMUser/",
     "spe diagnose --authorities FOLDER/authority.crt --url URL/static/passquorum.css",
@@ -90,7 +90,7 @@ const LEGACY: &str = r#"<product>
 </product>"#;
 
 /// Replaces the variable parts of an address.
-const ANY: &str = "00000000-0000-4000-8000-000000000000";
+pub(super) const ANY: &str = "00000000-0000-4000-8000-000000000000";
 
 /// Adds the exit code of a command and the fields of its answer.
 fn note(command: &str, ran: &Ran, offered: &mut BTreeSet<String>) {
@@ -138,27 +138,6 @@ fn set_connection(dir: &str) -> Ran {
     let typed = "connection set --alias CORP --base DC=corp,DC=example --bind-name svc@corp.example --json";
     let words = typed.split(' ').chain(["--server", &url, "--authorities", &authorities, "--dir", dir]);
     run_with_input(&words.collect::<Vec<_>>(), "planted-Passw0rd")
-}
-
-/// Each metric with its labels.
-fn metrics(text: &str) -> BTreeSet<String> {
-    let samples = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let name = |sample: &str| match sample.split_once('{') {
-        Some((name, labels)) => {
-            let labels: Vec<_> =
-                labels.split("=\"").filter_map(|part| part.rsplit(['"', ',']).next()).collect();
-            format!("{name}{{{}}}", labels[..labels.len() - 1].join(","))
-        }
-        None => sample.split(' ').next().unwrap().to_owned(),
-    };
-    samples.map(name).collect()
-}
-
-/// Compares the metrics of a node in the perimeter. Only its local socket shows them.
-pub(crate) async fn hold_perimeter_metrics(dir: &Path) {
-    let node = LocalClient::of(DataDir::at(dir));
-    let answer = node.send(Method::GET, "/metrics", &[], Vec::new()).await.unwrap();
-    hold("perimeter-metrics.txt", &metrics(std::str::from_utf8(answer.body()).unwrap()));
 }
 
 /// What a visitor who is not signed in gets at each present and released address, such as `GET /admin/ 303 /admin/sign-in`.
@@ -256,7 +235,7 @@ async fn a_running_node_answers_as_each_release_did() {
     fields("demo:", &line, &mut answers);
     let counted = until("the users are counted", || async {
         let (_, text) = realm.ask(Method::GET, 1, "/metrics", "").await;
-        (text.contains("pq_users{") && text.contains("pq_webhook_delivered")).then(|| metrics(&text))
+        (text.contains("pq_users{") && text.contains("pq_webhook_delivered")).then_some(text)
     });
     let metrics = counted.await;
     note("connection set", &set_connection(&dir), &mut answers);
@@ -267,5 +246,5 @@ async fn a_running_node_answers_as_each_release_did() {
     hold("webhook.txt", &webhook);
     hold("pages.txt", &pages);
     hold("answers.txt", &answers);
-    hold("metrics.txt", &metrics);
+    hold_metrics(metrics).await;
 }

@@ -8,6 +8,7 @@ use passquorum_node::config_tree::{Tree, folder};
 use passquorum_node::host::data_dir::DataDir;
 use passquorum_sites::{LocaleError, Locales};
 use std::collections::BTreeSet;
+use std::path::Path;
 use toml::Value;
 
 /// The settings of a released file that are missing or different in the current one.
@@ -60,6 +61,14 @@ fn each_released_setting_of_a_node_is_read_and_written_as_before() {
     }
 }
 
+fn write_tree(folder: &Path, config: &RealmConfig) {
+    for (file, text) in Tree::of(config).unwrap().0 {
+        let path = folder.join(file);
+        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+        std::fs::write(path, text).unwrap();
+    }
+}
+
 #[test]
 fn each_released_configuration_is_read_and_written_as_before() {
     for release in releases() {
@@ -68,6 +77,9 @@ fn each_released_configuration_is_read_and_written_as_before() {
         let config: RealmConfig = serde_json::from_str(&exported).unwrap_or_else(|error| {
             panic!("The configuration that release {release} exported can no longer be imported: {error}")
         });
+        if std::env::var("PASSQUORUM_RELEASE").is_ok_and(|new| new == release) {
+            write_tree(&place.join("full"), &config);
+        }
         let trees = ["full", "least"].map(|name| folder::read(&place.join(name), drop).unwrap());
         let problems =
             trees.iter().filter_map(|tree| tree.parse(&config).err()).flat_map(|problems| problems.0);

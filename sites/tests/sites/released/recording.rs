@@ -1,10 +1,12 @@
 //! Writes `cookies.json` of a new release.
 
-use super::{FACTOR, alice, call, fields, golden, typed};
+use super::{FACTOR, alice, call, enter_app_code, fields, golden, typed};
 use crate::browser::{ANSWERS, Browser, STEP, register, start};
-use crate::factors::{add_codes, overview, registering};
+use crate::factors::{add_app, add_codes, code, overview, registering};
 use crate::fakes::World;
 use crate::helpdesk_tasks::{VERIFIED, act, all, configure, hilda, named};
+use crate::method_list::first_password::{hiring, link_in, open, send_link};
+use crate::notify::letters;
 use crate::sign_in::second_factor::demand;
 use crate::staff::sign_in;
 use passquorum_domain::config::factors::StaffRole;
@@ -78,10 +80,39 @@ pub(super) async fn write_if_asked() {
     act(&mut browser, "/helpdesk/verify", &named(&world, "alice", "1"), &answer(&page.html)).await;
     all["verified caller"] = held(&browser);
 
+    all["first password"] = record_first_password().await;
+    all["known browser"] = record_known_browser().await;
+    std::fs::write(golden(&release), add_realm(&world, all).to_string() + "\n").unwrap();
+}
+
+async fn record_first_password() -> Value {
+    const ADDRESS: &str = "alice@home.example";
+    let world = hiring();
+    send_link(&world, "1", &[("to", ADDRESS)]).await;
+    let link = link_in(&letters(&world).iter().find(|email| email.to.to_string() == ADDRESS).unwrap().text);
+    let (browser, _) = open(&world, &link).await;
+    add_realm(&world, json!({ "link": link, "run": held(&browser) }))
+}
+
+async fn record_known_browser() -> Value {
+    let world = hiring();
+    let (mut own, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
+    let key = add_app(&world, &mut own, 0).await;
+    let mut stranger = Browser::new(world.node("n1"));
+    for _ in 0..5 {
+        enter_app_code(&mut stranger, "000000").await;
+    }
+    add_realm(
+        &world,
+        json!({ "code": code(&world, &key, 0), "own": held(&own), "stranger": held(&stranger) }),
+    )
+}
+
+fn add_realm(world: &World, mut record: Value) -> Value {
     let state = world.consensus.state();
-    all["state"] = state.cell_keys().map(|key| json!([key, state.cell(&key)])).collect();
-    all["now"] = json!(world.clock.now());
-    let profile = world.directory.user("alice").profile.unwrap();
-    all["profile"] = json!([profile.sealed, profile.digest]);
-    std::fs::write(golden(&release), all.to_string() + "\n").unwrap();
+    record["state"] = state.cell_keys().map(|key| json!([key, state.cell(&key)])).collect();
+    record["now"] = json!(world.clock.now());
+    record["profile"] =
+        json!(world.directory.user("alice").profile.map(|profile| (profile.sealed, profile.digest)));
+    record
 }

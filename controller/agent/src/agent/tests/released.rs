@@ -5,7 +5,7 @@ use super::*;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const RELEASES: [&str; 1] = ["13072faf"];
+const RELEASES: [&str; 2] = ["13072faf", "8474ecdc"];
 
 fn golden(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden").join(release).join("controllers")

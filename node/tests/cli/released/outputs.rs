@@ -1,0 +1,173 @@
+//! The fields of `--json` that the healthy node of `running.rs` does not show, and the check that no command is left out.
+
+use super::mock_node::MockNode;
+use super::running::{self, ANY};
+use crate::golden::{fields, golden, hold};
+use crate::program::{command, run};
+use clap::CommandFactory as _;
+use passquorum_node::cli::args::Cli;
+use rustix::process::{Pid, Signal, kill_process};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::io::{BufRead as _, BufReader};
+use std::net::TcpListener;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+/// These run beside a mock node, in the folder that `write_inputs` fills. ID stands for any id.
+const COMMANDS: &[&str] = &[
+    "backup verify release/data/realm.backup --passphrase-file -",
+    "breaches check breaches --hashes export.txt",
+    "computers list",
+    "computers reinstate LAP1",
+    "computers revoke LAP1",
+    "config history",
+    "config rollback 1",
+    "connected-system check wiki",
+    "connected-system list",
+    "connected-system remove wiki",
+    "connected-system set unix --label Unix --connection UNIX",
+    "directory check --alias CORP",
+    "directory mirror show",
+    "directory points list",
+    "directory selftest --alias CORP --ou OU=Test,DC=corp,DC=example --account ada --yes",
+    "directory set-account --alias CORP",
+    "doctor --check --dir no-node",
+    "factors set-secret provider:text",
+    "history erase alice --yes",
+    "history move --embedded",
+    "history status",
+    "history verify",
+    "keys retire 1 --lose-old-profiles",
+    "keys rotate",
+    "keys status",
+    "mail queue",
+    "mail retry ID",
+    "mail servers",
+    "mail set --server 127.0.0.1 --security none --sender it@corp.example",
+    "mail test alice@corp.example",
+    "methods first-password alice --to alice@home.example",
+    "methods list alice",
+    "methods passcode alice",
+    "methods remove alice --all",
+    "methods report",
+    "methods withdraw-passcode alice",
+    "node list",
+    "node move 1 127.0.0.1:1",
+    "node remove 1",
+    "node renew",
+    "node transfer-leader",
+    "offline retire 3fa4c2d1",
+    "offline rotate",
+    "offline status",
+    "passwords controllers",
+    "passwords explain alice",
+    "passwords what-if release/config/full --group CN=Staff,DC=corp,DC=example",
+    "policy audit",
+    "policy explain alice",
+    "policy users --names",
+    "profiles import answers.csv",
+    "replace 1",
+    "reports list",
+    "reports show resets",
+    "status",
+    "status --ready",
+    "tasks run statistics",
+    "tasks show",
+    "token create --api --name reader --scope read",
+    "token create --role voter",
+    "token list",
+    "upgrade finalise",
+    "upgrade status",
+    "workflows import release/written/workflows.toml --policy Everyone",
+];
+
+fn write_inputs(folder: &Path) {
+    const NT_HASH: &str = "0123456789ABCDEF0123456789ABCDEF";
+    let path = |name: &str| folder.join(name).to_str().unwrap().to_owned();
+    std::os::unix::fs::symlink(golden().join("8474ecdc"), path("release")).unwrap();
+    std::fs::write(path("input.txt"), "a long enough passphrase\n").unwrap();
+    std::fs::write(path("answers.csv"), "user,question,answer\nalice,Which town?,Lakeford\n").unwrap();
+    std::fs::write(path("export.txt"), format!("alice:{NT_HASH}\n")).unwrap();
+    std::fs::write(path("hashes.txt"), format!("{NT_HASH}:1\n")).unwrap();
+    let built = run(&["breaches", "build", &path("hashes.txt"), "--to", &path("breaches")]);
+    assert_eq!(built.code, 0, "{}", built.err);
+}
+
+fn prepare_command(line: &str, folder: &Path) -> Command {
+    let mut command = command();
+    command.args(line.replace("ID", ANY).split(' ')).arg("--json");
+    command.current_dir(folder).env("PASSQUORUM_DIR", folder);
+    command.stdin(File::open(folder.join("input.txt")).unwrap());
+    command
+}
+
+/// For commands that run until they are stopped.
+fn read_first_line(line: &str, folder: &Path) -> Value {
+    let mut process = prepare_command(line, folder).stdout(Stdio::piped()).spawn().unwrap();
+    let first = BufReader::new(process.stdout.as_mut().unwrap()).lines().next();
+    kill_process(Pid::from_child(&process), Signal::TERM).unwrap();
+    process.wait().unwrap();
+    serde_json::from_str(&first.unwrap().unwrap()).unwrap()
+}
+
+/// The tour takes more ports than the other demos of this suite, so it gets a range above theirs.
+fn find_tour_port() -> u16 {
+    let is_free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
+    (30_200..32_000).find(|base| (*base..=base + 100).all(is_free)).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 1)]
+async fn each_command_prints_the_fields_of_each_release() {
+    let folder = tempfile::tempdir().unwrap();
+    write_inputs(folder.path());
+    let node = MockNode::start(folder.path());
+    let mut offered = BTreeSet::new();
+    let mut failures = BTreeSet::new();
+    for line in COMMANDS {
+        node.for_each_variant(|| {
+            let output = prepare_command(line, folder.path()).output().unwrap();
+            match serde_json::from_slice(&output.stdout) {
+                Ok(value) => fields(&format!("{line}:"), &value, &mut offered),
+                Err(_) => {
+                    failures.insert(format!("{line}: {}", String::from_utf8_lossy(&output.stderr)));
+                }
+            }
+        });
+    }
+    assert!(failures.is_empty(), "These commands printed no JSON: {failures:#?}");
+
+    for line in ["status --watch", "status --watch --dir no-node"] {
+        node.for_each_variant(|| {
+            fields(&format!("{line}:"), &read_first_line(line, folder.path()), &mut offered)
+        });
+    }
+    let tour = format!("demo --tour --nodes 1 --dir tour --base-port {}", find_tour_port());
+    fields("demo --tour:", &read_first_line(&tour, folder.path()), &mut offered);
+    hold("outputs.txt", &offered);
+}
+
+/// The names of all commands below this one that take `--json`.
+fn find_json_commands(parent: &clap::Command) -> Vec<String> {
+    let mut names = Vec::new();
+    for command in parent.get_subcommands() {
+        let name = command.get_name();
+        if command.get_arguments().any(|argument| argument.get_long() == Some("json")) {
+            names.push(name.to_owned());
+        }
+        names.extend(find_json_commands(command).iter().map(|inner| format!("{name} {inner}")));
+    }
+    names
+}
+
+#[test]
+fn each_command_with_json_is_covered() {
+    // `running.rs` and the tests of the drills have these outside their lists.
+    let unlisted = ["connection set", "demo", "drill", "recover"];
+    let covered = [COMMANDS, &running::COMMANDS, &running::WITHOUT_DIR, &unlisted].concat();
+    let mut names = find_json_commands(&Cli::command());
+    assert!(names.iter().any(|name| name == "directory points list"), "{names:?}");
+    names.retain(|name| !covered.iter().any(|line| line == name || line.starts_with(&format!("{name} "))));
+    assert!(names.is_empty(), "No test records the JSON of {names:?}. Add them to COMMANDS in {}.", file!());
+}
