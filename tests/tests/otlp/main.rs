@@ -1,5 +1,5 @@
 //! A real node sends its log and traces to an OpenTelemetry collector, also while the collector fails.
-#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test fails by a panic")]
+#![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails by a panic")]
 
 mod collector;
 
