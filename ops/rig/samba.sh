@@ -14,9 +14,9 @@
 # Needs root, for the ports of LDAP and Kerberos and for a private mount namespace, in which DIR's own
 # resolv.conf and hosts stand in for those of the machine. Several domains run at once on several addresses:
 #   RIG_DC_IP=127.0.0.11  RIG_DC_NAME=dc1  RIG_REALM=CORP.EXAMPLE.TEST  RIG_CACHE=~/.cache/passquorum-rig
-# RIG_MADE_AT reuses a cached domain that was made at another address, which takes a second instead of half a minute.
-# Clients must then connect by IP address, since the domain's DNS still returns the other one. No second controller
-# can join such a domain.
+# All addresses share the cached domain that was made at 127.0.0.11, or at RIG_MADE_AT. With RIG_MADE_AT the controller
+# stays alone, which is cheaper: no second one can join, and clients must connect by IP address, since the domain's DNS
+# still returns the other one.
 # RIG_SETTINGS has more lines for the section [global] of smb.conf.
 # RIG_SMB=yes also starts smbd and winbindd, for clients that need SMB, such as smbpasswd.
 # Every call for a second controller needs RIG_FIRST_DC=DIR  RIG_FIRST_DC_IP=127.0.0.11  RIG_FIRST_DC_NAME=dc1
@@ -37,7 +37,7 @@ dc_ip=${RIG_DC_IP:-127.0.0.11}
 first_dir=${RIG_FIRST_DC:+$(realpath --canonicalize-missing "$RIG_FIRST_DC")}
 first_ip=${RIG_FIRST_DC_IP:-$dc_ip}
 first_name=${RIG_FIRST_DC_NAME:-dc1}
-made_at=${RIG_MADE_AT:-$dc_ip}
+made_at=${RIG_MADE_AT:-127.0.0.11}
 # A controller that stays alone needs no replication, whose upkeep starts a Python program every few seconds.
 without_replication=${RIG_MADE_AT:+-drepl -kcc -dnsupdate}
 without_smb='-s3fs -winbindd'
@@ -261,6 +261,19 @@ snapshot() {
     mv "$file.$$" "$file"
 }
 
+address_in_base64() {
+    local -a bytes
+    IFS=. read -ra bytes <<<"$1"
+    printf '%b' "$(printf '\\x%02x' "${bytes[@]}")" | base64
+}
+
+# An A record has 24 bytes before its address, so its base64 ends with that of the address.
+move_dns_records() {
+    local edit="/^dnsRecord:: /s|$(address_in_base64 "$made_at")\$|$(address_in_base64 "$dc_ip")|"
+    ldbedit -H "$dir/private/sam.ldb" --configfile="$dir/etc/smb.conf" --cross-ncs \
+        --editor="sed --in-place '$edit'" '(dnsRecord=*)' dnsRecord >/dev/null
+}
+
 restore() {
     if [[ -n $(ls -A "$dir" 2>/dev/null) && ! -e $dir/etc/smb.conf ]]; then
         echo "rig: $dir is not empty and holds no domain: not replaced" >&2
@@ -291,6 +304,7 @@ restore() {
     if [[ $made_at != "$dc_ip" ]]; then
         rm "$dir/tls/dc.crt"
         issue_certificates
+        [[ -n $without_replication ]] || move_dns_records
     fi
 }
 
