@@ -10,7 +10,8 @@ use passquorum_tests::rig::process;
 use passquorum_tests::rig::samba::{BASE, Options};
 use passquorum_tests::wait::until;
 
-const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(127, 0, 0, 82), Ipv4Addr::new(127, 0, 0, 83)];
+/// Those of the end-to-end test, since the join is cached for each pair of addresses.
+const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(127, 0, 0, 84), Ipv4Addr::new(127, 0, 0, 85)];
 const REPLICATION: Duration = Duration::from_secs(60);
 const FIRST: &str = " Grüße \"Жук\" & 'Co'! $1;%\\ ";
 /// Only the second controller's script refuses this.
