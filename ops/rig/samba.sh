@@ -3,6 +3,7 @@
 #
 #   samba.sh up DIR         provision a domain in DIR when there is none, start it, wait until LDAPS answers
 #   samba.sh seed DIR       add the organisational units, accounts, groups and rights of seed.sh
+#   samba.sh reseed DIR     replace the users and groups of a running, seeded domain with new ones
 #   samba.sh join DIR       make a second controller in DIR of the domain in RIG_FIRST_DC (its DIR, and it runs), start it
 #   samba.sh snapshot DIR   keep the domain in DIR as the cached one (stops it first)
 #   samba.sh restore DIR    put the cached seeded domain in DIR; makes the cache when there is none
@@ -242,7 +243,11 @@ kill_at_once() {
 seed() {
     [[ -e $dir/private/sam.ldb ]] || { echo "rig: no domain in $dir: samba.sh up or restore it" >&2; return 1; }
     RIG_DATABASE=$dir/private/sam.ldb RIG_SMB_CONF=$dir/etc/smb.conf RIG_BASE=$base RIG_MAIL=$domain \
-        "$here/seed.sh"
+        "$here/seed.sh" "$@"
+}
+
+reseed() {
+    LDAPTLS_CACERT=$dir/tls/ca.crt seed --again -x -H "ldaps://$dc_ip" -D "Administrator@$domain" -w "$administrator_password"
 }
 
 # The cache is keyed by what the domain is made from, so that a changed seed makes a new one.
@@ -309,8 +314,8 @@ restore() {
 }
 
 case $command in
-    up | down | seed | join | snapshot | restore) "$command" ;;
+    up | down | seed | reseed | join | snapshot | restore) "$command" ;;
     kill) kill_at_once ;;
     status) if runs "$pid_file" samba; then echo running; else echo stopped; fi ;;
-    *) echo "rig: no command $command: up, down, kill, seed, join, snapshot, restore or status" >&2; exit 64 ;;
+    *) echo "rig: no command $command: up, down, kill, seed, reseed, join, snapshot, restore or status" >&2; exit 64 ;;
 esac

@@ -3,6 +3,9 @@
 #   RIG_DATABASE  the domain's sam.ldb      RIG_SMB_CONF  its smb.conf
 #   RIG_BASE      its base DN               RIG_MAIL      its mail domain
 # The password of USER is Start-Passw0rd-USER1, and that of svc-sspr is Svc-Passw0rd-sspr1.
+#
+# seed.sh --again LDAP-OPTION... empties the three OUs and the container of the service connection points in a running
+# domain, and makes the users and groups again. The service account stays, since the rights name its SID.
 set -euo pipefail
 
 database=(-H "$RIG_DATABASE" --configfile="$RIG_SMB_CONF")
@@ -35,12 +38,15 @@ group() {
     echo
 }
 
-entries() {
+permanent_entries() {
     organisational_unit "$people"
     organisational_unit "$service"
     organisational_unit "$outside"
     printf 'dn: %s\nobjectClass: container\n\n' "$points"
+    account svc-sspr Svc-Passw0rd-sspr1 "$service" "svc-sspr@$RIG_MAIL" $enabled
+}
 
+test_entries() {
     local name
     for name in alice bob carol dave erin; do user "$name" "$people"; done
     # Two people with one mail address: a search by mail is ambiguous.
@@ -51,7 +57,6 @@ entries() {
     # Administrators live where the service account has no rights.
     user ada "$service"
     user hugo "$service"
-    account svc-sspr Svc-Passw0rd-sspr1 "$service" "svc-sspr@$RIG_MAIL" $enabled
 
     # carol is in SSPR-Users only through SSPR-Staff.
     group SSPR-Staff "$people" "carol,$people"
@@ -106,9 +111,22 @@ delegate() {
     allow "$points" "(OA;;CCDC;$connection_point_class;;$sid)"
 }
 
+# deletions LDAP-OPTION...: LDIF that deletes the test entries and all that was added beside them, with their subtrees.
+deletions() {
+    local tree_delete=1.2.840.113556.1.4.805
+    ldapsearch "$@" -LLL -o ldif-wrap=no -b "$RIG_BASE" '(!(sAMAccountName=svc-sspr))' dn |
+        sed -En "s/^dn: [^,]+,($people|$service|$outside|$points|$password_settings)\$/&\ncontrol: $tree_delete\nchangetype: delete\n/p"
+}
+
+if [[ ${1:-} == --again ]]; then
+    shift
+    { deletions "$@"; test_entries; } | ldapadd "$@" >/dev/null
+    exit
+fi
+
 samba-tool domain passwordsettings set "${database[@]}" --complexity=on --min-pwd-length=8 \
     --history-length=5 --min-pwd-age=0 --max-pwd-age=42 --account-lockout-threshold=5 \
     --account-lockout-duration=30 --reset-account-lockout-after=30 >/dev/null
-entries | ldbadd "${database[@]}" >/dev/null
+{ permanent_entries; test_entries; } | ldbadd "${database[@]}" >/dev/null
 delegate
 echo "rig: seeded $RIG_BASE"

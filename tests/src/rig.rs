@@ -2,7 +2,7 @@
 
 pub mod axe;
 pub mod browser;
-mod chromium;
+pub mod chromium;
 pub mod cluster;
 pub mod command_line;
 pub mod controllers;
@@ -14,6 +14,7 @@ pub mod ldap;
 pub mod mail;
 pub mod openid;
 pub mod password_change;
+pub mod pool;
 pub mod postgres;
 pub mod process;
 pub mod proxy;

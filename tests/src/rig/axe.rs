@@ -43,7 +43,7 @@ pub enum Rules {
 /// [`RigError::Browser`] when the script does not run, [`RigError::Contract`] when no rule was applied at all.
 pub async fn violations(browser: &Browser, rules: Rules) -> Result<Vec<String>, RigError> {
     if browser.execute("return typeof axe").await? == "undefined" {
-        browser.execute(AXE).await?;
+        browser.load_library(AXE).await?;
     }
     let found = browser.execute_async(RUN, json!([format!("{rules:?}")])).await?;
     let violations = found.get("violations").and_then(Value::as_array);

@@ -1,22 +1,18 @@
 //! Headless Chromium, used as a person uses it: open, fill in by label, press, read what the page says.
 
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Command;
 use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
 use super::RigError;
-use super::chromium::{ChromiumBuild, capabilities};
-use super::process::{self, Group, Output};
-use super::webdriver::{By, Element, Session, field, text};
+use super::chromium::{Chromium, ChromiumBuild, IDLE_BROWSERS};
+use super::pool::PoolHandle;
+use super::webdriver::{By, Element, field, text};
 use crate::wait;
 
-const START: Duration = Duration::from_secs(60);
 /// How long a page may take to show what is waited for.
 const PAGE: Duration = Duration::from_secs(30);
 
@@ -29,6 +25,14 @@ const REACH: &str = "const [one] = arguments;
     }
     if (one.closest('.menu') && !one.checkVisibility()) document.querySelector('.menu-button').click();
     if (document.querySelector('.saving')) one.scrollIntoView({ block: 'center' });";
+
+const SELECT_TEXT: &str = "const [field] = arguments;
+    field.focus();
+    const isVisible = field.checkVisibility({ opacityProperty: true }) && field.offsetWidth && field.offsetHeight;
+    if (!isVisible || field !== document.activeElement || !field.matches(':read-write')) {
+        throw new Error(`a user cannot type into ${field.outerHTML}`);
+    }
+    field.select();";
 
 /// The size of the window, in CSS pixels.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,7 +52,7 @@ pub enum Viewport {
 pub enum Scripts {
     /// As browsers come.
     Allowed,
-    /// Blocked by the browser's content settings.
+    /// Turned off. The test's own scripts still run.
     Blocked,
 }
 
@@ -61,27 +65,31 @@ pub enum Colours {
     Dark,
 }
 
-/// A browser with an empty profile of its own; it stops when dropped. It accepts any certificate.
+/// A browser without cookies, history or passkeys, for one test at a time; it stops when dropped. It accepts any certificate.
 #[derive(Debug)]
 pub struct Browser {
-    session: Session,
-    driver: Option<Group>,
-    profile: TempDir,
+    chromium: Chromium,
+    pool: Option<PoolHandle<Chromium>>,
+    scripts: Scripts,
     screenshots: PathBuf,
 }
 
 impl Browser {
-    /// Starts ChromeDriver and a browser; screenshots go to the directory `screenshots`.
+    /// Takes one of [`IDLE_BROWSERS`] or starts one; screenshots go to the directory `screenshots`.
     ///
     /// # Errors
     /// [`RigError::Io`] when ChromeDriver is not installed, [`RigError::Browser`] when the browser does not
     /// start.
     pub async fn start(screenshots: &Path, viewport: Viewport, scripts: Scripts) -> Result<Self, RigError> {
-        let build = match scripts {
-            Scripts::Allowed => ChromiumBuild::HeadlessShell,
-            Scripts::Blocked => ChromiumBuild::FullWithoutScripts,
+        let pool = IDLE_BROWSERS.open();
+        let chromium = match pool.take() {
+            Some(idle) => idle,
+            None => Chromium::start(ChromiumBuild::HeadlessShell).await?,
         };
-        Self::start_build(build, screenshots, viewport).await
+        let browser = Self { chromium, pool: Some(pool), scripts, screenshots: screenshots.to_owned() };
+        browser.configure_scripts().await?;
+        browser.resize(viewport).await?;
+        Ok(browser)
     }
 
     /// Starts a browser that asks before it sends a form again, as [`Browser::reload`] needs.
@@ -89,25 +97,16 @@ impl Browser {
     /// # Errors
     /// As for [`Browser::start`].
     pub async fn start_with_dialogs(screenshots: &Path) -> Result<Self, RigError> {
-        Self::start_build(ChromiumBuild::Full, screenshots, Viewport::Desktop).await
+        let chromium = Chromium::start(ChromiumBuild::Full).await?;
+        let browser =
+            Self { chromium, pool: None, scripts: Scripts::Allowed, screenshots: screenshots.to_owned() };
+        browser.resize(Viewport::Desktop).await?;
+        Ok(browser)
     }
 
-    async fn start_build(
-        build: ChromiumBuild,
-        screenshots: &Path,
-        viewport: Viewport,
-    ) -> Result<Self, RigError> {
-        std::fs::create_dir_all(screenshots).map_err(RigError::io(screenshots.display().to_string()))?;
-        let profile = TempDir::with_prefix("browser-").map_err(RigError::io("the browser's profile"))?;
-        let mut command = Command::new("chromedriver");
-        command.args(["--port=0", "--allowed-ips=127.0.0.1"]);
-        let mut driver = Group::start(command, &profile.path().join("chromedriver.log"), Output::Piped)?;
-        let port = driver_port(&mut driver).await?;
-        let capabilities = capabilities(build, profile.path());
-        let session = Session::create(&format!("http://127.0.0.1:{port}"), capabilities).await?;
-        let browser = Self { session, driver: Some(driver), profile, screenshots: screenshots.to_owned() };
-        browser.resize(viewport).await?;
-        Ok(browser)
+    async fn configure_scripts(&self) -> Result<(), RigError> {
+        let disabled = json!({ "value": self.scripts == Scripts::Blocked });
+        self.chromium.session.post_devtools("Emulation.setScriptExecutionDisabled", disabled).await.map(drop)
     }
 
     /// Opens a page and waits until it is loaded.
@@ -115,7 +114,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when it cannot be reached.
     pub async fn open(&self, url: &str) -> Result<(), RigError> {
-        self.session.post("url", json!({ "url": url })).await.map(drop)
+        self.chromium.session.post("url", json!({ "url": url })).await.map(drop)
     }
 
     /// Loads the page that is open again, as F5 does. The driver accepts no question that the browser asks before it;
@@ -124,7 +123,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when the browser asks whether a form is to be sent again.
     pub async fn reload(&self) -> Result<(), RigError> {
-        self.session.post("refresh", json!({})).await.map(drop)
+        self.chromium.session.post("refresh", json!({})).await.map(drop)
     }
 
     /// Goes back to the page before.
@@ -132,7 +131,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn back(&self) -> Result<(), RigError> {
-        self.session.post("back", json!({})).await.map(drop)
+        self.chromium.session.post("back", json!({})).await.map(drop)
     }
 
     /// Opens another tab, and goes on in it; the name of the one that stood in front is returned.
@@ -140,9 +139,10 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn open_tab(&self) -> Result<String, RigError> {
-        let before = text(&self.session.get("window").await?)?;
-        let opened = self.session.post("window/new", json!({ "type": "tab" })).await?;
+        let before = text(&self.chromium.session.get("window").await?)?;
+        let opened = self.chromium.session.post("window/new", json!({ "type": "tab" })).await?;
         self.turn_to(&field(&opened, "handle")?).await?;
+        self.configure_scripts().await?;
         Ok(before)
     }
 
@@ -151,7 +151,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when there is none of this name.
     pub async fn turn_to(&self, tab: &str) -> Result<(), RigError> {
-        self.session.post("window", json!({ "handle": tab })).await.map(drop)
+        self.chromium.session.post("window", json!({ "handle": tab })).await.map(drop)
     }
 
     /// The URL of the page that is open.
@@ -159,7 +159,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn url(&self) -> Result<String, RigError> {
-        text(&self.session.get("url").await?)
+        text(&self.chromium.session.get("url").await?)
     }
 
     /// The page's title.
@@ -167,7 +167,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn title(&self) -> Result<String, RigError> {
-        text(&self.session.get("title").await?)
+        text(&self.chromium.session.get("title").await?)
     }
 
     /// The text that a person sees.
@@ -175,8 +175,8 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn text(&self) -> Result<String, RigError> {
-        let body = self.session.find(By::Css("body")).await?;
-        text(&self.session.get_of(&body, "text").await?)
+        let body = self.chromium.session.find(By::Css("body")).await?;
+        text(&self.chromium.session.get_of(&body, "text").await?)
     }
 
     /// The page's HTML.
@@ -184,7 +184,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn source(&self) -> Result<String, RigError> {
-        text(&self.session.get("source").await?)
+        text(&self.chromium.session.get("source").await?)
     }
 
     /// The text of every element that a CSS selector finds.
@@ -193,20 +193,24 @@ impl Browser {
     /// [`RigError::Browser`] when the selector is not valid.
     pub async fn texts(&self, css: &str) -> Result<Vec<String>, RigError> {
         let mut texts = Vec::new();
-        for element in self.session.find_all(By::Css(css)).await? {
-            texts.push(text(&self.session.get_of(&element, "text").await?)?);
+        for element in self.chromium.session.find_all(By::Css(css)).await? {
+            texts.push(text(&self.chromium.session.get_of(&element, "text").await?)?);
         }
         Ok(texts)
     }
 
-    /// Types into the field with this label, or with this `name` when no label says so, after emptying it.
+    /// Replaces the text of the field with this label, or with this `name` when no label says so. The text arrives at
+    /// once, as from the keyboard of a phone; [`Browser::keys`] presses each key, which costs much more.
     ///
     /// # Errors
-    /// [`RigError::Browser`] when there is no such field.
+    /// [`RigError::Browser`] when there is no such field, or it is hidden, disabled or read-only.
     pub async fn fill(&self, label: &str, value: &str) -> Result<(), RigError> {
         let field = self.field(label).await?;
-        self.session.post_to(&field, "clear", json!({})).await?;
-        self.session.post_to(&field, "value", json!({ "text": value })).await.map(drop)
+        self.chromium
+            .session
+            .post("execute/sync", json!({ "script": SELECT_TEXT, "args": [field.as_argument()] }))
+            .await?;
+        self.chromium.session.post_devtools("Input.insertText", json!({ "text": value })).await.map(drop)
     }
 
     /// Chooses in the list with this label or `name` the option that shows `option`.
@@ -215,10 +219,10 @@ impl Browser {
     /// [`RigError::Browser`] when there is no such list or option.
     pub async fn choose(&self, label: &str, option: &str) -> Result<(), RigError> {
         let list = self.field(label).await?;
-        let id = text(&self.session.get_of(&list, "attribute/id").await?)?;
+        let id = text(&self.chromium.session.get_of(&list, "attribute/id").await?)?;
         let option = format!("//select[@id={}]/option[normalize-space()={}]", quoted(&id), quoted(option));
-        let option = self.session.find(By::XPath(&option)).await?;
-        self.session.post_to(&option, "click", json!({})).await.map(drop)
+        let option = self.chromium.session.find(By::XPath(&option)).await?;
+        self.chromium.session.post_to(&option, "click", json!({})).await.map(drop)
     }
 
     /// Presses the button or follows the link that says `words`.
@@ -229,7 +233,7 @@ impl Browser {
         let says = quoted(words);
         let path = format!("//button[normalize-space()={says}] | //a[normalize-space()={says}]");
         let element = self.reach(By::XPath(&path)).await?;
-        self.session.post_to(&element, "click", json!({})).await.map(drop)
+        self.chromium.session.post_to(&element, "click", json!({})).await.map(drop)
     }
 
     /// Presses the first element that a CSS selector finds.
@@ -238,7 +242,7 @@ impl Browser {
     /// [`RigError::Browser`] when there is none.
     pub async fn click(&self, css: &str) -> Result<(), RigError> {
         let element = self.reach(By::Css(css)).await?;
-        self.session.post_to(&element, "click", json!({})).await.map(drop)
+        self.chromium.session.post_to(&element, "click", json!({})).await.map(drop)
     }
 
     /// Sends keys to the first element that a CSS selector finds, which gets the focus.
@@ -247,7 +251,7 @@ impl Browser {
     /// [`RigError::Browser`] when there is none.
     pub async fn keys(&self, css: &str, keys: &str) -> Result<(), RigError> {
         let element = self.reach(By::Css(css)).await?;
-        self.session.post_to(&element, "value", json!({ "text": keys })).await.map(drop)
+        self.chromium.session.post_to(&element, "value", json!({ "text": keys })).await.map(drop)
     }
 
     /// Sends the page's main form with its first submit button, and waits until the answer is loaded.
@@ -257,8 +261,8 @@ impl Browser {
     pub async fn submit(&self) -> Result<(), RigError> {
         let path = "(//main//form | //form[not(//main//form)])//*[self::button or self::input]\
                     [@type='submit' or (self::button and not(@type))]";
-        let button = self.session.find(By::XPath(path)).await?;
-        self.session.post_to(&button, "click", json!({})).await.map(drop)
+        let button = self.chromium.session.find(By::XPath(path)).await?;
+        self.chromium.session.post_to(&button, "click", json!({})).await.map(drop)
     }
 
     /// Waits until the page shows `words`.
@@ -289,7 +293,7 @@ impl Browser {
             "protocol": "ctap2", "transport": "usb", "hasResidentKey": true,
             "hasUserVerification": true, "isUserVerified": true,
         });
-        let id = self.session.post("webauthn/authenticator", kind).await?;
+        let id = self.chromium.session.post("webauthn/authenticator", kind).await?;
         Ok(id.as_str().unwrap_or_default().to_owned())
     }
 
@@ -299,7 +303,7 @@ impl Browser {
     /// [`RigError::Browser`] when there is no such authenticator.
     pub async fn verify_user(&self, authenticator: &str, succeeds: bool) -> Result<(), RigError> {
         let path = format!("webauthn/authenticator/{authenticator}/uv");
-        self.session.post(&path, json!({ "isUserVerified": succeeds })).await.map(drop)
+        self.chromium.session.post(&path, json!({ "isUserVerified": succeeds })).await.map(drop)
     }
 
     /// The cookies of the page that is open, as WebDriver gives them (`name`, `value`, `secure`, `httpOnly`, ...).
@@ -307,7 +311,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn cookies(&self) -> Result<Vec<Value>, RigError> {
-        let cookies = self.session.get("cookie").await?;
+        let cookies = self.chromium.session.get("cookie").await?;
         Ok(cookies.as_array().cloned().unwrap_or_default())
     }
 
@@ -316,7 +320,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn forget_cookies(&self) -> Result<(), RigError> {
-        self.session.remove("cookie").await
+        self.chromium.session.remove("cookie").await
     }
 
     /// Runs a script in the page and gives what it returns.
@@ -324,7 +328,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when the script throws.
     pub async fn execute(&self, script: &str) -> Result<Value, RigError> {
-        self.session.post("execute/sync", json!({ "script": script, "args": [] })).await
+        self.chromium.session.post("execute/sync", json!({ "script": script, "args": [] })).await
     }
 
     /// The same for a script that ends later: after the arguments that it is given it has another, which it calls with what it returns.
@@ -332,7 +336,16 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] when the script throws or does not end.
     pub async fn execute_async(&self, script: &str, arguments: Value) -> Result<Value, RigError> {
-        self.session.post("execute/async", json!({ "script": script, "args": arguments })).await
+        self.chromium.session.post("execute/async", json!({ "script": script, "args": arguments })).await
+    }
+
+    /// Adds a library to the page. For a long script this is cheaper than [`Browser::execute`].
+    pub(super) async fn load_library(&self, source: &str) -> Result<(), RigError> {
+        self.chromium
+            .session
+            .post_devtools("Runtime.evaluate", json!({ "expression": source }))
+            .await
+            .map(drop)
     }
 
     /// What the browser's console told of since the last call: errors of scripts, and what could not be loaded, each
@@ -341,7 +354,7 @@ impl Browser {
     /// # Errors
     /// [`RigError::Browser`] with the driver's reason.
     pub async fn console(&self) -> Result<Vec<String>, RigError> {
-        let told = self.session.post("se/log", json!({ "type": "browser" })).await?;
+        let told = self.chromium.session.post("se/log", json!({ "type": "browser" })).await?;
         told.as_array().into_iter().flatten().map(|entry| field(entry, "message")).collect()
     }
 
@@ -358,8 +371,7 @@ impl Browser {
         };
         // A window cannot be as narrow as a phone; Chromium's device emulation can.
         let device = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": mobile });
-        let command = json!({ "cmd": "Emulation.setDeviceMetricsOverride", "params": device });
-        self.session.post("goog/cdp/execute", command).await.map(drop)
+        self.chromium.session.post_devtools("Emulation.setDeviceMetricsOverride", device).await.map(drop)
     }
 
     /// Shows pages as for people who want them light or dark.
@@ -375,8 +387,7 @@ impl Browser {
         let features = [("prefers-color-scheme", value), ("prefers-reduced-motion", "reduce")]
             .map(|(name, value)| json!({ "name": name, "value": value }));
         let media = json!({ "features": features });
-        let command = json!({ "cmd": "Emulation.setEmulatedMedia", "params": media });
-        self.session.post("goog/cdp/execute", command).await.map(drop)
+        self.chromium.session.post_devtools("Emulation.setEmulatedMedia", media).await.map(drop)
     }
 
     /// Keeps a picture of the whole page as `name`.png, and returns the file.
@@ -385,26 +396,27 @@ impl Browser {
     /// [`RigError::Browser`] with the driver's reason, [`RigError::Io`] when it cannot be written.
     pub async fn screenshot(&self, name: &str) -> Result<PathBuf, RigError> {
         let options = json!({ "format": "png", "captureBeyondViewport": true });
-        let command = json!({ "cmd": "Page.captureScreenshot", "params": options });
-        let answer = self.session.post("goog/cdp/execute", command).await?;
+        let answer = self.chromium.session.post_devtools("Page.captureScreenshot", options).await?;
         let bytes = STANDARD
             .decode(field(&answer, "data")?)
             .map_err(|error| RigError::Contract { who: "ChromeDriver", answer: error.to_string() })?;
+        std::fs::create_dir_all(&self.screenshots)
+            .map_err(RigError::io(self.screenshots.display().to_string()))?;
         let file = self.screenshots.join(format!("{name}.png"));
         std::fs::write(&file, bytes).map_err(RigError::io(file.display().to_string()))?;
         Ok(file)
     }
 
-    /// Closes the browser and proves that none of its processes is left.
+    /// Leaves the browser for the next test if [`IDLE_BROWSERS`] is open elsewhere. Otherwise closes it and proves that
+    /// none of its processes is left.
     ///
     /// # Errors
     /// [`RigError::Leftovers`] when one is.
     pub async fn stop(mut self) -> Result<(), RigError> {
-        self.session.delete().await?;
-        if let Some(driver) = self.driver.take() {
-            driver.stop().await?;
-        }
-        process::none_left(self.profile.path()).await
+        let Some(pool) = self.pool.filter(PoolHandle::is_shared) else { return self.chromium.stop().await };
+        self.chromium.clear().await?;
+        pool.put(self.chromium);
+        Ok(())
     }
 
     async fn field(&self, label: &str) -> Result<Element, RigError> {
@@ -419,21 +431,12 @@ impl Browser {
 
     /// Finds an element, and presses what hides it on the Admin site: its tab, its folds or the menu of a phone.
     async fn reach(&self, by: By<'_>) -> Result<Element, RigError> {
-        let element = self.session.find(by).await?;
-        self.session
+        let element = self.chromium.session.find(by).await?;
+        self.chromium
+            .session
             .post("execute/sync", json!({ "script": REACH, "args": [element.as_argument()] }))
             .await?;
         Ok(element)
-    }
-}
-
-impl Drop for Browser {
-    fn drop(&mut self) {
-        // Chromium leads a process group of its own and would outlive a driver that was killed.
-        drop(self.driver.take());
-        for pid in process::naming(self.profile.path()) {
-            process::signal(pid, rustix::process::Signal::KILL);
-        }
     }
 }
 
@@ -446,36 +449,9 @@ fn quoted(text: &str) -> String {
     }
 }
 
-/// ChromeDriver chooses a free port and prints it.
-async fn driver_port(driver: &mut Group) -> Result<u16, RigError> {
-    let Some(output) = driver.take_output() else {
-        return Err(RigError::Contract { who: "the rig", answer: "no standard output".to_owned() });
-    };
-    let lines = tokio::task::spawn_blocking(move || {
-        let mut lines = BufReader::new(output).lines().map_while(Result::ok);
-        let port = lines.find_map(|line| port_of(&line));
-        // What follows is read and dropped, so that the driver never blocks on it.
-        std::thread::spawn(move || lines.for_each(drop));
-        port
-    });
-    let port = tokio::time::timeout(START, lines).await.ok().and_then(Result::ok).flatten();
-    port.ok_or_else(|| RigError::Contract { who: "ChromeDriver", answer: "it named no port".to_owned() })
-}
-
-/// The port in `ChromeDriver was started successfully on port 12345.`
-fn port_of(line: &str) -> Option<u16> {
-    line.split("successfully on port ").nth(1)?.trim_end_matches('.').parse().ok()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_drivers_port_is_read_from_its_greeting() {
-        assert_eq!(port_of("ChromeDriver was started successfully on port 39471."), Some(39471));
-        assert_eq!(port_of("Only local connections are allowed."), None);
-    }
 
     #[test]
     fn a_text_with_quotes_is_one_xpath_string() {

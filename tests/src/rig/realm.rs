@@ -51,7 +51,10 @@ impl Realm {
         dir: &Path,
         domain: impl Future<Output = Result<Samba, RigError>>,
     ) -> Result<(Self, Samba), RigError> {
-        let (mut realm, domain) = tokio::try_join!(Self::found(dir, None), domain)?;
+        // Both run to their end, since a controller that is dropped while it starts would be left running.
+        let (realm, domain) = tokio::join!(Self::found(dir, None), domain);
+        let mut realm = realm?;
+        let domain = domain?;
         connect(dir, &domain).await?;
         realm.api_token = api_token(dir).await?;
         wait::until("all nodes vote, and know the same", VOTES, || realm.all_agree()).await?;

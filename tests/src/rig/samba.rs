@@ -126,6 +126,15 @@ impl Samba {
         self.script.dir().join("tls/ca.crt")
     }
 
+    /// Empties the seeded OUs and the container of the service connection points, and makes the seeded users and groups
+    /// again. The service account, the rights and the domain's settings stay as they are.
+    ///
+    /// # Errors
+    /// [`RigError::Failed`] with the script's output.
+    pub async fn reseed(&self) -> Result<(), RigError> {
+        self.script.run("reseed").await
+    }
+
     /// Takes the domain controller down, as an outage does; [`Samba::resume`] brings it back with its data.
     ///
     /// # Errors

@@ -51,6 +51,17 @@ impl Session {
         Ok(session)
     }
 
+    /// Closes the connections to the driver, which work only while the runtime that opened them runs.
+    pub(super) fn disconnect(&mut self) -> Result<(), RigError> {
+        self.client = https::client(Trust::Anyone)?;
+        Ok(())
+    }
+
+    /// Sends a command of the Chrome DevTools Protocol to the current tab.
+    pub(super) async fn post_devtools(&self, command: &str, parameters: Value) -> Result<Value, RigError> {
+        self.post("goog/cdp/execute", json!({ "cmd": command, "params": parameters })).await
+    }
+
     /// Ends the session and with it the browser.
     ///
     /// # Errors

@@ -1,8 +1,8 @@
 //! Runs axe-core on every linked page and on the pages of the tasks: on a desktop and a phone, light and dark. A page
 //! that is wider than the phone fails too (WCAG 2.2, 1.4.10).
 
-use crate::TURNS;
 use crate::journey::{screenshots, start_task};
+use crate::turn::Turn;
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
 use passquorum_tests::rig::cluster::{Account, Cluster};
@@ -190,7 +190,7 @@ fn kind(path: &str) -> String {
 
 #[tokio::test]
 async fn no_page_has_a_fault_that_axe_finds_and_none_is_wider_than_a_phone() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-access-").tempdir().unwrap();
     let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let accounts = cluster.demo_line().unwrap().accounts.clone();

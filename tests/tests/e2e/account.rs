@@ -13,7 +13,7 @@ const SET: [&str; 4] = ["directory", "set-account", "--alias", "CORP"];
 
 #[tokio::test]
 async fn an_access_account_changes_in_one_step_once_the_domain_takes_it() {
-    let world = World::start().await;
+    let world = World::start_with_own_domain().await;
     let dn = world.domain.attribute(SERVICE_ACCOUNT, "distinguishedName").await.unwrap().remove(0);
     let quoted: Vec<u8> = format!("\"{CHANGED}\"").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let change = format!(

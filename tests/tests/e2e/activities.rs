@@ -5,7 +5,7 @@
 
 use crate::World;
 use crate::helpdesk::next_death;
-use crate::journey::{balance, screenshots, start_task};
+use crate::journey::{balance, save_screenshot, screenshots, start_task};
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
 use passquorum_tests::rig::mail::{MailServer, header, text};
@@ -195,7 +195,7 @@ impl Walk<'_> {
         for (viewport, colours, rules, look) in LOOKS {
             self.browser.resize(viewport).await.unwrap();
             self.browser.prefer(colours).await.unwrap();
-            self.browser.screenshot(&format!("{name}-{look}")).await.unwrap();
+            save_screenshot(&self.browser, &format!("{name}-{look}")).await;
             let wrong = axe::violations(&self.browser, rules).await.unwrap();
             assert_eq!(wrong, Vec::<String>::new(), "{name} {look}");
             assert_eq!(self.browser.execute(WIDER).await.unwrap(), Value::Bool(false), "{name} {look}");

@@ -1,7 +1,7 @@
 //! The demonstration, as a newcomer meets it: one command, then a browser, then a kill.
 
-use crate::TURNS;
 use crate::journey::{choose_password, screenshots, start_task};
+use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::rig::https;
@@ -50,7 +50,7 @@ pub(crate) async fn reconfigure_nodes(cluster: &mut Cluster, change: impl Fn(&st
 
 #[tokio::test]
 async fn a_newcomer_resets_a_password_in_the_demo_while_its_leader_is_killed() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-demo-").tempdir().unwrap();
     // The site ports start at the base port, and the peer ports 100 above it.
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();

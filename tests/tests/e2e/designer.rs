@@ -2,8 +2,8 @@
 //! save it, then undo and restore the change. They also share its custom activity with another workflow, and find out
 //! why that activity fails for a user. They also edit a policy in its tabs.
 
-use crate::TURNS;
-use crate::journey::{screenshots, start_task};
+use crate::journey::{save_screenshot, screenshots, start_task};
+use crate::turn::Turn;
 use passquorum_tests::ports;
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
@@ -80,7 +80,7 @@ impl Designer {
         ] {
             self.browser.resize(viewport).await.unwrap();
             self.browser.prefer(colours).await.unwrap();
-            self.browser.screenshot(&format!("designer-{name}-{which}")).await.unwrap();
+            save_screenshot(&self.browser, &format!("designer-{name}-{which}")).await;
             wrong.extend(axe::violations(&self.browser, rules).await.unwrap());
             let wide = "const { scrollWidth, clientWidth } = document.documentElement; return scrollWidth - clientWidth";
             let wide = self.browser.execute(wide).await.unwrap().as_i64().unwrap();
@@ -164,7 +164,7 @@ impl Designer {
 
 #[tokio::test]
 async fn a_workflow_is_composed_by_hand_and_by_keyboard_seen_tried_saved_taken_back_and_brought_again() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-designer-").tempdir().unwrap();
     let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let accounts = cluster.demo_line().unwrap().accounts.clone();

@@ -46,11 +46,24 @@ pub(crate) async fn choose_password(browser: &Browser, new: &str) {
     browser.fill("New password again", new).await.unwrap();
 }
 
+/// Screenshots are for people: no test reads them, and they cost much processor time.
+fn screenshots_are_enabled() -> bool {
+    std::env::var_os("PASSQUORUM_SCREENSHOTS").is_some()
+}
+
+pub(crate) async fn save_screenshot(browser: &Browser, name: &str) {
+    if screenshots_are_enabled() {
+        browser.screenshot(name).await.unwrap();
+    }
+}
+
 pub(crate) async fn picture(browser: &Browser, name: &str) {
-    browser.screenshot(&format!("{name}-desktop")).await.unwrap();
-    browser.resize(Viewport::Phone).await.unwrap();
-    browser.screenshot(&format!("{name}-phone")).await.unwrap();
-    browser.resize(Viewport::Desktop).await.unwrap();
+    if screenshots_are_enabled() {
+        browser.screenshot(&format!("{name}-desktop")).await.unwrap();
+        browser.resize(Viewport::Phone).await.unwrap();
+        browser.screenshot(&format!("{name}-phone")).await.unwrap();
+        browser.resize(Viewport::Desktop).await.unwrap();
+    }
 }
 
 /// Checks the page with axe-core, and takes a screenshot.

@@ -1,8 +1,8 @@
 //! The pages of a reset and of the helpdesk on a small phone, in languages with long words and other scripts.
 
-use crate::TURNS;
 use crate::demo::put;
-use crate::journey::screenshots;
+use crate::journey::{save_screenshot, screenshots};
+use crate::turn::Turn;
 use passquorum_tests::ports;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::cluster::Cluster;
@@ -15,7 +15,7 @@ async fn fits(browser: &Browser, element: &str, name: &str) {
     let find = format!("return !!document.querySelector('{element}')");
     let is_there = || async { (browser.execute(&find).await.ok()? == true).then_some(()) };
     passquorum_tests::wait::until(name, std::time::Duration::from_secs(20), is_there).await.unwrap();
-    browser.screenshot(&format!("90-{name}")).await.unwrap();
+    save_screenshot(browser, &format!("90-{name}")).await;
     assert_eq!(browser.execute("return document.documentElement.scrollWidth").await.unwrap(), 320, "{name}");
 }
 
@@ -31,7 +31,7 @@ async fn send(browser: &Browser, values: &[&str]) {
 
 #[tokio::test]
 async fn no_page_overflows_at_320_pixels_in_german_russian_japanese_or_arabic() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-languages-").tempdir().unwrap();
     let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     put(&cluster, "config", |config| {

@@ -124,7 +124,7 @@ pub(crate) async fn proxy(folder: &Path, port: u16, wants: &str) -> Child {
 
 #[tokio::test]
 async fn each_fault_between_the_domain_and_the_page_is_found_and_named() {
-    let mut world = World::start().await;
+    let mut world = World::start_with_own_domain().await;
     world.leader(1).await;
     let folder = world.dir.path().to_owned();
     let nodes = [1, 2, 3].map(|id| (id, world.base(id).trim_start_matches("https://").to_owned()));

@@ -2,7 +2,7 @@
 //! their password through a perimeter node. No page offers a way out of the window.
 
 use crate::World;
-use crate::journey::{FORGOTTEN, choose_password, give_answers, screenshots};
+use crate::journey::{FORGOTTEN, choose_password, give_answers, save_screenshot, screenshots};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::samba::seeded_password;
 
@@ -39,7 +39,7 @@ const LOOK: &str = r"
 async fn look(browser: &Browser, name: &str) {
     let wrong = browser.execute(LOOK).await.unwrap();
     assert_eq!(wrong, serde_json::json!([]), "{name}: {}", browser.source().await.unwrap());
-    browser.screenshot(&format!("logon-{name}")).await.unwrap();
+    save_screenshot(browser, &format!("logon-{name}")).await;
 }
 
 /// Whether the submit button is visible without scrolling.

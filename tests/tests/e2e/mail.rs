@@ -1,6 +1,6 @@
 //! Mail with three nodes and a real SMTP server that fails in every way. A user gets mail in their own language.
 
-use crate::TURNS;
+use crate::turn::Turn;
 use passquorum_tests::rig::cluster::{Cluster, binary};
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
@@ -179,7 +179,7 @@ impl Drop for Odd {
 
 #[tokio::test]
 async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let mut world = World::start().await;
     let odd = [
         Odd::start(b"250-mock\r\n250-  \r\n250 8BITMIME\r\n").await,
@@ -232,7 +232,7 @@ fn message_id(mail: &str) -> String {
 
 #[tokio::test]
 async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_message_id() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let mut world = World::start().await;
 
     // Greylisting: the server refuses the first attempt temporarily, and accepts a later one.
@@ -298,7 +298,7 @@ async fn each_mail_arrives_whatever_fails_on_the_way_and_doubles_have_one_messag
 
 #[tokio::test]
 async fn a_person_whose_browser_asks_for_german_is_told_in_german_that_the_password_was_reset() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let world = World::start().await;
     let alice =
         world.cluster.demo_line().unwrap().accounts.iter().find(|one| one.user == "alice").unwrap().clone();

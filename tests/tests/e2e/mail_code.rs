@@ -4,8 +4,8 @@
 use crate::World;
 use crate::helpdesk::next_death;
 use crate::journey::{
-    FORGOTTEN, balance, choose_password, give_answers, look, nothing_planted_is_on_disk, screenshots,
-    start_task,
+    FORGOTTEN, balance, choose_password, give_answers, look, nothing_planted_is_on_disk, save_screenshot,
+    screenshots, start_task,
 };
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::mail::{MailServer, header};
@@ -116,7 +116,7 @@ async fn a_person_passes_a_check_chooses_a_code_by_mail_and_resets_while_a_node_
     let text = browser.text().await.unwrap();
     let asked = text.split_once("What is ").unwrap().1.split_once('?').unwrap().0;
     let sum: u32 = asked.split(" plus ").map(|term| term.parse::<u32>().unwrap()).sum();
-    browser.screenshot("34-check-without-scripts").await.unwrap();
+    save_screenshot(&browser, "34-check-without-scripts").await;
     browser.fill("sum", &sum.to_string()).await.unwrap();
     browser.submit().await.unwrap();
     browser.wait_for_text(CHOICE).await.unwrap();

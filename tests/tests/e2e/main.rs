@@ -2,6 +2,8 @@
 //!
 //! Most of a test is waiting. So two of them run at a time, while the next ones' domains and realms are made; with more, elections would
 //! be about load and not about faults.
+//!
+//! With `PASSQUORUM_SCREENSHOTS=1` the tests save their pages in `target/screenshots`.
 
 #![allow(
     clippy::unwrap_used,
@@ -54,17 +56,18 @@ mod services;
 mod setup;
 mod staff_sign_in;
 mod tour;
+mod turn;
 mod visitor;
 mod webhooks;
 
+use passquorum_tests::rig::pool::PoolHandle;
 use passquorum_tests::rig::realm::Realm;
 use passquorum_tests::rig::samba::Samba;
 use serde_json::Value;
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU8, Ordering};
-use tokio::sync::{Semaphore, SemaphorePermit};
-
-static TURNS: Semaphore = Semaphore::const_new(2);
+use tempfile::TempDir;
+use turn::{IDLE_DOMAINS, IdleDomain, Turn};
 
 /// A domain's address, another one each time and in each process: long runs may go on side by side.
 fn own_address() -> Ipv4Addr {
@@ -77,17 +80,38 @@ fn own_address() -> Ipv4Addr {
 struct World {
     realm: Realm,
     domain: Samba,
-    dir: tempfile::TempDir,
-    _turn: SemaphorePermit<'static>,
+    domain_dir: TempDir,
+    /// Where the domain goes if the test passes.
+    pool: Option<PoolHandle<IdleDomain>>,
+    dir: TempDir,
+    _turn: Turn,
 }
 
 impl World {
+    /// The domain may have served earlier tests. Its users and groups are new, and no other test uses it meanwhile.
     async fn start() -> Self {
-        let dir = tempfile::Builder::new().prefix("passquorum-e2e-").tempdir().unwrap();
-        let folder = dir.path().join("domain");
-        let domain = Samba::start(&folder, own_address());
+        Self::start_from(Some(IDLE_DOMAINS.open())).await
+    }
+
+    /// For a test that stops the controller, or changes what [`Samba::reseed`] keeps.
+    async fn start_with_own_domain() -> Self {
+        Self::start_from(None).await
+    }
+
+    async fn start_from(pool: Option<PoolHandle<IdleDomain>>) -> Self {
+        let dir = TempDir::with_prefix("passquorum-e2e-").unwrap();
+        let mut domain_dir = TempDir::with_prefix("passquorum-domain-").unwrap();
+        let domain = async {
+            match pool.as_ref().and_then(PoolHandle::take) {
+                Some(idle) => {
+                    domain_dir = idle.dir;
+                    idle.samba.reseed().await.map(|()| idle.samba)
+                }
+                None => Samba::start(domain_dir.path(), own_address()).await,
+            }
+        };
         let (realm, domain) = Realm::start(&dir.path().join("realm"), domain).await.unwrap();
-        Self { realm, domain, dir, _turn: TURNS.acquire().await.unwrap() }
+        Self { realm, domain, domain_dir, pool, dir, _turn: Turn::take().await }
     }
 
     /// The node that leads, as node `ask` knows it.
@@ -119,6 +143,10 @@ impl World {
     }
 
     async fn stop(self) {
-        tokio::try_join!(self.realm.cluster.stop(), self.domain.stop()).unwrap();
+        self.realm.cluster.stop().await.unwrap();
+        match self.pool {
+            Some(pool) => pool.put(IdleDomain { samba: self.domain, dir: self.domain_dir }),
+            None => self.domain.stop().await.unwrap(),
+        }
     }
 }

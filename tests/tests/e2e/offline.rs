@@ -4,7 +4,8 @@
 use crate::World;
 use crate::helpdesk_methods::begin_registration;
 use crate::journey::{
-    FORGOTTEN, balance, choose_password, give_answers, look, nothing_planted_is_on_disk, screenshots,
+    FORGOTTEN, balance, choose_password, give_answers, look, nothing_planted_is_on_disk, save_screenshot,
+    screenshots,
 };
 use crate::mirror::{LONG, mirror};
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
@@ -73,7 +74,7 @@ async fn response(browser: &Browser) -> String {
 
 #[tokio::test]
 async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop_while_the_leader_dies() {
-    let mut world = World::start().await;
+    let mut world = World::start_with_own_domain().await;
     let balancer = balance(&world).await;
     let (site, old) = (balancer.url(), seeded_password("alice"));
     world.reconfigure(1, |config| turn_on(config, &site)).await;
@@ -117,14 +118,14 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     scan(&phone, &link, FORGOTTEN).await;
     let leader = world.leader(1).await;
     world.realm.cluster.kill9(leader).await.unwrap();
-    phone.screenshot("40-offline-new-password").await.unwrap();
+    save_screenshot(&phone, "40-offline-new-password").await;
     phone.submit().await.unwrap();
     phone.wait_for_text("Type this response at your computer").await.unwrap();
     let (code, at_site) = (response(&phone).await, began.elapsed());
     for language in ["ar", "de", "en"] {
         phone.click(&format!(".languages a[href$='lang={language}']")).await.unwrap();
         assert_eq!(response(&phone).await, code);
-        phone.screenshot(&format!("40-offline-response-{language}")).await.unwrap();
+        save_screenshot(&phone, &format!("40-offline-response-{language}")).await;
     }
     world.realm.cluster.restart(leader).await.unwrap();
 

@@ -1,7 +1,7 @@
 //! Checks the OpenAPI document against a running realm of three nodes. The leader is killed during the requests.
 
-use crate::TURNS;
 use crate::demo::leader;
+use crate::turn::Turn;
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::{ports, wait};
 use std::path::Path;
@@ -15,7 +15,7 @@ const KILLED_AFTER: &str = "importConfig";
 
 #[tokio::test]
 async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-openapi-").tempdir().unwrap();
     // The site ports start at the base port, and the peer ports 100 above it.
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
@@ -58,7 +58,7 @@ async fn a_generated_client_has_every_operation_and_does_three_jobs() {
         .await
         .unwrap();
     assert!(installed.status.success());
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-client-").tempdir().unwrap();
     let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let jobs = Command::new(Path::new(String::from_utf8_lossy(&installed.stdout).trim()).join("python"))

@@ -2,10 +2,10 @@
 
 mod staff;
 
-use crate::TURNS;
 use crate::factors::app_code;
 use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
 use crate::setup::{register_and_reset, send};
+use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::ldap::{self, LdapServer};
 use passquorum_tests::rig::realm::Realm;
@@ -28,7 +28,7 @@ async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_d
     let (nodes, folder, port) = (dir.path().join("realm"), dir.path().join("ldap"), ports::block(2).unwrap());
     let (mut realm, server) =
         tokio::try_join!(Realm::empty(&nodes), LdapServer::start(&folder, port)).unwrap();
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
 
     browser.open(&realm.setup_link).await.unwrap();

@@ -1,8 +1,8 @@
 //! A provider and its token server that take connections from tinyproxy alone.
 
-use crate::TURNS;
 use crate::demo::{leader, put, reconfigure_nodes};
 use crate::legacy_client::proxy;
+use crate::turn::Turn;
 use crate::visitor::Visitor;
 use passquorum_tests::http_request::HttpRequest;
 use passquorum_tests::rig::cluster::Cluster;
@@ -69,7 +69,7 @@ async fn fails_with(cluster: &Cluster, log: &Path, cause: &str) {
 
 #[tokio::test]
 async fn a_provider_is_reached_only_through_the_proxy_and_with_its_password() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-outgoing-").tempdir().unwrap();
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();

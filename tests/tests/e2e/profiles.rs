@@ -60,7 +60,7 @@ impl World {
 async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_taken_away() {
     let (wanted, begun) = (wanted(), Instant::now());
     let since = |what: &str| eprintln!("{:.1} s: {what}", begun.elapsed().as_secs_f64());
-    let mut world = World::start().await;
+    let mut world = World::start_with_own_domain().await;
     world.domain.crowd(wanted).await.unwrap();
     let scope = |config: &mut Value| {
         config["policies"][0]["scope"][0]["allowed_ous"].as_array_mut().unwrap().push(json!(crowd()));

@@ -1,9 +1,9 @@
 //! The sites behind a reverse proxy with its shipped configuration, under a path prefix, in one browser profile. `ops/proxies/test.sh` names
 //! the proxies other than nginx.
 
-use crate::TURNS;
 use crate::demo::{data_of, leader, put, reconfigure_nodes};
 use crate::journey::{choose_password, look, screenshots, start_task};
+use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::rig::proxy::ReverseProxy;
@@ -51,7 +51,7 @@ async fn only_inner_networks_reach_staff_and_a_long_ticket_passes(site: &str) {
 #[tokio::test]
 async fn staff_sign_in_and_a_user_registers_and_resets_by_passkey_while_the_leader_is_killed() {
     let program = &std::env::var("PASSQUORUM_TEST_PROXY").unwrap_or_else(|_| "nginx".to_owned());
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-proxy-").tempdir().unwrap();
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let port = ports::block(2).unwrap();

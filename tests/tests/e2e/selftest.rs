@@ -61,7 +61,7 @@ fn checks(results: &str, outcome: &str) -> Vec<String> {
 
 #[tokio::test]
 async fn the_self_test_passes_leaves_nothing_after_a_kill_and_fails_without_a_right() {
-    let mut world = World::start().await;
+    let mut world = World::start_with_own_domain().await;
     let objects = format!(
         "dn: {OU}\nchangetype: add\nobjectClass: organizationalUnit\n\n\
          dn: CN=pqtest-named,{OU}\nchangetype: add\nobjectClass: user\nsAMAccountName: pqtest-named\n\n\

@@ -2,8 +2,9 @@
 //! leader dies on the way.
 
 use crate::factors::app_code;
-use crate::journey::{FORGOTTEN, choose_password, look, screenshots, start_task};
-use crate::{TURNS, own_address};
+use crate::journey::{FORGOTTEN, choose_password, look, save_screenshot, screenshots, start_task};
+use crate::own_address;
+use crate::turn::Turn;
 use passquorum_tests::rig::axe::{self, Rules};
 use passquorum_tests::rig::browser::{Browser, Colours, Scripts, Viewport};
 use passquorum_tests::rig::realm::Realm;
@@ -68,7 +69,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     let (nodes, folder) = (dir.path().join("realm"), dir.path().join("domain"));
     let (mut realm, domain) =
         tokio::try_join!(Realm::empty(&nodes), Samba::start(&folder, own_address())).unwrap();
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     browser.open(&realm.cluster.node(1).unwrap().admin).await.unwrap();
     browser.wait_for_text("This service is not set up yet").await.unwrap();
@@ -133,7 +134,7 @@ async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_lea
     look(&browser, "dashboard").await;
     browser.prefer(Colours::Dark).await.unwrap();
     assert_eq!(axe::violations(&browser, Rules::Colours).await.unwrap(), Vec::<String>::new());
-    browser.screenshot("dashboard-dark").await.unwrap();
+    save_screenshot(&browser, "dashboard-dark").await;
     browser.prefer(Colours::Light).await.unwrap();
     browser.press("Shortcuts").await.unwrap();
     browser.press("What a user did").await.unwrap();

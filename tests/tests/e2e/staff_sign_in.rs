@@ -33,7 +33,7 @@ async fn register_service(world: &World) {
 /// Runs a program on a computer of the domain, and returns all its output.
 async fn on_client(world: &World, arguments: &[&str], input: &str) -> String {
     let dir = world.dir.path();
-    let settings = std::fs::read_to_string(dir.join("domain/etc/krb5.conf")).unwrap();
+    let settings = std::fs::read_to_string(world.domain.dir().join("etc/krb5.conf")).unwrap();
     let settings = settings.replace("[libdefaults]", "[libdefaults]\n    dns_canonicalize_hostname = false");
     std::fs::write(dir.join("krb5.conf"), settings).unwrap();
     let mut command = Command::new(arguments[0]);
@@ -68,7 +68,7 @@ async fn sign_in(browser: &Browser, site: &str) {
 
 #[tokio::test]
 async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
-    let mut world = World::start().await;
+    let mut world = World::start_with_own_domain().await;
     let balancer = balance(&world).await;
     let (site, mut dead) = (balancer.url(), None);
     register_service(&world).await;

@@ -1,7 +1,7 @@
 //! The tour in Chromium, from its first step to its last: with a passkey, and with the leader killed by its button.
 
-use crate::TURNS;
 use crate::journey::{choose_password, look, screenshots, start_task};
+use crate::turn::Turn;
 use passquorum_tests::rig::browser::{Browser, Scripts, Viewport};
 use passquorum_tests::rig::cluster::{Cluster, binary};
 use passquorum_tests::rig::https::{self, Trust};
@@ -45,7 +45,7 @@ impl Visitor {
 
 #[tokio::test]
 async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-tour-").tempdir().unwrap();
     let cluster = Cluster::tour(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let line = cluster.demo_line().unwrap();

@@ -3,8 +3,8 @@
 
 mod rsyslog;
 
-use crate::TURNS;
 use crate::demo::leader;
+use crate::turn::Turn;
 use crate::visitor::Visitor;
 use passquorum_tests::http_request::HttpRequest;
 use passquorum_tests::rig::cluster::Cluster;
@@ -217,7 +217,7 @@ impl World {
 
 #[tokio::test]
 async fn every_record_of_the_audit_arrives_in_order_though_the_leader_is_killed() {
-    let _turn = TURNS.acquire().await.unwrap();
+    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-webhooks-").tempdir().unwrap();
     let cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let token = cluster.demo_line().unwrap().api_token.clone();

@@ -36,6 +36,16 @@ async fn the_seeded_domain_answers_as_the_tests_expect_and_stops() {
     }
     assert_eq!(samba.bind("dave", &seeded_password("dave")).await.unwrap(), Bind::Refused("775".into()));
 
+    let container = format!("CN=Left,OU=Svc,{BASE}");
+    samba
+        .modify(&format!("dn: {container}\nchangetype: add\nobjectClass: serviceConnectionPoint\n"))
+        .await
+        .unwrap();
+    samba.reseed().await.unwrap();
+    assert!(samba.bind_works("dave", &seeded_password("dave")).await.unwrap());
+    assert!(samba.attribute("bob", "comment").await.unwrap().is_empty());
+    assert!(samba.objects_as("ivan", BASE, "(cn=Left)").await.unwrap().is_empty());
+
     samba.stop().await.unwrap();
     assert_eq!(process::naming(dir.path()), Vec::<i32>::new());
 }

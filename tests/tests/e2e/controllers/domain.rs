@@ -1,7 +1,7 @@
 //! Sets up two controllers with the users of the corpus, and a realm that sends them the corpus's policies.
 
 use super::corpus::{self, CORPUS};
-use crate::TURNS;
+use crate::turn::Turn;
 use passquorum_tests::rig::controllers::start_two;
 use passquorum_tests::rig::password_change::{Changed, Way};
 use passquorum_tests::rig::process::{self, Group, Output};
@@ -16,7 +16,6 @@ use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
-use tokio::sync::SemaphorePermit;
 
 pub(super) const CONTAINER: &str = "CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example,DC=test";
 pub(super) const ADMINISTRATOR: &str = "ada";
@@ -33,7 +32,7 @@ pub(super) struct Domain {
     /// The passwords that users have changed to.
     passwords: Mutex<BTreeMap<String, String>>,
     dir: tempfile::TempDir,
-    _turn: SemaphorePermit<'static>,
+    _turn: Turn,
 }
 
 fn program(name: &str) -> PathBuf {
@@ -50,7 +49,7 @@ fn folder_in(dir: &Path, place: usize) -> PathBuf {
 
 impl Domain {
     pub(super) async fn start() -> Self {
-        let turn = TURNS.acquire().await.unwrap();
+        let turn = Turn::take().await;
         let dir = tempfile::Builder::new().prefix("passquorum-dcs-").tempdir().unwrap();
         let options = [0, 1].map(|place| {
             let (check, folder) = (check_in(dir.path(), place), folder_in(dir.path(), place));
