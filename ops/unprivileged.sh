@@ -24,10 +24,10 @@ expose() {
 
 umask 022
 ip link set lo up
-{
-    expose "$checkout" 3
-    expose "$toolchain" 4
-} 3<"$checkout" 4<"$toolchain"
+exec 3<"$checkout" 4<"$toolchain"
+expose "$checkout" 3
+expose "$toolchain" 4
+exec 3<&- 4<&-
 cd "$PWD"
 if ! "${as_nobody[@]}" test -r "$checkout/Cargo.toml"; then
     echo "unprivileged: only its owner can read the checkout; run: chmod -R go+rX $checkout" >&2

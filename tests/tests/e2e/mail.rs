@@ -1,7 +1,7 @@
 //! Mail with three nodes and a real SMTP server that fails in every way. A user gets mail in their own language.
 
 use crate::turn::Turn;
-use passquorum_tests::rig::cluster::{Cluster, binary};
+use passquorum_tests::rig::cluster::Cluster;
 use passquorum_tests::rig::https;
 use passquorum_tests::rig::https::Trust;
 use passquorum_tests::rig::mail::{MailReply, MailServer, header};
@@ -9,8 +9,6 @@ use passquorum_tests::{ports, wait};
 use reqwest::{Client, StatusCode};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::os::unix::process::ExitStatusExt as _;
-use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -21,8 +19,6 @@ use tokio::task::JoinHandle;
 const SOON: Duration = Duration::from_secs(60);
 /// Long enough for several delivery attempts and the pauses between them.
 const LATE: Duration = Duration::from_secs(180);
-/// `SIGABRT`.
-const ABORTED: i32 = 6;
 
 struct World {
     cluster: Cluster,
@@ -210,20 +206,6 @@ async fn no_answer_of_a_mail_server_ends_a_node_or_keeps_mails_from_another() {
     assert_eq!(world.becomes(3, &mail, json!("sent")).await["attempts"], 2);
     assert!((1..=3).all(|node| world.cluster.is_running(node)), "a node has ended");
     world.cluster.stop().await.unwrap();
-}
-
-/// A panic in a library that parses another system's answers is contained. Any other panic ends the process, as in a
-/// release build. To cause one, the test requests thread stacks so large that the host refuses them.
-#[test]
-fn a_panic_that_is_not_contained_ends_the_program() {
-    let mut program = Command::new(binary().unwrap());
-    let ended =
-        program.args(["status", "--dir", "/nowhere"]).env("RUST_MIN_STACK", (1_u64 << 50).to_string());
-    let ended = ended.output().unwrap();
-    assert_eq!(ended.status.signal(), Some(ABORTED), "{}", String::from_utf8_lossy(&ended.stderr));
-    // If the profile aborted on panic, a panic that should be contained would end the process too.
-    let manifest = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/../Cargo.toml")).unwrap();
-    assert!(!manifest.contains("panic = \"abort\""), "the release has to unwind, as what is tested does");
 }
 
 fn message_id(mail: &str) -> String {

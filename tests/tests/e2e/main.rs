@@ -17,10 +17,8 @@ mod account;
 mod activities;
 mod attempts;
 mod backup;
-mod breaches;
 mod client_hint;
 mod config;
-mod config_tree;
 mod connected_systems;
 mod controllers;
 mod demo;
@@ -57,6 +55,7 @@ mod setup;
 mod staff_sign_in;
 mod tour;
 mod turn;
+#[path = "../shared/visitor.rs"]
 mod visitor;
 mod webhooks;
 

@@ -1,6 +1,5 @@
 //! Breached passwords. Of three nodes, one has a list of SHA-1 hashes, one a list of NTLM hashes, and one no list.
 
-use crate::turn::Turn;
 use crate::visitor::Visitor;
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{self, Cluster};
@@ -67,7 +66,6 @@ fn takes_none(status: StatusCode, page: &str) -> bool {
 
 #[tokio::test]
 async fn a_breached_password_is_refused_and_a_node_that_cannot_tell_takes_none() {
-    let _turn = Turn::take().await;
     let dir = tempfile::Builder::new().prefix("passquorum-breaches-").tempdir().unwrap();
     let mut cluster = Cluster::demo(dir.path(), ports::block(103).unwrap()).await.unwrap();
     let list = |id: u64| dir.path().join(format!("breached-{id}"));

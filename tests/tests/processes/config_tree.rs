@@ -1,6 +1,5 @@
 //! The configuration as code against a running demonstration: export, edit, plan, apply, conflict, history, rollback.
 
-use crate::turn::Turn;
 use passquorum_tests::rig::cluster::{self, Cluster};
 use passquorum_tests::rig::command_line;
 use passquorum_tests::{ports, wait};
@@ -88,7 +87,6 @@ fn only(folder: &Path) -> PathBuf {
 
 #[tokio::test]
 async fn a_tree_is_exported_edited_planned_applied_and_rolled_back() {
-    let _turn = Turn::take().await;
     let demo = Demo::start().await;
     let first = demo.shown(1, &[]).await;
     let tree = demo.export(1, "tree").await;
@@ -151,7 +149,6 @@ async fn a_tree_is_exported_edited_planned_applied_and_rolled_back() {
 
 #[tokio::test]
 async fn a_tree_that_is_stale_or_wrong_changes_nothing_and_says_why() {
-    let _turn = Turn::take().await;
     let demo = Demo::start().await;
     let (mine, theirs) = (demo.export(1, "mine").await, demo.export(2, "theirs").await);
     edit(&theirs, "general.toml", "session = \"15m\"", "session = \"30m\"");

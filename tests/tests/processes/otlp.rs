@@ -1,7 +1,4 @@
 //! A real node sends its log and traces to an OpenTelemetry collector, also while the collector fails.
-#![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails by a panic")]
-
-mod collector;
 
 use crate::collector::{Collector, Manner, body, texts};
 use opentelemetry_proto::tonic::logs::v1::SeverityNumber;
