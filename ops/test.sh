@@ -196,18 +196,27 @@ export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # places too, where nobody plants any. What ships is built without them.
 tested=(--workspace --locked)
 
-# A failed test does not keep the later steps from running.
 # The test harness reports times only if it takes the toolchain for a nightly one. The compiler must not, so the runner says it.
-run_tests() {
-    cargo --config "target.'cfg(unix)'.runner = ['env', 'RUSTC_BOOTSTRAP=1'${runner:+, '$runner'}]" \
-        test "${tested[@]}" --no-fail-fast "$@" -Zunstable-options --report-time |
-        tee --append "$test_log" || failed+=("$current")
+runner="'env', 'RUSTC_BOOTSTRAP=1'"
+cargo_test() {
+    cargo --config "target.'cfg(unix)'.runner = [$runner]" test "${tested[@]}" --no-fail-fast "$@" -Zunstable-options --report-time
 }
 
-# The README's first test command.
+# A failed test does not keep the later steps from running.
+run_tests() {
+    cargo_test "$@" | tee --append "$test_log" || failed+=("$current")
+}
+
+# The README's first test command. It has a network of its own, so it can run beside the suites that mostly wait. With a session of its
+# own it leaves them half of the processors.
+run_quick_tests() {
+    local runner="$runner, 'setsid', '--wait', '$PWD/ops/unprivileged.sh'"
+    if is_skipped planted-bugs; then cargo_test -- --skip _caught; else cargo_test --; fi
+}
+
 quick_tests() {
-    local runner=$PWD/ops/unprivileged.sh
-    if is_skipped planted-bugs; then run_tests -- --skip _caught; else run_tests --; fi
+    wait "$quick_tested" || failed+=("$current")
+    tee --append "$test_log" <target/quick.log
 }
 
 # Its programs are built while the other tests run. If that fails, the test builds them again and shows why.
@@ -228,13 +237,15 @@ prepare_deny &
 deny_prepared=$!
 # Each end-to-end test waits most of its time, so more of them are begun than there are processors.
 step 'end to end' run_tests --test e2e -- --test-threads 4
-step 'directories and servers' run_tests --test rig --
 step 'operations' run_tests --test operations -- --skip "$upgrade_test"
+step 'real faults' run_tests --test faults --
+run_quick_tests >target/quick.log 2>&1 &
+quick_tested=$!
+step 'directories and servers' run_tests --test rig --
 is_skipped laptop || step 'laptop' run_tests --test laptop --
 is_skipped login-screen || step 'login screen' run_tests --test window --
-step 'cargo test, without privileges' quick_tests
-step 'real faults' run_tests --test faults --
 is_skipped windows || step 'filter, agent and client for Windows' windows
+step 'cargo test, without privileges' quick_tests
 step 'upgrade from the release before' upgrade
 step 'fresh seeds of the simulation' seeds
 step 'licences, bans and sources' deny
