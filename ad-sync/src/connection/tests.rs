@@ -9,7 +9,7 @@ use rustls::pki_types::PrivateKeyDer;
 use std::net::{Ipv4Addr, TcpListener};
 
 /// Starts a TLS server with a certificate of the company's authority for this name. It speaks no LDAP.
-fn host_with_a_certificate(at: Ipv4Addr, name: &str) -> String {
+fn host_with_a_certificate(listener: TcpListener, name: &str) -> String {
     let key = KeyPair::generate().unwrap();
     let mut authority = CertificateParams::new(Vec::new()).unwrap();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
@@ -27,7 +27,6 @@ fn host_with_a_certificate(at: Ipv4Addr, name: &str) -> String {
             PrivateKeyDer::try_from(own.serialize_der()).unwrap(),
         )
         .unwrap();
-    let listener = TcpListener::bind((at, 636)).unwrap();
     std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
         let mut tls = rustls::ServerConnection::new(Arc::new(config)).unwrap();
@@ -48,8 +47,13 @@ async fn a_host_that_dns_names_needs_a_certificate_for_the_domain() {
         ]);
         let names = name_server(records).await;
         let located = names.controllers("corp.example", None).await.unwrap();
-        let tls = tls::client_config(&host_with_a_certificate(at, certified)).unwrap();
-        let fault = Connection::open(&located[0], &names, &tls, "svc", "secret").await.unwrap_err();
+        assert_eq!(located[0].port(), 636);
+        // Only root can listen on that port.
+        let listener = TcpListener::bind((at, 0)).unwrap();
+        let host = format!("{}:{}", located[0].host(), listener.local_addr().unwrap().port());
+        let address = Address::located(&host, located[0].certified()).unwrap();
+        let tls = tls::client_config(&host_with_a_certificate(listener, certified)).unwrap();
+        let fault = Connection::open(&address, &names, &tls, "svc", "secret").await.unwrap_err();
         let seen = match &fault {
             ConnectFault::Untrusted(..) => false,
             ConnectFault::Unreachable(why) | ConnectFault::NoTls(why) => why == "the bind was not answered",

@@ -189,28 +189,6 @@ fn a_node_without_settings_or_with_wrong_ones_does_not_start() {
 }
 
 #[test]
-fn a_node_is_made_and_recovered_by_the_owner_of_its_directory_only() {
-    let folder = tempfile::tempdir().unwrap();
-    // Only root can give the directory to another user. Other users test with a directory of root.
-    let given = std::os::unix::fs::chown(folder.path(), Some(65_534), None).is_ok();
-    let dir = if given { folder.path().to_str().unwrap() } else { "/proc" };
-    let node =
-        ["--dir", dir, "--name", "x", "--cluster-address", "127.0.0.1:1", "--site-address", "127.0.0.1:1"];
-    for verb in [
-        [&["init"][..], &node].concat(),
-        [&["join", "--token", "x", "--server", "https://127.0.0.1:1"][..], &node].concat(),
-        [&["restore", "file"][..], &node].concat(),
-        vec!["recover", "--dir", dir],
-    ] {
-        let ran = run(&verb);
-        assert_eq!(ran.code, 64, "{verb:?}: {ran:?}");
-        let said = format!("{dir} belongs to the user ");
-        assert!(ran.err.contains(&said) && ran.err.contains("sudo -u "), "{verb:?}: {}", ran.err);
-    }
-    assert_eq!(folder.path().read_dir().unwrap().count(), 0);
-}
-
-#[test]
 fn joining_with_what_is_no_token_or_at_a_closed_port_changes_nothing() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("node");

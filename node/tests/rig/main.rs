@@ -21,3 +21,4 @@ mod visitor;
 mod completion;
 mod full_disk;
 mod history;
+mod ownership;
