@@ -12,17 +12,27 @@ checkout=$(realpath "$(dirname "${BASH_SOURCE[0]}")/..")
 toolchain=$(realpath "$(rustc --print sysroot)")
 readonly as_nobody=(setpriv --reuid nobody --regid nogroup --clear-groups --no-new-privs)
 
-# expose FOLDER DESCRIPTOR: makes a folder reachable that lies below a private one, such as root's home. In this mount namespace an
-# empty folder covers the private one, whose permissions do not change.
+# expose FOLDER DESCRIPTOR: makes a folder reachable that is private or lies below a private one, such as root's home. In this mount
+# namespace an empty folder covers the private one, whose permissions do not change.
 expose() {
-    local parent=$1 private=''
-    while parent=$(dirname "$parent") && ! "${as_nobody[@]}" test -x "$parent"; do private=$parent; done
+    local folder=$1 private='' entry
+    until "${as_nobody[@]}" test -x "$folder"; do
+        private=$folder
+        folder=$(dirname "$folder")
+    done
+    [[ -n $private ]] || return 0
     if [[ -d $private ]]; then mount --types tmpfs --options mode=755 tmpfs "$private"; fi
     mkdir --parents "$1"
-    mount --no-canonicalize --rbind "/proc/self/fd/$2" "$1"
+    for entry in "/proc/self/fd/$2"/*; do
+        if [[ -d $entry ]]; then mkdir "$1/${entry##*/}"; else touch "$1/${entry##*/}"; fi
+        mount --no-canonicalize --rbind "$entry" "$1/${entry##*/}"
+    done
 }
 
+shopt -s dotglob
 umask 022
+# Fails at once where no process can become nobody.
+"${as_nobody[@]}" true
 ip link set lo up
 exec 3<"$checkout" 4<"$toolchain"
 expose "$checkout" 3
@@ -34,7 +44,8 @@ if ! "${as_nobody[@]}" test -r "$checkout/Cargo.toml"; then
     exit 1
 fi
 
-home=$(mktemp --directory)
+# Root's TMPDIR may be private.
+home=$(env --unset=TMPDIR mktemp --directory)
 trap 'rm -rf "$home"' EXIT
 mkdir "$home/bin"
 mapfile -t programs < <(dpkg --listfiles coreutils | grep '/bin/.'; command -v sh cc as ld)
