@@ -195,6 +195,10 @@ export RUSTC_WORKSPACE_WRAPPER=$PWD/ops/lint-and-compile.sh
 # All is built at once, and so each dependency once. The simulation needs bugs that it can plant, so the other programs have their
 # places too, where nobody plants any. What ships is built without them.
 tested=(--workspace --locked)
+build() {
+    cargo test "${tested[@]}" --no-run --timings
+    cargo test "${tested[@]}" --test '*' --no-run
+}
 
 # The test harness reports times only if it takes the toolchain for a nightly one. The compiler must not, so the runner says it.
 runner="'env', 'RUSTC_BOOTSTRAP=1'"
@@ -224,7 +228,7 @@ windows() {
     wait "$windows_built" || true
     ops/windows.sh test
 }
-step 'lint and build' cargo build "${tested[@]}" --profile test --tests --test '*' --examples --timings
+step 'lint and build' build
 prepare_seeds >target/fresh-seeds.log 2>&1 &
 seeds_tried=$!
 aside ops/previous-release.sh &
