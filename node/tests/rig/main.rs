@@ -12,7 +12,6 @@ mod joined;
 #[path = "../shared/program.rs"]
 mod program;
 #[path = "../shared/realm.rs"]
-#[expect(dead_code, reason = "the other suite uses the rest")]
 mod realm;
 #[path = "../shared/visitor.rs"]
 #[expect(dead_code, reason = "the other suite uses the rest")]
