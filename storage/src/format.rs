@@ -14,7 +14,7 @@ use crate::error::StoreError;
 /// The version of a new directory.
 pub const FIRST: u32 = 1;
 /// The newest version that this release reads.
-pub const NEWEST: u32 = 8;
+pub const NEWEST: u32 = 9;
 const WORDS: &str = "passquorum storage format ";
 pub(crate) const JOURNAL_FOLDER: &str = "log";
 pub(crate) const SLED_FOLDER: &str = "raft";

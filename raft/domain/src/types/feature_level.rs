@@ -30,8 +30,10 @@ impl FeatureLevel {
     /// The level of release 8474ecdc. Adds revocations, stored cookies, what issuers must assure, RADIUS servers that fail
     /// open, and lists of methods.
     pub const EIGHTH: Self = Self(8);
-    /// The highest level that this program supports. Level 8 is released and closed: the next new format adds level 9.
-    pub const CURRENT: Self = Self::EIGHTH;
+    /// Adds the owners of user ids, staff by an issuer's claim, and the record that a user had a factor.
+    pub const NINTH: Self = Self(9);
+    /// The highest level that this program supports.
+    pub const CURRENT: Self = Self::NINTH;
 
     /// The level after this one.
     #[must_use]
