@@ -34,6 +34,14 @@ pub enum Plant {
     KeepRevokedProofs,
     /// The guard of changes counts only the factors that users register.
     IgnoreOutsideFactors,
+    /// Equal ids in two directories are one user.
+    ShareIdsAcrossDirectories,
+    /// Staff by an issuer's claim are ordinary users.
+    IgnoreClaimedRoles,
+    /// A user whose last factor was removed counts as one who never had any.
+    ForgetFormerFactors,
+    /// The analysis of the ways in takes an outside factor as held by every user.
+    AssumeOutsideFactors,
 }
 
 #[cfg(feature = "planted")]

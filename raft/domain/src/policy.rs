@@ -16,6 +16,7 @@ pub mod password_rules;
 pub mod preset;
 pub mod profile;
 pub mod qa;
+mod required_factor;
 pub mod safeguards;
 pub mod scope;
 pub mod workflow;

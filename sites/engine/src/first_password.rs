@@ -1,16 +1,16 @@
 //! Links with which new employees choose their first password: which accounts may get one, and its use. [`sending`] sends it.
 //!
-//! Invariants: the account is checked when a link is sent, when it is opened and before the password is set; only the new password uses
+//! Invariants: the account is checked when a link is sent, when it is opened and before each try of a password; only the new password uses
 //! the link up; no one but the recipient sees it, and the log has only its keyed hash and the sealed mail.
 
 pub mod sending;
 
 use crate::attempt::limits;
 use crate::failure::Failure;
-use crate::locale::Key;
+use crate::locale::{Key, Texts};
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
-use crate::users::{self, roles};
+use crate::users::{self, standing};
 use crate::visitor::origin::Origin;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -71,17 +71,15 @@ impl<'s> NewAccount<'s> {
         let Some(matches) = users::matches_of(ports, config, user).await? else {
             return Ok(Err(Key("not-there")));
         };
-        let serving = users::serving(config, &matches).await?;
+        let assessment = standing::assess(config, &matches).await?;
+        if assessment.standing.is_privileged() {
+            return Ok(Err(Key("link-not-for-privileged")));
+        }
+        let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
         let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
             return Ok(Err(Key("link-not-in-policy")));
         };
         let (directory, user) = (&matched.directory, &matched.record.user);
-        if matches.is_access_account(config)
-            || roles::is_staff(config, &matches).await?
-            || directory.is_protected(user).await?
-        {
-            return Ok(Err(Key("link-not-for-privileged")));
-        }
         let used = directory.account_use(user).await?;
         if used.has_logged_on {
             return Ok(Err(Key("link-has-logged-on")));
@@ -92,7 +90,7 @@ impl<'s> NewAccount<'s> {
         else {
             return Ok(Err(Key("link-account-too-old")));
         };
-        let subject = users::subject(ports, user.guid)?;
+        let subject = users::subject(ports, user)?;
         let stored = profile_store::read(ports, &**directory, user).await?;
         if state.credentials(subject).next().is_some()
             || matches!(stored, Stored::Profile(_) | Stored::Rewritten(_))
@@ -142,7 +140,13 @@ pub(crate) async fn spend(
 ) -> Result<(), Failure> {
     let state = ports.current().await?;
     if matches!(state.answered(request), Some(Ok(_))) {
-        return Ok(());
+        // The link is used up, so the run's basis watches the password.
+        return match NewAccount::of(ports, &state, user).await? {
+            Ok(_) => Ok(()),
+            Err(why) => {
+                Err(refuse(ports, Some(subject), &format!("{note}: {}", Texts::english().text(why.0))).await)
+            }
+        };
     }
     let held = state.passcode(subject, ports.now()).filter(|held| held.is(&secret, ports.now()));
     still_new(ports, &state, (user, subject), held.ok_or_else(void)?, note).await?;
@@ -163,7 +167,7 @@ async fn still_new<'s>(
     let why = match NewAccount::of(ports, state, user).await? {
         Ok(account) if link.survives(account.password()) => return Ok(account),
         Ok(_) => "The password was set after the link was sent.".to_owned(),
-        Err(why) => crate::locale::Texts::english().text(why.0),
+        Err(why) => Texts::english().text(why.0),
     };
     Err(refuse(ports, Some(subject), &format!("{note}: {why}")).await)
 }

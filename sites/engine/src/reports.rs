@@ -54,7 +54,7 @@ async fn with_questions(ports: &Ports, config: &RealmConfig) -> Result<HashSet<K
         let mut pages = ports.directories.open(connection).await?.list(&having).await?;
         while let Some(page) = pages.next().await? {
             for listed in page {
-                found.insert(users::subject(ports, listed.user.guid)?);
+                found.insert(users::subject(ports, &listed.user)?);
             }
         }
     }

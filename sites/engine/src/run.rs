@@ -46,6 +46,7 @@ use crate::locale::{Texts, text};
 use crate::methods::guard::{Clearance, RunProofs};
 use crate::methods::{Claim, Position, guard};
 use crate::notify::{self, Notice, NotifiedTask};
+use crate::users::standing::Standing;
 use crate::visitor::Visitor;
 use crate::visitor::origin::Origin;
 use crate::visitor::session::BrowserId;
@@ -78,6 +79,7 @@ pub struct Context<'a> {
     browser: Option<BrowserId>,
     stage: &'a Stage,
     password_owner: OnceCell<PasswordOwner>,
+    standing: OnceCell<Standing>,
     connected_accounts: OnceCell<Vec<SystemAccount>>,
 }
 
@@ -303,6 +305,7 @@ impl<'a> Context<'a> {
             browser: visitor.own_browser(),
             stage,
             password_owner: OnceCell::new(),
+            standing: OnceCell::new(),
             connected_accounts: OnceCell::new(),
         }
     }
@@ -378,7 +381,13 @@ impl<'a> Context<'a> {
     async fn ask_guard(&self, has_passcode: bool) -> Result<Clearance, Failure> {
         let (run, strength) = (self.progress.session(&self.app.ports)?, self.progress.strength());
         let claim = Claim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
-        guard::check(&claim, self.policy()?, RunProofs { run, strength, has_passcode }).await
+        guard::check(
+            &claim,
+            self.policy()?,
+            self.standing().await?,
+            RunProofs { run, strength, has_passcode },
+        )
+        .await
     }
 
     /// Whether the visitor has passed no method so far, not even one of several that a step needs.

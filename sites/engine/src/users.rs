@@ -3,6 +3,7 @@
 
 pub mod decoy;
 pub mod roles;
+pub mod standing;
 
 use crate::failure::Failure;
 use crate::locale::text;
@@ -10,12 +11,11 @@ use crate::ports::Ports;
 use futures::future::try_join_all;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::{
-    ClientController, DistinguishedName, LoginName, ObjectGuid, UserRecord, UserRef, implicit_upn,
+    ClientController, DistinguishedName, LoginName, UserRecord, UserRef, implicit_upn,
 };
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::safeguards::Safeguards;
-use passquorum_domain::policy::scope::{ScopeDecision, ScopePart, UserScope};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry, VaultError};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, VaultError};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
@@ -45,9 +45,20 @@ pub struct DirectoryMatch {
 pub struct DirectoryMatches {
     pub first: DirectoryMatch,
     others: Vec<DirectoryMatch>,
+    /// The groups that an issuer has claimed for the user at a recent sign-in. They protect the user, and give no role.
+    claimed_groups: Vec<RoleScope>,
 }
 
 impl DirectoryMatches {
+    pub(crate) fn new(ports: &Ports, mut matches: impl Iterator<Item = DirectoryMatch>) -> Option<Self> {
+        let first = matches.next()?;
+        // A node without the realm key fails at the next use of the subject, before any change.
+        let claimed_groups = subject(ports, &first.record.user)
+            .map(|subject| ports.consensus.local().claimed_groups(subject, ports.now()).to_vec())
+            .unwrap_or_default();
+        Some(Self { first, others: matches.collect(), claimed_groups })
+    }
+
     pub fn iter(&self) -> impl Iterator<Item = &DirectoryMatch> {
         std::iter::once(&self.first).chain(&self.others)
     }
@@ -60,8 +71,8 @@ impl DirectoryMatches {
         self.iter().any(is_one)
     }
 
-    pub fn guid(&self) -> ObjectGuid {
-        self.first.record.user.guid
+    pub fn user(&self) -> &UserRef {
+        &self.first.record.user
     }
 }
 
@@ -169,11 +180,8 @@ async fn find_in(
     if meant.any(|other| other != guid) {
         return Ok(UserMatch::Several);
     }
-    let mut matches =
-        found.into_iter().map(|(_, matched)| matched).filter(|matched| identity(matched) == guid);
-    Ok(matches.next().map_or(UserMatch::Nobody, |first| {
-        UserMatch::One(DirectoryMatches { first, others: matches.collect() })
-    }))
+    let matches = found.into_iter().map(|(_, matched)| matched).filter(|matched| identity(matched) == guid);
+    Ok(DirectoryMatches::new(ports, matches).map_or(UserMatch::Nobody, UserMatch::One))
 }
 
 /// Finds a known user of one connection through every connection that may show the same object.
@@ -181,6 +189,16 @@ pub async fn matches_of(
     ports: &Ports,
     config: &RealmConfig,
     user: &UserRef,
+) -> Result<Option<DirectoryMatches>, DirectoryError> {
+    matches_with(ports, config, user, None).await
+}
+
+/// The same. A `known` record, which this request has just read, is not read again.
+pub(crate) async fn matches_with(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+    known: Option<&UserRecord>,
 ) -> Result<Option<DirectoryMatches>, DirectoryError> {
     let own = config.connection(user.connection);
     let may_show = |connection: &&DomainConnection| {
@@ -192,7 +210,11 @@ pub async fn matches_of(
             Err(error) if error.reason == DirectoryReason::NotFound => return Ok(None),
             opened => opened?,
         };
-        match directory.read(&UserRef { connection: connection.id, ..user.clone() }).await {
+        let record = match known.filter(|_| user.connection == connection.id) {
+            Some(record) => Ok(record.clone()),
+            None => directory.read(&UserRef { connection: connection.id, ..user.clone() }).await,
+        };
+        match record {
             Ok(record) if is_looked_for(&record, connection) => {
                 Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
             }
@@ -201,8 +223,7 @@ pub async fn matches_of(
             Err(error) => Err(error),
         }
     });
-    let mut matches = try_join_all(asked).await?.into_iter().flatten();
-    Ok(matches.next().map(|first| DirectoryMatches { first, others: matches.collect() }))
+    Ok(DirectoryMatches::new(ports, try_join_all(asked).await?.into_iter().flatten()))
 }
 
 /// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
@@ -230,32 +251,8 @@ pub async fn serving<'c, 'w>(
     config: &'c RealmConfig,
     matches: &'w DirectoryMatches,
 ) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch)>, DirectoryError> {
-    Ok(serving_with_reason(config, matches).await?.map(|(policy, matched, _)| (policy, matched)))
-}
-
-/// As [`serving`], with the group or OU that admits the user.
-pub(crate) async fn serving_with_reason<'c, 'w>(
-    config: &'c RealmConfig,
-    matches: &'w DirectoryMatches,
-) -> Result<Option<(&'c ManagementPolicy, &'w DirectoryMatch, ScopePart)>, DirectoryError> {
-    for (policy, matched, decision) in decisions(config, matches).await? {
-        match decision {
-            ScopeDecision::Allowed(part) => return Ok(Some((policy, matched, part))),
-            ScopeDecision::Protected(_) => return Ok(None),
-            // Do not go on to a later policy: it may demand weaker proofs than this one.
-            ScopeDecision::Undecided(part) => {
-                tracing::error!(
-                    policy = policy.name, %part,
-                    "the scope of a policy excludes a group or OU that does not exist; correct the scope"
-                );
-                let dc = matched.record.user.dc.clone();
-                let (reason, retry) = (DirectoryReason::NotFound, Retry::Pointless);
-                return Err(DirectoryError { dc, operation: "read scope", reason, ad_code: None, retry });
-            }
-            ScopeDecision::Denied(_) | ScopeDecision::NotNamed => {}
-        }
-    }
-    Ok(None)
+    let serving = standing::assess(config, matches).await?.serving()?;
+    Ok(serving.map(|serving| (serving.policy, serving.matched)))
 }
 
 /// Returns the first policy that serves a user or may serve them. For decisions where a guess is better than none.
@@ -263,91 +260,19 @@ pub async fn likely<'c>(
     config: &'c RealmConfig,
     matches: &DirectoryMatches,
 ) -> Result<Option<&'c ManagementPolicy>, DirectoryError> {
-    let mut decided = decisions(config, matches).await?.into_iter();
-    let may = |decision| {
-        matches!(
-            decision,
-            ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_) | ScopeDecision::Protected(_)
-        )
-    };
-    Ok(decided.find_map(|(policy, _, decision)| may(decision).then_some(policy)))
-}
-
-/// Returns every policy in order with its decision about a user, and through which connection. The first that allows serves them.
-pub async fn decisions<'c, 'w>(
-    config: &'c RealmConfig,
-    matches: &'w DirectoryMatches,
-) -> Result<Vec<(&'c ManagementPolicy, &'w DirectoryMatch, ScopeDecision)>, DirectoryError> {
-    let mut decided: Vec<_> =
-        config.policies.iter().map(|policy| (policy, &matches.first, ScopeDecision::NotNamed)).collect();
-    for matched in matches.iter() {
-        let by_this = decisions_by(config, &matched.record, &*matched.directory).await?;
-        for (best, decision) in decided.iter_mut().zip(by_this) {
-            if weight(&decision) > weight(&best.2) {
-                (best.1, best.2) = (matched, decision);
-            }
-        }
-    }
-    // Only the first policy that allows the user can serve them.
-    let first = decided.iter_mut().find(|(_, _, decision)| matches!(decision, ScopeDecision::Allowed(_)));
-    if let Some((policy, matched, decision)) = first
-        && let ScopeDecision::Allowed(part) = decision.clone()
-        && is_excluded(&policy.safeguards, matched).await?
-    {
-        *decision = ScopeDecision::Protected(part);
-    }
-    Ok(decided)
-}
-
-async fn is_excluded(safeguards: &Safeguards, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
-    let DirectoryMatch { record, directory } = matched;
-    if !safeguards.exclude_protected || !directory.is_protected(&record.user).await? {
-        return Ok(false);
-    }
-    let here = safeguards.protected_groups.iter().filter(|scope| scope.connection == record.user.connection);
-    let groups = once_each(here.map(|scope| &scope.group));
-    Ok(groups.is_empty() || directory.belonging(record, &groups, &[]).await?.to.is_empty())
-}
-
-async fn decisions_by(
-    config: &RealmConfig,
-    record: &UserRecord,
-    directory: &dyn Directory,
-) -> Result<Vec<ScopeDecision>, DirectoryError> {
-    let connection = record.user.connection;
-    let scopes: Vec<_> = config.policies.iter().flat_map(|policy| scopes_in(policy, connection)).collect();
-    let groups = once_each(scopes.iter().flat_map(|scope| scope.groups()));
-    let ous = once_each(scopes.iter().flat_map(|scope| scope.ous()));
-    let belonging = directory.belonging(record, &groups, &ous).await?;
-    // One scope that allows is enough. Otherwise the strongest decision counts.
-    let decide = |policy: &ManagementPolicy| {
-        let decisions = scopes_in(policy, connection).map(|scope| scope.decide(&belonging));
-        let weightier = |best, next| if weight(&next) > weight(&best) { next } else { best };
-        decisions.reduce(weightier).unwrap_or(ScopeDecision::NotNamed)
-    };
-    Ok(config.policies.iter().map(decide).collect())
-}
-
-fn scopes_in(policy: &ManagementPolicy, connection: ConnectionId) -> impl Iterator<Item = &UserScope> {
-    policy.scope.iter().filter(move |scope| scope.connection == connection)
+    let mut decisions = standing::assess(config, matches).await?.decisions;
+    decisions
+        .retain(|decision| !matches!(decision.scope, ScopeDecision::Denied(_) | ScopeDecision::NotNamed));
+    Ok(decisions.iter().min_by_key(|decision| decision.skipped.is_some()).map(|decision| decision.policy))
 }
 
 pub(crate) fn once_each<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
     names.collect::<BTreeSet<_>>().into_iter().cloned().collect()
 }
 
-fn weight(decision: &ScopeDecision) -> u8 {
-    match decision {
-        ScopeDecision::NotNamed => 0,
-        ScopeDecision::Denied(_) => 1,
-        ScopeDecision::Undecided(_) => 2,
-        ScopeDecision::Allowed(_) | ScopeDecision::Protected(_) => 3,
-    }
-}
-
 /// The key of a user's counters and tickets.
-pub fn subject(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
-    ports.vault.keyed_hash(Purpose::Subject, &guid.0)
+pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
+    ports.vault.keyed_hash(Purpose::Subject, &user.guid.0)
 }
 
 /// The key of the counter of an unknown name, so that it gets locked like a user's. Spellings that would all find the same user share a

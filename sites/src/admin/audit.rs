@@ -224,7 +224,7 @@ pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Resul
         Err(_) => text::NAME_INVALID.into(),
         Ok(parsed) => match users::find(ports, &config, &parsed).await? {
             UserMatch::One(ways) => {
-                let person = users::subject(ports, ways.guid())?;
+                let person = users::subject(ports, ways.user())?;
                 return Ok(Redirect::to(&format!("{PART}?of={person}")).into_response());
             }
             UserMatch::Nobody => Message::from(

@@ -107,7 +107,7 @@ async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> 
     let several = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
     let config = ports.current_config().await?;
     match users::find(ports, &config, &login).await? {
-        UserMatch::One(matches) => Ok(users::subject(ports, matches.guid())?),
+        UserMatch::One(matches) => Ok(users::subject(ports, matches.user())?),
         UserMatch::Several => missing(several),
         UserMatch::Nobody => match ports.history_admin.subjects_named(name).await.map_err(Failure::from)?[..]
         {

@@ -87,12 +87,13 @@ impl ActivityHandler for ChangePassword {
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let reuse = rules.too_young(&ports, &*directory).await.or(accepted.reuse());
-        let delivery = context.delivery(&new, context.connected_accounts().await?)?;
+        let delivery = context.delivery(&new, context.connected_accounts().await?).await?;
         let work = async move {
             accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
-        Ok(SubmitOutcome::right(delivery.after(under_ticket(context, TicketKind::Change, work)?), |end| {
-            new_password::verdict(end, reuse)
-        }))
+        Ok(SubmitOutcome::right(
+            delivery.after(under_ticket(context, TicketKind::Change, work).await?),
+            |end| new_password::verdict(end, reuse),
+        ))
     }
 }

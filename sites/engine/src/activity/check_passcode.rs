@@ -11,7 +11,6 @@ use crate::locale::{Key, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
 use crate::run::{Context, StepView, Subject, Verdict, basis};
-use crate::users::roles;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -64,10 +63,8 @@ impl ActivityHandler for PasscodeAuthentication {
         let verdict =
             spend(context, "passcode", text::WRONG_PASSCODE, (secret, typed.guessable_as()), by).await?;
         if matches!(verdict, Verdict::Passed) {
-            // The user may have got their role after the assignment.
-            if source == PasscodeSource::Helpdesk
-                && roles::has_role(&context.app.ports, context.config(), context.known_user()?).await?
-            {
+            // The user may have become privileged after the assignment.
+            if source == PasscodeSource::Helpdesk && context.standing().await?.is_privileged() {
                 return Err(Failure::new(ErrorCode::Forbidden).saying(Key("passcode-not-for-staff")));
             }
             basis::verify_proved(context).await?;

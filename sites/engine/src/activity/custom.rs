@@ -63,7 +63,7 @@ impl ActivityHandler for CustomActivity {
         };
         let Some(command) = &self.command else { return Ok(Verdict::Kept(values).into()) };
         let work = script.command(command, entered, values);
-        let verdict = match under_ticket(context, TicketKind::RunCommand, work)?.await? {
+        let verdict = match under_ticket(context, TicketKind::RunCommand, work).await?.await? {
             TicketEnd::Done((None, values)) => Verdict::Kept(values),
             TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
             TicketEnd::Refused(error) => Verdict::Failed(error.into()),

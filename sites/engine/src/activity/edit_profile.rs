@@ -131,7 +131,7 @@ impl ActivityHandler for EditProfile {
         let sealed = profile_store::seal(&*app.ports.vault, user.guid, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::WriteProfile, work)?, verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::WriteProfile, work).await?, verdict))
     }
 
     fn shows_again(&self, field: &str) -> bool {

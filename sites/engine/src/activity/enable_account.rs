@@ -47,7 +47,7 @@ impl ActivityHandler for EnableAccount {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let work = async move { directory.enable(&user).await };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Enable, work)?, TicketEnd::verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Enable, work).await?, TicketEnd::verdict))
     }
 }
 

@@ -92,7 +92,7 @@ pub(super) async fn carry_out(
         Err(why) => return Ok(Verdict::Again(refused(why))),
     };
     let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
-    let command = ask_first(context, script.command(command, FormInput::new(), values))?;
+    let command = ask_first(context, script.command(command, FormInput::new(), values)).await?;
     // Command and work continue if the browser goes away. A user who sends the form again reads that the step was
     // already taken.
     tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {

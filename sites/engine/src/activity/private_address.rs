@@ -299,7 +299,7 @@ impl Present {
             self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
         let work = self.write(context, permit, address)?;
         Ok(SubmitOutcome::right(
-            taking_away(context, former, TicketKind::WritePrivateAddress, work)?,
+            taking_away(context, former, TicketKind::WritePrivateAddress, work).await?,
             edit_profile::verdict,
         ))
     }

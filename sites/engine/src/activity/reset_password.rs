@@ -1,8 +1,4 @@
 //! *Reset password*: a new password without the old one, under the stricter of the policy's and the domain's rules.
-//!
-//! An administrator who edits a policy could get into the accounts that it serves. So a policy with administrators of
-//! its own never resets the password of a user with a role on the Admin or Helpdesk site. This keeps its administrators
-//! from gaining that role.
 
 use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, new_password};
@@ -10,20 +6,18 @@ use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::first_password;
-use crate::locale::{Key, text};
+use crate::locale::Key;
 use crate::offline;
 use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, Prepared};
 use crate::run::{Context, StepView, Verdict, under_ticket};
-use crate::users::roles;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Group, Legend, StepForm, Typing};
 use async_trait::async_trait;
-use passquorum_domain::directory::{UserRecord, UserRef};
+use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::ResetPassword;
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::TicketKind;
-use passquorum_domain::types::error_code::ErrorCode;
 
 #[async_trait]
 impl ActivityHandler for ResetPassword {
@@ -75,7 +69,7 @@ impl ActivityHandler for ResetPassword {
     }
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        permit(context, context.known_user()?).await?;
+        permit(context).await?;
         let rules = new_password::rules_for(context).await?;
         rules.can_check(context.app).await?;
         let page = new_password::page(context, false, &rules).await?;
@@ -91,7 +85,7 @@ impl ActivityHandler for ResetPassword {
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
         let user = context.known_user()?.clone();
-        permit(context, &user).await?;
+        permit(context).await?;
         let mut problems = Problems::default();
         let asked = asked(self, context, form, &mut problems).await?;
         let Some(new) = new_password::chosen(form, &mut problems).filter(|_| problems.is_empty()) else {
@@ -123,12 +117,12 @@ impl ActivityHandler for ResetPassword {
         }
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
         let (reuse, delivery) =
-            (accepted.reuse(), context.delivery(&new, context.connected_accounts().await?)?);
+            (accepted.reuse(), context.delivery(&new, context.connected_accounts().await?).await?);
         let work = async move {
             accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
             Ok(offline::commit(pending, &ports).await)
         };
-        let ticketed = delivery.after(under_ticket(context, TicketKind::Reset, work)?);
+        let ticketed = delivery.after(under_ticket(context, TicketKind::Reset, work).await?);
         Ok(SubmitOutcome::Right(Box::pin(async move {
             Ok(match ticketed.await?.apart() {
                 (_, Some(Err(failure))) => Verdict::Failed(failure),
@@ -200,11 +194,7 @@ fn for_computer(
     form
 }
 
-async fn permit(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
-    let config = context.config();
-    if config.is_delegated(context.policy()?.id) && roles::has_role(&context.app.ports, config, user).await? {
-        return Err(Failure::new(ErrorCode::Forbidden).saying(text::RESET_NOT_FOR_STAFF));
-    }
+async fn permit(context: &Context<'_>) -> Result<(), Failure> {
     context.require_notification().await?;
     new_password::may_choose(context).await
 }

@@ -53,7 +53,7 @@ impl ActivityHandler for UnlockAccount {
         let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
         let verdict = if was_locked || !tells { TicketEnd::verdict } else { needless };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Unlock, work)?, verdict))
+        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Unlock, work).await?, verdict))
     }
 }
 

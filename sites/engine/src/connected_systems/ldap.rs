@@ -2,7 +2,8 @@
 
 use super::{SystemError, by_value, is_same, values};
 use crate::ports::Ports;
-use crate::users::roles;
+use crate::users::standing::{self, Standing};
+use crate::users::{self, DirectoryMatch, DirectoryMatches};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::LdapTarget;
@@ -44,12 +45,11 @@ pub(super) async fn find(
         Found::Nobody => return Err(SystemError::no_account(attribute.ldap_name(), value)),
         Found::Several => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
     };
-    let (held, owner, belonging, is_protected, is_staff) = tokio::try_join!(
+    let (held, owner, belonging, standings) = tokio::try_join!(
         values(&*directory, &record.user, attribute),
         directory.password_owner(&record.user),
         directory.belonging(&record, &target.excluded_groups, &[]),
-        directory.is_protected(&record.user),
-        has_role(ports, config, &record),
+        read_standings(ports, config, &record, &directory),
     )?;
     if !held.iter().any(|held| is_same(held, value)) {
         return Err(SystemError::no_account(attribute.ldap_name(), value));
@@ -59,9 +59,9 @@ pub(super) async fn find(
         (record.user.guid == user.guid, "is the user's own account"),
         (owner.record.status.disabled, "is disabled"),
         (!belonging.to.is_empty(), "is in an excluded group"),
-        (is_protected, "is a protected account"),
-        (is_staff, "has a role on the Admin or Helpdesk site"),
-        (config.connections.iter().any(|connection| connection.signs_in_as(&record)), "is an access account"),
+        (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),
+        (standings.iter().any(|standing| standing.is_staff()), "has a role on the Admin or Helpdesk site"),
+        (standings.iter().any(|standing| standing.is_access_account()), "is an access account"),
         (!owner.may_change, "may not change its password"),
     ];
     match obstacles.into_iter().find(|(holds, _)| *holds) {
@@ -71,15 +71,27 @@ pub(super) async fn find(
 }
 
 /// A connection for passwords only gives no role, but another connection to the same directory may.
-async fn has_role(ports: &Ports, config: &RealmConfig, account: &UserRecord) -> Result<bool, DirectoryError> {
+async fn read_standings(
+    ports: &Ports,
+    config: &RealmConfig,
+    account: &UserRecord,
+    directory: &Arc<dyn Directory>,
+) -> Result<Vec<Standing>, DirectoryError> {
+    let own = DirectoryMatch { record: Box::new(account.clone()), directory: Arc::clone(directory) };
+    let mut views = Vec::from_iter(DirectoryMatches::new(ports, std::iter::once(own)));
     for connection in config.user_connections() {
-        let may_show = connection.ldaps().is_none_or(|ldaps| account.dn.is_within(&ldaps.base));
-        let user = UserRef { connection: connection.id, ..account.user.clone() };
-        if may_show && roles::has_role(ports, config, &user).await? {
-            return Ok(true);
+        if connection.id != account.user.connection
+            && connection.ldaps().is_none_or(|ldaps| account.dn.is_within(&ldaps.base))
+        {
+            let user = UserRef { connection: connection.id, ..account.user.clone() };
+            views.extend(users::matches_of(ports, config, &user).await?);
         }
     }
-    Ok(false)
+    let mut standings = Vec::new();
+    for matches in &views {
+        standings.push(standing::assess(config, matches).await?.standing);
+    }
+    Ok(standings)
 }
 
 impl LdapAccount {

@@ -92,7 +92,8 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
     }
     let change = TicketedChange {
         actor: Actor::Realm,
-        subject: users::subject(ports, user.guid)?,
+        subject: users::subject(ports, user)?,
+        standing: users::standing::assess(config, &matches).await?.standing,
         ticket: TicketId(fresh_uuid(&*ports.entropy)),
         kind: TicketKind::MustChange,
         note: format!("{}: the password is older than its password policy allows", matched.record.account),

@@ -10,6 +10,7 @@ use crate::profiles::profile_store::{self, Registered, Stored};
 use crate::profiles::reset_ability::{Registrant, ResetProofs};
 use crate::profiles::user_methods;
 use crate::users::DirectoryMatch;
+use crate::users::standing::{self, ServingPolicy};
 use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid, UserRef};
@@ -74,7 +75,7 @@ pub(super) async fn due(
             if !at.into_iter().chain(by_policies).any(|at| may_be_due(&config, task, &run.plan, at)) {
                 continue;
             }
-            let subject = users::subject(ports, user.guid)?;
+            let subject = users::subject(ports, &user)?;
             if Some(subject) > run.place {
                 people.push(ReminderCandidate {
                     subject,
@@ -162,7 +163,11 @@ async fn judged(
     let Some(settings) = &config.general.mail else { return Ok(Seen::Nothing) };
     let user = UserRef { connection, guid: person.guid, dc: String::new() };
     let Some(matches) = users::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
-    let Some((policy, matched)) = users::serving(&config, &matches).await? else { return Ok(Seen::Nothing) };
+    let assessment = standing::assess(&config, &matches).await?;
+    // A password expires also for a user who cannot register.
+    let serving =
+        if matches!(task, DailyTask::PasswordExpiry(_)) { assessment.covering()? } else { assessment.serving()? };
+    let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(Seen::Nothing) };
     let (record, status) = (&matched.record, matched.record.status);
     // A user whom the policy serves through another connection is handled in that connection's run.
     if record.user.connection != connection || status.disabled || status.expired {

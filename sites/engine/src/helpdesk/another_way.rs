@@ -30,7 +30,7 @@ pub(super) async fn verify(
         return Err(nothing_to_verify());
     }
     if !user.offers_another_way() {
-        let why = if user.is_staff { Key("staff-not-helped") } else { Key("policy-forbids") };
+        let why = if user.is_privileged() { user.privileged_refusal() } else { Key("policy-forbids") };
         return Err(Failure::new(ErrorCode::Forbidden).saying(why));
     }
     let Some(reason) = reason(typed) else {

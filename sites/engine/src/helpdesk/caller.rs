@@ -81,7 +81,7 @@ impl Verified {
         &self,
         policy: &ManagementPolicy,
         settings: CallerVerification,
-        is_staff: bool,
+        is_privileged: bool,
         now: Timestamp,
     ) -> bool {
         let is_allowed = match &self.way {
@@ -94,15 +94,15 @@ impl Verified {
                 by == settings && (1..=self.by.questions).contains(&settings.questions)
             }
             VerificationMethod::Method(factor) => policy.caller_factors().any(|one| one == factor),
-            VerificationMethod::Another => allows_another_way(&policy.helpdesk, is_staff),
+            VerificationMethod::Another => allows_another_way(&policy.helpdesk, is_privileged),
         };
         is_allowed && now < self.at.plus(settings.valid_for)
     }
 }
 
 /// Whether the operator's word is enough. It never is for staff.
-pub fn allows_another_way(helpdesk: &HelpdeskPolicy, is_staff: bool) -> bool {
-    helpdesk.another_way && !is_staff
+pub fn allows_another_way(helpdesk: &HelpdeskPolicy, is_privileged: bool) -> bool {
+    helpdesk.another_way && !is_privileged
 }
 
 /// The questions for one caller on one day.
@@ -174,11 +174,11 @@ pub fn letters(answer: &Answer) -> Zeroizing<String> {
 
 /// How a policy verifies a caller. For staff the caller always says whole answers and the operator never sees them: with these answers an
 /// operator could become an administrator.
-pub fn settings(policy: &ManagementPolicy, is_staff: bool) -> Option<CallerVerification> {
+pub fn settings(policy: &ManagementPolicy, is_privileged: bool) -> Option<CallerVerification> {
     let settings = policy.helpdesk.verification?;
     let settings =
         if policy.uses_questions() { settings } else { CallerVerification { questions: 0, ..settings } };
-    let is_hidden = is_staff && settings.how == CallerCheck::OperatorSees;
+    let is_hidden = is_privileged && settings.how == CallerCheck::OperatorSees;
     Some(if is_hidden {
         CallerVerification { how: CallerCheck::OperatorTypes, ..settings }
     } else {
@@ -191,15 +191,15 @@ pub fn caller(
     context: &OperatorContext,
     policy: &ManagementPolicy,
     subject: KeyedHash,
-    is_staff: bool,
+    is_privileged: bool,
     person: Option<CallerProfile>,
 ) -> Result<Caller, Failure> {
     let ports = &context.app.ports;
-    let Some(settings) = settings(policy, is_staff) else { return Ok(Caller::AsTheOperatorJudges) };
+    let Some(settings) = settings(policy, is_privileged) else { return Ok(Caller::AsTheOperatorJudges) };
     let held: Option<(Timestamp, Verified)> = context.brought(SealedCookie::Verified);
     let pair = Pair { operator: context.staff.subject, person: subject, policy: policy.id };
     let same = |(_, held): &(Timestamp, Verified)| {
-        held.pair == pair && held.suffices(policy, settings, is_staff, ports.now())
+        held.pair == pair && held.suffices(policy, settings, is_privileged, ports.now())
     };
     if let Some((until, _)) = held.filter(same) {
         return Ok(Caller::Verified(until));

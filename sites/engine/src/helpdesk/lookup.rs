@@ -19,7 +19,8 @@ use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
 use crate::users::roles::Member;
-use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch, roles};
+use crate::users::standing::{self, ServingPolicy, Standing};
+use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch};
 use crate::visitor::Form;
 use passquorum_domain::authentication::method_attempt::AttemptPlace;
 use passquorum_domain::authentication::revocation::PasswordDate;
@@ -27,7 +28,6 @@ use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::helpdesk::MustChange;
-use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::State;
 use passquorum_domain::state::outcome::Rejection;
@@ -74,20 +74,15 @@ pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result
         UserMatch::Several if helps_all => return Ok(UserSearch::Several),
         UserMatch::Several | UserMatch::Nobody => return Ok(UserSearch::NotServed),
     };
-    let Some((policy, matched, admitted_by)) = users::serving_with_reason(config, &matches).await? else {
+    let assessment = standing::assess(config, &matches).await?;
+    let Some(serving) = assessment.serving()? else {
         return Ok(UserSearch::NotServed);
     };
-    if !may_help(&operator, helps_all, policy).await? {
+    if !may_help(&operator, helps_all, serving.policy).await? {
         return Ok(UserSearch::NotServed);
     }
-    let status = status_of(
-        context,
-        &state,
-        (policy, admitted_by),
-        (matched, &matches),
-        (&operator.matches, helps_all),
-    )
-    .await?;
+    let status =
+        status_of(context, &state, serving, assessment.standing, &operator.matches, helps_all).await?;
     Ok(UserSearch::Served(Box::new(status)))
 }
 
@@ -104,19 +99,20 @@ pub(super) async fn may_help(
 async fn status_of(
     context: &OperatorContext,
     state: &State,
-    (policy, admitted_by): (&ManagementPolicy, ScopePart),
-    (matched, matches): (&DirectoryMatch, &DirectoryMatches),
-    (operator, helps_all): (&DirectoryMatches, bool),
+    ServingPolicy { policy, matched, admitted_by }: ServingPolicy<'_, '_>,
+    standing: Standing,
+    operator: &DirectoryMatches,
+    helps_all: bool,
 ) -> Result<PersonStatus, Failure> {
     let (ports, now) = (&context.app.ports, context.app.ports.now());
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let DirectoryMatch { record, directory } = matched;
-    let subject = users::subject(ports, record.user.guid)?;
+    let subject = users::subject(ports, &record.user)?;
     let guid = record.user.guid;
     let stored = profile_store::read(ports, &**directory, &record.user).await?;
-    // An issuer's claim may make an operator of a user whom the directory does not show as staff.
+    // Below feature level 9 the realm does not remember an operator by an issuer's claim.
     let is_own = subject == context.staff.subject;
-    let is_staff = is_own || roles::is_staff(config, matches).await?;
+    let is_privileged = is_own || standing.is_privileged();
     let counter = state.user_counter(subject, now);
     let locked = counter
         .and_then(|counter| counter.locked_at(now))
@@ -162,11 +158,11 @@ async fn status_of(
         passcode: passcode.filter(|passcode| passcode.link.is_none()).map(|passcode| passcode.until),
         link: passcode.and_then(|passcode| Some((passcode.link?.from, passcode.until))),
         is_new: policy.first_password.enabled && NewAccount::of(ports, state, &record.user).await?.is_ok(),
-        is_staff,
+        standing,
         is_own,
         operator: logon_name(config, &operator.first.record),
         helps_all,
-        caller: caller::caller(context, policy, subject, is_staff, asked(stored))?,
+        caller: caller::caller(context, policy, subject, is_privileged, asked(stored))?,
         caller_methods: Vec::new(),
         credentials: credentials::list(ports, state, subject),
         rules: None,

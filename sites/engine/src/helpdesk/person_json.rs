@@ -233,7 +233,7 @@ impl PersonJson {
             attempts: user.failures,
             passcode_until: user.passcode,
             account: user.record.status,
-            is_staff: user.is_staff,
+            is_staff: user.is_own || user.standing.is_staff(),
             caller: CallerJson {
                 check: Check::of(context, user),
                 methods: user.caller_methods.clone(),

@@ -18,6 +18,7 @@ use crate::methods::credentials::{self, CredentialSummary};
 use crate::passwords::UserRules;
 use crate::passwords::wording::Reader;
 use crate::profiles::profile_store::Stored;
+use crate::users::standing::Standing;
 use crate::visitor::step_form::RuleText;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
@@ -61,9 +62,7 @@ pub struct PersonStatus {
     pub link: Option<(Timestamp, Timestamp)>,
     /// Whether the account may get such a link.
     pub is_new: bool,
-    /// Whether the user may use the Admin or the Helpdesk site. Operators cannot reset the passwords of staff, so that none can act as
-    /// another.
-    pub is_staff: bool,
+    pub standing: Standing,
     /// Whether it is the operator's own account. A thief of their password must not help themselves.
     pub is_own: bool,
     /// The logon name of the operator, in the form of `name`.
@@ -175,7 +174,8 @@ impl PersonStatus {
 
     /// Whether the operator may verify the caller in another way now.
     pub fn offers_another_way(&self) -> bool {
-        !self.caller.may_be_helped() && caller::allows_another_way(&self.policy.helpdesk, self.is_staff)
+        !self.caller.may_be_helped()
+            && caller::allows_another_way(&self.policy.helpdesk, self.is_privileged())
     }
 
     /// Whether only the lock keeps questions or methods from verifying the caller.
@@ -191,8 +191,8 @@ impl PersonStatus {
     /// Whether the task may be done for this user at all, once the caller is verified.
     pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
         self.refuse_own_account()?;
-        if self.is_staff && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
-            return forbidden(Key("staff-not-helped"));
+        if self.is_privileged() && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
+            return forbidden(self.privileged_refusal());
         }
         if !self.policy.helpdesk.permits(task, within) {
             return forbidden(Key("policy-forbids"));
@@ -201,6 +201,19 @@ impl PersonStatus {
             notify::required(&self.config, &self.policy, self.policy.notices, &self.record)?;
         }
         Ok(())
+    }
+
+    /// Operators cannot reset the passwords of such users, so that none gains more rights or acts as another.
+    pub fn is_privileged(&self) -> bool {
+        self.is_own || self.standing.is_privileged()
+    }
+
+    pub(super) fn privileged_refusal(&self) -> Key {
+        if self.is_own || self.standing.is_staff() {
+            Key("staff-not-helped")
+        } else {
+            Key("protected-not-helped")
+        }
     }
 
     pub(super) fn refuse_own_account(&self) -> Result<(), Failure> {

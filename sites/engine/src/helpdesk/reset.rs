@@ -163,6 +163,7 @@ pub(crate) async fn reset(
         main,
         actor: context.staff.actor(),
         subject: user.subject,
+        standing: user.standing,
         note: context.note(user),
         notice: None,
     };

@@ -43,7 +43,7 @@ impl PersonStatus {
             let Some(why) = self.allows(task, None).err().filter(|_| is_meant).map(|why| why.what()) else {
                 continue;
             };
-            let why = if self.is_staff && !self.is_own { Key("is-staff").into() } else { why };
+            let why = if self.standing.is_staff() && !self.is_own { Key("is-staff").into() } else { why };
             match groups.iter_mut().find(|(known, _)| *known == why) {
                 Some((_, tasks)) => tasks.push(outcome::label(task)),
                 None => groups.push((why, vec![outcome::label(task)])),

@@ -175,7 +175,16 @@ impl Help<'_> {
     /// A change under the ticket of the form that sends no mail.
     pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, Failure> {
         let (actor, subject) = (self.context.staff.actor(), self.user.subject);
-        Ok(TicketedChange { actor, subject, ticket: self.ticket()?, kind, note, notice: None, run: None })
+        Ok(TicketedChange {
+            actor,
+            subject,
+            standing: self.user.standing,
+            ticket: self.ticket()?,
+            kind,
+            note,
+            notice: None,
+            run: None,
+        })
     }
 
     /// The ticket of one form. It depends on the operator, the user and the id of the form. If a ticket ended and surely changed

@@ -25,7 +25,7 @@ pub(super) async fn verified(
     how: Option<&str>,
 ) -> HelpdeskOutcome {
     let ports = &context.app.ports;
-    let by = caller::settings(&user.policy, user.is_staff).ok_or_else(nothing_to_verify)?;
+    let by = caller::settings(&user.policy, user.is_privileged()).ok_or_else(nothing_to_verify)?;
     let at = ports.now();
     let until = at.plus(by.valid_for);
     let event = match way {

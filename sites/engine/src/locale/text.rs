@@ -40,7 +40,6 @@ pub const TASK_CHANGED: Key = Key("task-changed");
 pub const STEP_NOT_DONE: Key = Key("step-not-done");
 pub const PROFILE_CHANGED: Key = Key("profile-changed");
 pub const ATTEMPT_UNSURE: Key = Key("attempt-unsure");
-pub const RESET_NOT_FOR_STAFF: Key = Key("reset-not-for-staff");
 pub const TICKET_UNSURE: Key = Key("ticket-unsure");
 pub const NOT_AN_ADDRESS: Key = Key("not-an-address");
 pub const NOT_A_PRIVATE_ADDRESS: Key = Key("not-a-private-address");

@@ -1,14 +1,12 @@
 //! The guard before every change of what proves a user's identity: credentials, answers, private email address and phone number.
 //!
 //! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who has a factor gets
-//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts;
-//! staff get none in a delegated policy, whose administrators could write a workflow that they can pass themselves.
+//! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts.
 
 use crate::failure::Failure;
-use crate::locale::Key;
 use crate::methods;
 use crate::methods::{Claim, credential_of, credentials};
-use crate::users::roles;
+use crate::users::standing::{self, Standing};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
@@ -75,14 +73,12 @@ pub(crate) enum Clearance {
 pub(crate) async fn check(
     claim: &Claim<'_>,
     policy: &ManagementPolicy,
+    standing: Standing,
     proofs: RunProofs,
 ) -> Result<Clearance, Failure> {
     let (ports, config, subject) = (&claim.app.ports, claim.config, claim.subject);
     let user =
         claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
-    if config.is_delegated(policy.id) && roles::has_role(ports, config, user).await? {
-        return Err(Failure::new(ErrorCode::Forbidden).saying(Key("methods-not-for-staff")));
-    }
     let granted = Clearance::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
     let (state, new) = (ports.current().await?, claim.new_credential()?);
     // A repeated form finds the credential that it has added, which counts as shown.
@@ -91,7 +87,7 @@ pub(crate) async fn check(
     if proofs.has_passcode || strength == Strength::PhishingResistant {
         return Ok(granted);
     }
-    let of_staff = roles::second_factors(ports, config, user).await?;
+    let of_staff = standing.second_factors(config);
     if credentials::has(&state, subject, CredentialKind::Passkey)
         && (of_staff == [Factor::Passkey] || demands_passkey(claim, policy, user).await?)
     {
@@ -129,7 +125,7 @@ async fn demands_passkey(
         let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
         let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
         let others: Vec<_> = strengths.filter(|strength| *strength < Strength::PhishingResistant).collect();
-        let privileged = roles::privileged_needs(&claim.app.ports, claim.config, user, choice).await?;
+        let privileged = standing::privileged_needs(&claim.app.ports, claim.config, user, choice).await?;
         if privileged.unwrap_or(choice.needs).missing(&others) > 0 {
             return Ok(true);
         }

@@ -73,7 +73,7 @@ impl FactorTest {
         Ok(Some(Self {
             id: fresh_uuid(&*ports.entropy),
             factor,
-            subject: users::subject(ports, matches.guid())?,
+            subject: users::subject(ports, matches.user())?,
             account: matches.first.record.account.clone(),
             user: matches.first.record.user.clone(),
             expires: ports.now().plus(LIFE),

@@ -31,7 +31,7 @@ pub async fn ends(
         return Ok(Choice { enforced: None, shadow: None });
     };
     let choice = super::choice(config, &**directory, record).await?;
-    Ok(ends_under(ports, choice, users::subject(ports, record.user.guid)?, set))
+    Ok(ends_under(ports, choice, users::subject(ports, &record.user)?, set))
 }
 
 /// When a password ends for a user who is in these groups and OUs, by the domain or by a policy, whichever is earlier.

@@ -40,7 +40,7 @@ impl Accepted {
         (new, present): (&Password, Option<&Password>),
     ) -> Result<Self, Failure> {
         let Some(record) = record else { return Ok(Self::default()) };
-        let subject = users::subject(&app.ports, record.user.guid)?;
+        let subject = users::subject(&app.ports, &record.user)?;
         let keep = rules.policies().map(PasswordPolicy::remembered).max().unwrap_or_default();
         let mut newest = Vec::new();
         for password in std::iter::once(new).chain(present).filter(|_| keep > 0) {

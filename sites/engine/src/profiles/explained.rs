@@ -7,6 +7,7 @@ use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
+use crate::users::standing::{self, PolicyDecision, SkipReason};
 use passquorum_domain::directory::{LoginName, UserRecord};
 use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::state::outcome::Rejection;
@@ -58,13 +59,25 @@ fn in_words(decision: &ScopeDecision, serves: bool) -> String {
             format!("would also serve this user ({part}), but an earlier policy already does")
         }
         ScopeDecision::Protected(part) => format!(
-            "excluded: the user is {part}, but the account has adminCount 1. To serve it, name one of its groups under Safeguards"
+            "excluded: the user is {part}, but the account is protected, by adminCount or by a protected group. To serve it, name one of its groups under Safeguards"
         ),
         ScopeDecision::Denied(part) => format!("denied: {part}"),
         ScopeDecision::NotNamed => "not in its scope".to_owned(),
         ScopeDecision::Undecided(part) => format!(
             "undecided: it denies users who are {part}, but the directory has no such entry. Correct it or remove it"
         ),
+    }
+}
+
+fn describe_skip(reason: SkipReason) -> &'static str {
+    match reason {
+        SkipReason::Delegated => {
+            "passed over: it has administrators of its own, so it serves no staff and no protected account"
+        }
+        SkipReason::RequiresNoFactor => {
+            "passed over: after a policy with administrators of its own, only one that requires a factor serves this user"
+        }
+        SkipReason::AccessAccount => "passed over: no policy serves an access account",
     }
 }
 
@@ -77,25 +90,29 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
         UserMatch::Several => return Ok(PolicyExplanation::Several),
     };
     let mut serving = None;
-    let policies = users::decisions(config, &matches).await?.into_iter();
-    let decided = policies.map(|(policy, matched, decision)| {
-        let is_first =
-            serving.is_none() && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
-        let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
-        if is_first {
-            serving = Some(matched);
-        }
-        Decided {
-            id: policy.id,
-            name: policy.name.clone(),
-            why: in_words(&decision, serves),
-            decision,
-            serves,
-        }
-    });
+    let assessment = standing::assess(config, &matches).await?;
+    let is_passed_over = assessment.skip_reason() == Some(SkipReason::Delegated);
+    let is_undecided = assessment.serving().is_err();
+    let decided = assessment.decisions.into_iter().map(
+        |PolicyDecision { policy, matched, scope: decision, skipped }| {
+            let is_first = serving.is_none()
+                && skipped.is_none()
+                && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
+            let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
+            if is_first {
+                serving = Some(matched);
+            }
+            Decided {
+                id: policy.id,
+                name: policy.name.clone(),
+                why: skipped
+                    .map_or_else(|| in_words(&decision, serves), |reason| describe_skip(reason).to_owned()),
+                decision,
+                serves,
+            }
+        },
+    );
     let policies: Vec<Decided> = decided.collect();
-    let mut earlier = policies.iter().take_while(|one| !one.serves);
-    let is_undecided = earlier.any(|one| matches!(one.decision, ScopeDecision::Undecided(_)));
     let matched = serving.unwrap_or(&matches.first);
     let record = &matched.record;
     let verdict = match policies.iter().find(|one| one.serves).and_then(|one| config.policy(one.id)) {
@@ -103,11 +120,12 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             let stored = profile_store::read(ports, &*matched.directory, &record.user).await?;
             ResetVerdict::of(ports, &state, policy, matched, &stored).await?
         }
+        _ if is_passed_over => ResetObstacle::Staff.into(),
         _ => ResetObstacle::NoPolicy.into(),
     };
     let account = Box::new(ExplainedAccount {
         record: UserRecord::clone(record),
-        subject: users::subject(ports, matches.guid())?,
+        subject: users::subject(ports, matches.user())?,
         password: PasswordDates::of(ports, config, matched).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();

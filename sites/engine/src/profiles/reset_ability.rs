@@ -5,7 +5,7 @@
 
 use crate::methods::{credential_of, credentials};
 use crate::ports::Ports;
-use crate::users::roles;
+use crate::users::standing;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
@@ -50,7 +50,7 @@ impl<'c> ResetProofs<'c> {
     pub(super) async fn for_user(mut self, ports: &Ports, user: &UserRef) -> Result<Self, DirectoryError> {
         for step in &mut self.steps {
             if let Activity::AuthenticationMethods(choice) = step
-                && let Some(needs) = roles::privileged_needs(ports, self.config, user, choice).await?
+                && let Some(needs) = standing::privileged_needs(ports, self.config, user, choice).await?
             {
                 (choice.needs, choice.questions_suffice) = (needs, false);
             }

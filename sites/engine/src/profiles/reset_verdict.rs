@@ -6,7 +6,7 @@ use super::user_methods;
 use crate::failure::Failure;
 use crate::locale::{Key, Message};
 use crate::ports::Ports;
-use crate::users::{DirectoryMatch, roles};
+use crate::users::DirectoryMatch;
 use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
@@ -65,7 +65,7 @@ impl ResetVerdict {
         stored: &Stored,
     ) -> Result<Self, Failure> {
         let (config, now) = (state.config().ok_or(Rejection::NoRealm)?, ports.now());
-        let subject = users::subject(ports, record.user.guid)?;
+        let subject = users::subject(ports, &record.user)?;
         let Some(forgot) = policy.workflow(WorkflowKind::ForgotPassword) else {
             return Ok(ResetObstacle::NotOffered.into());
         };
@@ -78,8 +78,6 @@ impl ResetVerdict {
             Some(ResetObstacle::Disabled)
         } else if !directory.may_change_password(&record.user).await? {
             Some(ResetObstacle::PasswordManaged)
-        } else if config.is_delegated(policy.id) && roles::has_role(ports, config, &record.user).await? {
-            Some(ResetObstacle::Staff)
         } else if notify::required(config, policy, forgot.notices.unwrap_or(policy.notices), record).is_err()
         {
             Some(ResetObstacle::NoNotification)

@@ -394,7 +394,7 @@ async fn count_in(
             let belonging = Belonging { to, gone: gone.clone() };
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
             let place = config.policies.iter().position(|policy| policy.scope.iter().any(serves));
-            let subject = users::subject(ports, guid)?;
+            let subject = users::subject(ports, &listed.user)?;
             let policy = place.and_then(|place| config.policies.get(place));
             // A list does not show private addresses.
             let has_enough =

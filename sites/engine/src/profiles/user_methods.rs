@@ -10,7 +10,7 @@ use crate::methods::method_mails::Owner;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::methods::{credential_changes, credential_of, credentials, passcodes};
 use crate::ports::Ports;
-use crate::users::{DirectoryMatches, UserMatch, roles};
+use crate::users::{DirectoryMatches, UserMatch, standing};
 use crate::{notify, users};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::authentication::passcode::PasscodeText;
@@ -139,7 +139,7 @@ async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<U
     };
     let record = &matches.first.record;
     let alias = config.connection(record.user.connection).map_or("", |connection| connection.alias.as_str());
-    let (name, subject) = (format!("{alias}\\{}", record.account), users::subject(ports, matches.guid())?);
+    let (name, subject) = (format!("{alias}\\{}", record.account), users::subject(ports, matches.user())?);
     let credentials = credentials::list(ports, &*ports.current().await?, subject);
     Ok(UserCredentials { matches, name, subject, credentials })
 }
@@ -195,20 +195,21 @@ pub async fn assign_passcode(
             "This is your own account. Ask another administrator, or use passquorum methods passcode.",
         ));
     }
-    let serving = users::serving(&config, &matches).await?;
+    let assessment = standing::assess(&config, &matches).await?;
+    let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
     let record = &serving.map_or(&matches.first, |(_, matched)| matched).record;
-    let enrols = ports.is_at(FeatureLevel::EIGHTH)
-        && !roles::second_factors(ports, &config, &record.user).await?.is_empty();
+    let enrols = ports.is_at(FeatureLevel::EIGHTH) && !assessment.standing.second_factors(&config).is_empty();
     let why_unusable = match serving {
+        _ if assessment.standing.is_access_account() => {
+            Some("This is an access account, which no policy serves.")
+        }
         _ if enrols => None,
+        None if assessment.skip_reason().is_some() => Some(
+            "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a factor serve this user.",
+        ),
         None => Some("No policy serves this user. Add them to one that has the workflow I Have a Passcode."),
         Some((policy, _)) if !policy.takes_passcodes() => {
             Some("No workflow of this user's policy takes a passcode. Turn on I Have a Passcode there.")
-        }
-        Some((policy, _)) if config.is_delegated(policy.id) && roles::is_staff(&config, &matches).await? => {
-            Some(
-                "Staff cannot register in a policy that has administrators of its own. Let another policy serve this user.",
-            )
         }
         Some(_) => None,
     };

@@ -109,7 +109,7 @@ pub async fn user_named(
         Err(_) => UserMatch::Nobody,
     };
     let subjects = match found {
-        UserMatch::One(matches) => vec![users::subject(ports, matches.guid())?],
+        UserMatch::One(matches) => vec![users::subject(ports, matches.user())?],
         UserMatch::Several => Vec::new(),
         UserMatch::Nobody => {
             let is_meant = |name: &str| passquorum_text::same(name, typed);

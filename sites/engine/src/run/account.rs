@@ -1,9 +1,14 @@
 //! The account of a run's user, as one request reads it from the directory.
 
-use super::{Context, basis};
+use super::{Context, Subject, basis};
 use crate::failure::Failure;
+use crate::locale::Key;
+use crate::users::standing::Standing;
+use crate::users::{self, standing};
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::ports::{Directory, PasswordOwner};
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
 
 impl Context<'_> {
@@ -16,6 +21,35 @@ impl Context<'_> {
         let user = self.known_user()?;
         let read = async || Ok(self.directory(user).await?.password_owner(user).await?);
         self.password_owner.get_or_try_init(read).await
+    }
+
+    /// The user's present standing. Fails if the run's policy no longer serves them, or if they have become privileged: their proofs
+    /// were those of an ordinary user.
+    pub(crate) async fn standing(&self) -> Result<Standing, Failure> {
+        self.standing.get_or_try_init(|| self.read_standing()).await.copied()
+    }
+
+    async fn read_standing(&self) -> Result<Standing, Failure> {
+        let ports = &self.app.ports;
+        let policy = self.policy()?.id;
+        let user = self.known_user()?;
+        let was_ordinary =
+            matches!(self.progress.subject, Subject::User { basis: Some(basis), .. } if basis.is_ordinary);
+        let record = self.account().await?;
+        if let Some(matches) = users::matches_with(ports, self.config(), user, Some(&record)).await? {
+            let assessment = standing::assess(self.config(), &matches).await?;
+            if assessment.serving()?.is_some_and(|serving| serving.policy.id == policy)
+                && !(was_ordinary && assessment.standing.is_privileged())
+                && users::subject(ports, user)? == self.subject()
+            {
+                return Ok(assessment.standing);
+            }
+        }
+        let note = format!("{}: the user's standing or policy changed during the task", self.note());
+        ports
+            .record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), Some(self.subject()), &note)
+            .await?;
+        Err(Failure::new(ErrorCode::SessionExpired).saying(Key("task-standing-changed")))
     }
 
     /// The account before the present step has acted.

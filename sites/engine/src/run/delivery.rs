@@ -10,6 +10,7 @@ use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::notify::Notice;
 use crate::ports::Ports;
+use crate::users::standing::Standing;
 use crate::visitor::Form;
 use futures::future::join_all;
 use passquorum_domain::authentication::secret::Password;
@@ -31,6 +32,7 @@ pub(crate) struct Delivery {
     pub(crate) main: TicketId,
     pub(crate) actor: Actor,
     pub(crate) subject: KeyedHash,
+    pub(crate) standing: Standing,
     pub(crate) note: String,
     /// The mails about systems that fail.
     pub(crate) notice: Option<(Notice, Texts)>,
@@ -85,6 +87,7 @@ impl Delivery {
         let change = TicketedChange {
             actor: self.actor.clone(),
             subject: self.subject,
+            standing: self.standing,
             ticket: tries
                 .next
                 .filter(|_| tries.may_be_repeated())
@@ -147,7 +150,7 @@ impl Context<'_> {
         Ok(own.transpose()?.or(self.progress.delivered))
     }
 
-    pub(crate) fn delivery(
+    pub(crate) async fn delivery(
         &self,
         password: &Password,
         accounts: &[SystemAccount],
@@ -160,6 +163,7 @@ impl Context<'_> {
             main: self.password_ticket()?,
             actor: Actor::User(self.subject()),
             subject: self.subject(),
+            standing: self.standing().await?,
             note: self.note(),
             notice: self.notice(TicketKind::ConnectedPassword).map(|notice| (notice, self.texts())),
         })

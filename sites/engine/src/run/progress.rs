@@ -376,6 +376,9 @@ pub struct ProofBasis {
     pub password: PasswordDate,
     #[serde(rename = "d")]
     pub is_disabled: bool,
+    /// Whether the user was known not to be privileged. Programs of feature level 8 drop it.
+    #[serde(default, rename = "o", skip_serializing_if = "std::ops::Not::not")]
+    pub is_ordinary: bool,
 }
 
 impl ProofBasis {
@@ -384,6 +387,7 @@ impl ProofBasis {
             revocation,
             password: PasswordDate { set: record.password_set },
             is_disabled: record.status.disabled,
+            is_ordinary: false,
         }
     }
 }

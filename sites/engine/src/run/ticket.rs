@@ -7,6 +7,7 @@ use crate::locale::text;
 use crate::methods::revocation;
 use crate::notify::Notice;
 use crate::ports::Ports;
+use crate::users::standing::Standing;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::mail::MailAddress;
@@ -101,6 +102,8 @@ pub struct TicketedChange {
     pub actor: Actor,
     /// The user whom it concerns.
     pub subject: KeyedHash,
+    /// Their standing, as this request has read it.
+    pub standing: Standing,
     pub ticket: TicketId,
     pub kind: TicketKind,
     /// The note for the audit.
@@ -115,23 +118,23 @@ pub struct TicketedChange {
 pub type Ticketed<T = (), E = DirectoryError> = BoxFuture<'static, Result<TicketEnd<T, E>, Failure>>;
 
 /// Runs `work` under the run's ticket.
-pub fn under_ticket<T: Send + 'static, E: Undone>(
+pub async fn under_ticket<T: Send + 'static, E: Undone>(
     context: &Context<'_>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<Ticketed<T, E>, Failure> {
-    taking_away(context, None, kind, work)
+    taking_away(context, None, kind, work).await
 }
 
 /// The same for work that removes a private mail address. That address is notified too.
-pub fn taking_away<T: Send + 'static, E: Undone>(
+pub async fn taking_away<T: Send + 'static, E: Undone>(
     context: &Context<'_>,
     former: Option<MailAddress>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<Ticketed<T, E>, Failure> {
     let notice = context.notice(kind).map(|notice| notice.also_to(former));
-    let change = TicketedChange { notice, ..ticketed_change(context, kind, Use::Change)? };
+    let change = TicketedChange { notice, ..ticketed_change(context, kind, Use::Change).await? };
     Ok(ticketed(context, change, work))
 }
 
@@ -144,16 +147,16 @@ pub async fn aside(
 ) -> Result<(), Failure> {
     let ticket = TicketId(fresh_uuid(&*context.app.ports.entropy));
     let notice = context.notice(kind).map(|notice| notice.also_to(Some(former)));
-    let change = TicketedChange { ticket, notice, ..ticketed_change(context, kind, Use::Change)? };
+    let change = TicketedChange { ticket, notice, ..ticketed_change(context, kind, Use::Change).await? };
     ticketed(context, change, work).await?.done()
 }
 
 /// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
-pub fn ask_first<T: Send + 'static>(
+pub async fn ask_first<T: Send + 'static>(
     context: &Context<'_>,
     work: impl Future<Output = Result<T, ExtensionError>> + Send + 'static,
 ) -> Result<Ticketed<T, ExtensionError>, Failure> {
-    Ok(ticketed(context, ticketed_change(context, TicketKind::RunCommand, Use::AskFirst)?, work))
+    Ok(ticketed(context, ticketed_change(context, TicketKind::RunCommand, Use::AskFirst).await?, work))
 }
 
 fn ticketed<T: Send + 'static, E: Undone>(
@@ -166,11 +169,16 @@ fn ticketed<T: Send + 'static, E: Undone>(
 }
 
 /// A change for the run's user that sends no mail.
-fn ticketed_change(context: &Context<'_>, kind: TicketKind, for_use: Use) -> Result<TicketedChange, Failure> {
+async fn ticketed_change(
+    context: &Context<'_>,
+    kind: TicketKind,
+    for_use: Use,
+) -> Result<TicketedChange, Failure> {
     let subject = context.subject();
     Ok(TicketedChange {
         actor: Actor::User(subject),
         subject,
+        standing: context.standing().await?,
         ticket: context.progress.ticket(&context.app.ports, for_use)?,
         kind,
         note: context.note(),
@@ -198,7 +206,12 @@ async fn open_and_do<T, E: Undone>(
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
 ) -> Result<TicketEnd<T, E>, Failure> {
-    let TicketedChange { actor, subject, ticket, kind, note, notice, run } = change;
+    let TicketedChange { actor, subject, standing, ticket, kind, note, notice, run } = change;
+    // A helpdesk workflow changes nothing under its own ticket, and may lift the lock of staff.
+    let is_by_operator = matches!(actor, Actor::Helpdesk(_)) && kind != TicketKind::HelpdeskWorkflow;
+    if standing.is_access_account() || (is_by_operator && standing.is_privileged()) {
+        return Err(Failure::new(ErrorCode::Forbidden));
+    }
     let letter = match notice {
         Some(notice) => notice.look_up(&ports).await,
         None => None,

@@ -17,6 +17,7 @@ use crate::locale::{Texts, text};
 use crate::offline::spelling::Spelled;
 use crate::run::{self, Context, Plan, Progress, ProofBasis, Stage, Subject, after_link, plan};
 use crate::users::UserMatch;
+use crate::users::standing::{self, ServingPolicy};
 use crate::visitor::origin::Origin;
 use crate::visitor::session::{KeptRun, SealedCookie, stored};
 use crate::visitor::{Form, Visitor, csrf};
@@ -398,7 +399,8 @@ async fn begin_by_link(app: &App, origin: Origin, code: &str, texts: &Texts) -> 
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let (NewAccount { policy, record, subject: hash, .. }, link) =
         first_password::open(ports, &state, origin, code).await?;
-    let basis = Some(ProofBasis::new(state.revocation(hash).mark, &record));
+    let basis =
+        Some(ProofBasis { is_ordinary: true, ..ProofBasis::new(state.revocation(hash).mark, &record) });
     let plan = Plan { revision: config.revision, workflow: WorkflowId(Uuid::nil()) };
     Ok(Progress {
         kind: WorkflowKind::UsePasscode,
@@ -422,8 +424,8 @@ async fn begin_by_link(app: &App, origin: Origin, code: &str, texts: &Texts) -> 
 enum NotServed {
     NoSuchUser,
     Ambiguous,
-    /// Wrong passwords would lock it in the domain, and the realm would lose its directory.
     AccessAccount,
+    PrivilegedInDelegatedPolicy,
     OutsideEveryScope,
     TaskNotOffered,
 }
@@ -445,19 +447,23 @@ async fn served<'c>(
         None => users::find_near(&app.ports, config, name, asked.near.as_ref()).await,
     };
     let matches = match found.map_err(|error| users::cannot_ask(error, config, name))? {
-        UserMatch::One(matches) if matches.is_access_account(config) => {
-            return Ok(Err(NotServed::AccessAccount));
-        }
         UserMatch::One(matches) => matches,
         UserMatch::Nobody => return Ok(Err(NotServed::NoSuchUser)),
         UserMatch::Several => return Ok(Err(NotServed::Ambiguous)),
     };
-    let Some((policy, matched)) = users::serving(config, &matches).await? else {
-        return Ok(Err(NotServed::OutsideEveryScope));
+    let assessment = standing::assess(config, &matches).await?;
+    let Some(ServingPolicy { policy, matched, .. }) = assessment.serving()? else {
+        return Ok(Err(match assessment.skip_reason() {
+            _ if assessment.standing.is_access_account() => NotServed::AccessAccount,
+            Some(_) => NotServed::PrivilegedInDelegatedPolicy,
+            None => NotServed::OutsideEveryScope,
+        }));
     };
     let Some(workflow) = task.of(policy) else { return Ok(Err(NotServed::TaskNotOffered)) };
-    let hash = users::subject(&app.ports, matches.guid())?;
-    let basis = Some(ProofBasis::new(state.revocation(hash).mark, &matched.record));
+    let hash = users::subject(&app.ports, matches.user())?;
+    let is_ordinary = !assessment.standing.is_privileged();
+    let basis =
+        Some(ProofBasis { is_ordinary, ..ProofBasis::new(state.revocation(hash).mark, &matched.record) });
     Ok(Ok((policy, workflow, Subject::User { user: matched.record.user.clone(), hash, basis })))
 }
 

@@ -49,6 +49,9 @@ pub(crate) async fn submit(
         return Ok(if problems.is_empty() { Moved::On(next.tried()) } else { Moved::Again(next, problems) });
     }
     basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
+    if !context.is_stranger() && context.activity().is_some_and(Activity::needs_proof) {
+        context.standing().await.map_err(|failure| stage.told(progress, failure))?;
+    }
     let taken = if stage.has_set_password && systems::resume(&context, form).await? {
         Ok(Verdict::Acted)
     } else {

@@ -89,6 +89,6 @@ async fn deliver(
         );
     }
     let accounts = join_all(lookups).await;
-    context.delivery(password, &accounts)?.deliver().await;
+    context.delivery(password, &accounts).await?.deliver().await;
     Ok(())
 }

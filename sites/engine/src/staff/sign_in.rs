@@ -108,7 +108,7 @@ async fn session_of(
     } else {
         (None, roles::operators_need_factor(config))
     };
-    let (subject, password_set) = (users::subject(ports, matches.guid())?, password_set(matches));
+    let (subject, password_set) = (users::subject(ports, matches.user())?, password_set(matches));
     let revocation = ports.consensus.local().revocation(subject).mark;
     let staff =
         Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof), revocation };

@@ -1,14 +1,10 @@
 //! The roles of a user, by their groups in the directory or by the groups that an issuer has claimed.
 
 use super::{DirectoryMatch, DirectoryMatches};
-use crate::ports::Ports;
-use crate::users;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::config::factors::StaffRole;
-use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::{Belonging, RoleScope};
-use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, Requirement};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::audit::Site;
 
@@ -85,7 +81,7 @@ pub(crate) fn operators_need_factor(config: &RealmConfig) -> bool {
 }
 
 /// The groups whose members may use a site. Operators of any single policy may use the Helpdesk site.
-fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
+pub(super) fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
     match site {
         Site::Admin => config.administrators.iter().map(AdministratorGroup::members).collect(),
         Site::Helpdesk => {
@@ -96,61 +92,14 @@ fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
     }
 }
 
-/// Whether the directory's groups let a user use the Admin or the Helpdesk site.
-pub async fn is_staff(config: &RealmConfig, matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
-    Ok(match_in(&groups_of(config, Site::Admin), matches).await?.is_some()
-        || match_in(&groups_of(config, Site::Helpdesk), matches).await?.is_some())
-}
-
-/// The same for a user who is not looked up yet.
-pub async fn has_role(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, DirectoryError> {
-    match users::matches_of(ports, config, user).await? {
-        Some(matches) => is_staff(config, &matches).await,
-        None => Ok(false),
-    }
-}
-
-/// The factors of which a sign-in of this user needs one. None if the directory's groups give them no role that needs a second factor.
-pub(crate) async fn second_factors<'c>(
-    ports: &Ports,
-    config: &'c RealmConfig,
-    user: &UserRef,
-) -> Result<&'c [Factor], DirectoryError> {
-    let settings = &config.general.factors.staff;
-    if settings.second_factor_roles.is_empty() {
-        return Ok(&[]);
-    }
-    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(&[]) };
-    let member = Member { matches, claimed: None };
-    let needs_one = need_factor(config, &member.administrator_groups(config).await?)
-        || (operators_need_factor(config) && member.with_role(config, Site::Helpdesk).await?.is_some());
-    Ok(if needs_one { &settings.second_factors } else { &[] })
-}
-
-/// The stricter requirement of these methods. It applies unless the directory shows that the user is not privileged.
-pub async fn privileged_needs(
-    ports: &Ports,
-    config: &RealmConfig,
-    user: &UserRef,
-    methods: &AuthenticationMethods,
-) -> Result<Option<Requirement>, DirectoryError> {
-    let Some(privileged) = &methods.privileged else { return Ok(None) };
-    let is_privileged = match users::matches_of(ports, config, user).await? {
-        Some(matches) => {
-            is_kept_out(&privileged.groups, &matches).await? || is_staff(config, &matches).await?
-        }
-        None => true,
-    };
-    Ok(is_privileged.then(|| methods.needs.and(privileged.needs)))
-}
-
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
 async fn match_in<'w>(
     scopes: &[RoleScope],
     matches: &'w DirectoryMatches,
 ) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
     for matched in matches.iter() {
-        if !membership(scopes, matched).await?.to.is_empty() {
+        let Belonging { to, unproven, .. } = membership(scopes, matched).await?;
+        if to.iter().any(|group| !unproven.contains(group)) {
             return Ok(Some(matched));
         }
     }
@@ -160,7 +109,7 @@ async fn match_in<'w>(
 /// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
 async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
     for matched in matches.iter() {
-        let Belonging { to, gone } = membership(denied, matched).await?;
+        let Belonging { to, gone, .. } = membership(denied, matched).await?;
         if !to.is_empty() || !gone.is_empty() {
             return Ok(true);
         }

@@ -123,7 +123,7 @@ async fn found(
     let ports = &context.app.ports;
     let person = users::find(ports, &config, name).await?;
     let hash = match &person {
-        UserMatch::One(ways) => Some(users::subject(ports, ways.guid())?),
+        UserMatch::One(ways) => Some(users::subject(ports, ways.user())?),
         UserMatch::Nobody | UserMatch::Several => None,
     };
     // Write the audit record before reading anything that only the user and their administrator may know.

@@ -185,7 +185,7 @@ pub(super) async fn first_administrator(
 ) -> Result<Option<KeyedHash>, Failure> {
     let Ok(name) = LoginName::parse(fields.raw(YOU)) else { return Ok(None) };
     let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return Ok(None) };
-    Ok(Some(users::subject(ports, matches.guid())?))
+    Ok(Some(users::subject(ports, matches.user())?))
 }
 
 /// Where the access account needs its rights: in the OUs of the policy, or in the whole search base if groups choose users too.

@@ -67,7 +67,7 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
     let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
     found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
-    let (state, subject) = (ports.current().await?, users::subject(ports, matches.guid())?);
+    let (state, subject) = (ports.current().await?, users::subject(ports, matches.user())?);
     let has_done = |event: &str| {
         let mut records = state.audit_of(subject).map(|record| state.flat(record));
         records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)

@@ -118,7 +118,7 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (ports, state) = (world.ports(), world.consensus.state());
-    let user = users::subject(&ports, world.directory.user("alice").record.user.guid).unwrap();
+    let user = users::subject(&ports, &world.directory.user("alice").record.user).unwrap();
     let mut entries: Vec<_> =
         state.audit_of(user).map(|one| audit_text::entry(&*ports.vault, &state.flat(one))).collect();
     let (model, other) = (entries[0].clone(), KeyedHash([9; 32]));

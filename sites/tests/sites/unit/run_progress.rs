@@ -64,6 +64,7 @@ fn longest() -> Progress {
             },
             hash: KeyedHash([255; 32]),
             basis: Some(ProofBasis {
+                is_ordinary: true,
                 revocation: RevocationMark(u64::MAX),
                 password: PasswordDate { set: Some(Timestamp(u64::MAX)) },
                 is_disabled: false,

@@ -5,7 +5,7 @@ use crate::activity::handler;
 use crate::failure::Failure;
 use crate::methods::{credential_of, credentials};
 use crate::run::Context;
-use crate::users::roles;
+use crate::users::standing;
 use passquorum_domain::config::factors::Channel;
 use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor, Strength};
 
@@ -36,7 +36,7 @@ impl<'m> Remaining<'m> {
         passed: u16,
     ) -> Result<Self, Failure> {
         let privileged =
-            roles::privileged_needs(&context.app.ports, context.config(), context.known_user()?, methods)
+            standing::privileged_needs(&context.app.ports, context.config(), context.known_user()?, methods)
                 .await?;
         let needs = privileged.unwrap_or(methods.needs);
         let mut counting = all(&methods.offered);

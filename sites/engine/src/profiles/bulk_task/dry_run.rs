@@ -101,8 +101,8 @@ pub async fn dry_run(
     }
     left_out.extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
     let mut users = Vec::new();
-    for (guid, ListedUser { account, .. }) in listed {
-        let methods = state.credentials(users::subject(ports, guid)?).count();
+    for (guid, ListedUser { account, user, .. }) in listed {
+        let methods = state.credentials(users::subject(ports, &user)?).count();
         users.push(FoundUser { guid, account, methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());

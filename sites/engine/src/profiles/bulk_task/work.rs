@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
-use crate::users;
+use crate::users::{self, DirectoryMatch, DirectoryMatches, standing};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
@@ -18,6 +18,7 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::BulkTaskId;
+use std::sync::Arc;
 
 /// The users of one step.
 const STEP: usize = 24;
@@ -78,7 +79,8 @@ impl Work<'_> {
         let all = users(self.ports, self.state, self.id)?;
         let next: Vec<ObjectGuid> = all.into_iter().skip(from as usize).take(STEP).collect();
         if taken < plan.users {
-            let subjects = next.iter().map(|guid| users::subject(self.ports, *guid));
+            let subjects =
+                next.iter().map(|guid| users::subject(self.ports, &user_in(plan.connection, *guid)));
             let subjects = subjects.collect::<Result<_, _>>()?;
             return self.commit(BulkStep::Take { from, subjects }).await;
         }
@@ -96,14 +98,17 @@ impl Work<'_> {
         let removed = if measures.unregister { self.unregister(&permit, &user).await } else { Ok(false) };
         let unregistered = result("Security questions", removed, &mut problems)?;
         let problem = (!problems.is_empty()).then(|| problems.join(" "));
-        Ok(UserResult { subject: users::subject(self.ports, guid)?, forced_change, unregistered, problem })
+        Ok(UserResult { subject: users::subject(self.ports, &user)?, forced_change, unregistered, problem })
     }
 
     async fn force_change(&self, user: &UserRef) -> Result<bool, DirectoryFailure> {
         let directory = self.ports.directories.open(user.connection).await?;
         let record = directory.read(user).await?;
-        let connections = self.state.config().map_or(&[][..], |config| &config.connections);
-        if connections.iter().any(|connection| connection.signs_in_as(&record)) {
+        let matched = DirectoryMatch { record: Box::new(record.clone()), directory: Arc::clone(&directory) };
+        if let Some(config) = self.state.config()
+            && let Some(matches) = DirectoryMatches::new(self.ports, std::iter::once(matched))
+            && standing::assess(config, &matches).await?.standing.is_access_account()
+        {
             let why =
                 "this is an access account, without which the service stops; change its password by hand";
             return Err(DirectoryFailure::Spared(ErrorCode::Forbidden, why));

@@ -102,7 +102,7 @@ async fn of_domain(
             for listed in people {
                 if report.known.insert(listed.user.guid) {
                     report.line.seen += 1;
-                    if !user_methods::has_any(&state, users::subject(ports, listed.user.guid)?) {
+                    if !user_methods::has_any(&state, users::subject(ports, &listed.user)?) {
                         unsure.push(listed);
                     }
                 }

@@ -148,7 +148,7 @@ async fn without_profile(
     let mut pages = directory.list(&Listing { profile: HavingProfile::OrNot, ..listing.clone() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
-            if state.credentials(users::subject(&context.ports, listed.user.guid)?).next().is_some() {
+            if state.credentials(users::subject(&context.ports, &listed.user)?).next().is_some() {
                 found.insert(listed.user.guid, listed);
             }
         }
@@ -167,7 +167,7 @@ async fn without_profile(
 
 /// Removes a user's credentials, each with its own audit record. Returns whether they had any.
 async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &str) -> Result<bool, Stopped> {
-    let subject = users::subject(&context.ports, listed.user.guid)?;
+    let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
     if !context.dry_run {
@@ -215,14 +215,14 @@ async fn listed(
     one(context, connection, directory, listed, unreadable).await
 }
 
-/// Whether the user has an active account that a policy serves. Such a user has not left, and a mistake in the scope must not cost
+/// Whether the user has an active account in a policy's scope. Such a user has not left, and a mistake in the scope must not cost
 /// them their answers.
 async fn is_served(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> Result<bool, DirectoryError> {
     if record.status.disabled || record.status.expired {
         return Ok(false);
     }
     match users::matches_of(ports, config, &record.user).await? {
-        Some(matches) => Ok(users::serving(config, &matches).await?.is_some()),
+        Some(matches) => Ok(users::likely(config, &matches).await?.is_some()),
         None => Ok(false),
     }
 }

@@ -157,7 +157,7 @@ async fn use_up(
     matches: &DirectoryMatches,
     note: String,
 ) -> Result<bool, Failure> {
-    let subject = users::subject(ports, matches.guid())?;
+    let subject = users::subject(ports, matches.user())?;
     let until = ports.now().plus(REMEMBERED);
     let exchanges = Exchanges { ports, subject, actor: Actor::User(subject), note, until };
     exchanges.begin(ExchangeId(Uuid::from_bytes(client.authenticator)), ExchangeKind::SignIn).await

@@ -132,7 +132,7 @@ impl AuthorizationRequest {
             .groups_claim
             .as_ref()
             .map(|_| at.issuer.groups.iter().map(scope).filter(is_claimed).collect());
-        let subject = users::subject(ports, matches.guid())?;
+        let subject = users::subject(ports, matches.user())?;
         let exchanges = Exchanges { subject, actor: Actor::User(subject), ..exchanges };
         let identified =
             Identified { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };

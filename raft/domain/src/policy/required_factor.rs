@@ -1,0 +1,40 @@
+//! Whether a policy is strong enough for the staff whom a delegated policy passes over.
+
+use super::ManagementPolicy;
+use super::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Strength};
+
+impl ManagementPolicy {
+    /// Whether each reset takes a factor or a passcode from staff, who get passcodes only from administrators.
+    #[must_use]
+    pub fn requires_factor_of_staff(&self) -> bool {
+        self.workflows.iter().filter(|workflow| workflow.enabled).all(|workflow| {
+            let mut unguarded =
+                workflow.activities.iter().take_while(|step| !self.step_requires_factor(step));
+            !unguarded.any(|step| matches!(step, Activity::ResetPassword(_)))
+        })
+    }
+
+    fn step_requires_factor(&self, step: &Activity) -> bool {
+        match step {
+            Activity::AuthenticateWithFactor(_) | Activity::AuthenticateWithPasscode(_) => true,
+            Activity::AuthenticationMethods(choice) => choice_requires_factor(choice, false),
+            Activity::AuthenticateWithPolicyMethods(_) => {
+                let has_fading_questions =
+                    self.methods.as_ref().is_some_and(|list| list.questions_until.is_some());
+                self.method_choice()
+                    .is_some_and(|choice| choice_requires_factor(&choice, has_fading_questions))
+            }
+            _ => false,
+        }
+    }
+}
+
+fn choice_requires_factor(choice: &AuthenticationMethods, has_fading_questions: bool) -> bool {
+    let offered = choice.offered.iter().map(AuthenticationMethod::strength);
+    let mut basic: Vec<_> = offered.filter(|strength| *strength == Strength::Basic).collect();
+    basic.extend(has_fading_questions.then_some(Strength::Basic));
+    match &choice.privileged {
+        Some(privileged) => choice.needs.and(privileged.needs).missing(&basic) > 0,
+        None => !has_fading_questions && choice.needs.missing(&basic) > 0,
+    }
+}

@@ -1,0 +1,280 @@
+//! The one decision about a user's standing (ordinary, staff, protected or an access account) and about the policy that serves them.
+//!
+//! Invariants: only [`assess`] creates a [`Standing`]; no ticket opens and no run changes a method without one; it is never stored, so
+//! each request that changes something asks again.
+
+use super::roles::{groups_of, need_factor, operators_need_factor};
+use super::{DirectoryMatch, DirectoryMatches, matches_of, once_each};
+use crate::ports::Ports;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::UserRef;
+use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::scope::{Belonging, RoleScope, ScopeDecision, ScopePart};
+use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, Requirement};
+use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::state::audit::Site;
+
+/// What sets a user apart from ordinary users. Several of these may hold.
+#[derive(Debug, Clone, Copy)]
+pub struct Standing {
+    is_staff: bool,
+    is_protected: bool,
+    is_access_account: bool,
+    needs_second_factor: bool,
+}
+
+impl Standing {
+    /// Whether the directory or an issuer's claim puts the user into a group with a role.
+    #[must_use]
+    pub fn is_staff(self) -> bool {
+        self.is_staff
+    }
+
+    #[must_use]
+    pub fn is_protected(self) -> bool {
+        self.is_protected
+    }
+
+    #[must_use]
+    pub fn is_access_account(self) -> bool {
+        self.is_access_account
+    }
+
+    /// Whether the account is beyond the reach of operators, policy administrators, links and connected systems.
+    #[must_use]
+    pub fn is_privileged(self) -> bool {
+        self.is_staff || self.is_protected || self.is_access_account
+    }
+
+    /// The factors of which this user's sign-in needs one.
+    pub(crate) fn second_factors(self, config: &RealmConfig) -> &[Factor] {
+        if self.needs_second_factor { &config.general.factors.staff.second_factors } else { &[] }
+    }
+}
+
+/// What one policy decides about a user, and through which connection.
+pub struct PolicyDecision<'c, 'm> {
+    pub policy: &'c ManagementPolicy,
+    pub matched: &'m DirectoryMatch,
+    pub scope: ScopeDecision,
+    /// Why the policy is passed over, although its scope may admit the user.
+    pub skipped: Option<SkipReason>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SkipReason {
+    /// Its own administrators could write a workflow that they pass in place of a privileged user.
+    Delegated,
+    /// It follows such a policy, and resets passwords without a factor.
+    RequiresNoFactor,
+    /// Wrong passwords would lock the account, and the realm would lose its directory.
+    AccessAccount,
+}
+
+/// The policy that serves a user.
+pub struct ServingPolicy<'c, 'm> {
+    pub policy: &'c ManagementPolicy,
+    pub matched: &'m DirectoryMatch,
+    pub admitted_by: ScopePart,
+}
+
+pub struct UserAssessment<'c, 'm> {
+    pub standing: Standing,
+    /// In the order of the policies.
+    pub decisions: Vec<PolicyDecision<'c, 'm>>,
+}
+
+impl<'c, 'm> UserAssessment<'c, 'm> {
+    pub fn serving(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
+        first_allowing(self.decisions.iter().filter(|decision| decision.skipped.is_none()))
+    }
+
+    /// The serving policy, or else one that only the user's standing rules out. It may warn the user, and changes nothing for them.
+    pub(crate) fn covering(&self) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
+        self.serving()?.map_or_else(|| first_allowing(self.decisions.iter()), |serving| Ok(Some(serving)))
+    }
+
+    /// Why no policy serves a user whom a scope admits.
+    #[must_use]
+    pub fn skip_reason(&self) -> Option<SkipReason> {
+        self.decisions.iter().find_map(|decision| decision.skipped)
+    }
+}
+
+fn first_allowing<'a, 'c: 'a, 'm: 'a>(
+    decisions: impl Iterator<Item = &'a PolicyDecision<'c, 'm>>,
+) -> Result<Option<ServingPolicy<'c, 'm>>, DirectoryError> {
+    for &PolicyDecision { policy, matched, ref scope, .. } in decisions {
+        match scope {
+            ScopeDecision::Allowed(part) => {
+                return Ok(Some(ServingPolicy { policy, matched, admitted_by: part.clone() }));
+            }
+            ScopeDecision::Protected(_) => return Ok(None),
+            // Do not go on to a later policy: it may demand weaker proofs than this one.
+            ScopeDecision::Undecided(part) => {
+                tracing::error!(
+                    policy = policy.name, %part,
+                    "the scope of a policy excludes a group or OU that does not exist; correct the scope"
+                );
+                return Err(DirectoryError {
+                    dc: matched.record.user.dc.clone(),
+                    operation: "read scope",
+                    reason: DirectoryReason::NotFound,
+                    ad_code: None,
+                    retry: Retry::Pointless,
+                });
+            }
+            ScopeDecision::Denied(_) | ScopeDecision::NotNamed => {}
+        }
+    }
+    Ok(None)
+}
+
+/// Decides a user's standing and policy, with one request to each connection that shows them.
+pub async fn assess<'c, 'm>(
+    config: &'c RealmConfig,
+    matches: &'m DirectoryMatches,
+) -> Result<UserAssessment<'c, 'm>, DirectoryError> {
+    let memberships = Memberships::read(config, matches, &[]).await?;
+    let standing = memberships.standing(config);
+    Ok(UserAssessment { standing, decisions: memberships.decide(config, standing) })
+}
+
+/// The stricter requirement of these methods. It applies unless the directory shows that the user is not privileged.
+pub async fn privileged_needs(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+    methods: &AuthenticationMethods,
+) -> Result<Option<Requirement>, DirectoryError> {
+    let Some(privileged) = &methods.privileged else { return Ok(None) };
+    let needs = methods.needs.and(privileged.needs);
+    let Some(matches) = matches_of(ports, config, user).await? else { return Ok(Some(needs)) };
+    let memberships = Memberships::read(config, &matches, &privileged.groups).await?;
+    let applies = memberships.standing(config).is_privileged()
+        || privileged.groups.iter().any(|group| memberships.contains(group) || memberships.is_gone(group));
+    Ok(applies.then_some(needs))
+}
+
+/// A user's groups and OUs among those that the configuration names.
+struct Memberships<'m> {
+    matches: &'m DirectoryMatches,
+    by_connection: Vec<(&'m DirectoryMatch, Belonging)>,
+}
+
+impl<'m> Memberships<'m> {
+    async fn read(
+        config: &RealmConfig,
+        matches: &'m DirectoryMatches,
+        extra_groups: &[RoleScope],
+    ) -> Result<Self, DirectoryError> {
+        let mut named =
+            [&groups_of(config, Site::Admin), &groups_of(config, Site::Helpdesk), extra_groups].concat();
+        named.extend(config.policies.iter().flat_map(|policy| policy.safeguards.protected_groups.clone()));
+        let mut by_connection = Vec::new();
+        for matched in matches.iter() {
+            let connection = matched.record.user.connection;
+            let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
+            let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection).collect();
+            let here = named.iter().filter(|scope| scope.connection == connection).map(|scope| &scope.group);
+            let groups = once_each(scopes.iter().flat_map(|scope| scope.groups()).chain(here));
+            let ous = once_each(scopes.iter().flat_map(|scope| scope.ous()));
+            by_connection.push((matched, matched.directory.belonging(&matched.record, &groups, &ous).await?));
+        }
+        Ok(Self { matches, by_connection })
+    }
+
+    fn belonging_for(&self, group: &RoleScope) -> Option<&Belonging> {
+        let found =
+            self.by_connection.iter().find(|(matched, _)| matched.record.user.connection == group.connection);
+        found.map(|(_, belonging)| belonging)
+    }
+
+    /// A membership that is too weak to give a role still protects.
+    fn contains(&self, group: &RoleScope) -> bool {
+        let is_claimed = |claimed: &RoleScope| {
+            claimed.connection == group.connection && claimed.group.is_same(&group.group)
+        };
+        self.belonging_for(group).is_some_and(|belonging| belonging.to.contains(&group.group))
+            || (self.matches.claimed_groups.iter().any(is_claimed) && !planted::on(Plant::IgnoreClaimedRoles))
+    }
+
+    fn is_gone(&self, group: &RoleScope) -> bool {
+        self.belonging_for(group).is_some_and(|belonging| belonging.gone.contains(&group.group))
+    }
+
+    fn standing(&self, config: &RealmConfig) -> Standing {
+        let admin_groups: Vec<_> =
+            config.administrators.iter().filter(|group| self.contains(&group.members())).collect();
+        let is_operator = groups_of(config, Site::Helpdesk).iter().any(|group| self.contains(group));
+        Standing {
+            is_staff: is_operator || !admin_groups.is_empty(),
+            is_protected: self.by_connection.iter().any(|(_, belonging)| belonging.is_protected),
+            is_access_account: self.matches.is_access_account(config),
+            needs_second_factor: need_factor(config, &admin_groups)
+                || (is_operator && operators_need_factor(config)),
+        }
+    }
+
+    fn decide<'c>(&self, config: &'c RealmConfig, standing: Standing) -> Vec<PolicyDecision<'c, 'm>> {
+        let mut decisions = Vec::new();
+        let mut follows_delegated = false;
+        for policy in &config.policies {
+            let mut decision = self.decide_scope(policy);
+            let safeguards = &policy.safeguards;
+            if let ScopeDecision::Allowed(part) = &decision.scope
+                && standing.is_protected
+                && safeguards.exclude_protected
+                && !safeguards.protected_groups.iter().any(|group| self.contains(group))
+            {
+                decision.scope = ScopeDecision::Protected(part.clone());
+            }
+            let may_serve = matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_));
+            decision.skipped = if !may_serve {
+                None
+            } else if standing.is_access_account {
+                Some(SkipReason::AccessAccount)
+            } else if standing.is_privileged() && config.is_delegated(policy.id) {
+                follows_delegated = true;
+                Some(SkipReason::Delegated)
+            } else {
+                (follows_delegated && !policy.requires_factor_of_staff())
+                    .then_some(SkipReason::RequiresNoFactor)
+            };
+            decisions.push(decision);
+        }
+        decisions
+    }
+
+    /// One scope that allows is enough. Otherwise the strongest decision counts.
+    fn decide_scope<'c>(&self, policy: &'c ManagementPolicy) -> PolicyDecision<'c, 'm> {
+        let mut best = PolicyDecision {
+            policy,
+            matched: &self.matches.first,
+            scope: ScopeDecision::NotNamed,
+            skipped: None,
+        };
+        for (matched, belonging) in &self.by_connection {
+            for scope in
+                policy.scope.iter().filter(|scope| scope.connection == matched.record.user.connection)
+            {
+                let decision = scope.decide(belonging);
+                if weight(&decision) > weight(&best.scope) {
+                    best.matched = matched;
+                    best.scope = decision;
+                }
+            }
+        }
+        best
+    }
+}
+
+fn weight(decision: &ScopeDecision) -> u8 {
+    match decision {
+        ScopeDecision::NotNamed => 0,
+        ScopeDecision::Denied(_) => 1,
+        ScopeDecision::Undecided(_) => 2,
+        ScopeDecision::Allowed(_) | ScopeDecision::Protected(_) => 3,
+    }
+}
