@@ -174,7 +174,7 @@ seeds() {
 
 # The test of an upgrade starts the program of the release before too. That is built from the history while the other tests
 # run, which leave processor time where they wait.
-upgrade_test=a_realm_is_upgraded_under_load
+upgrade_test=a_realm_is_upgraded_
 upgrade() {
     local code=0
     wait "$previous_built" || code=$?

@@ -26,6 +26,7 @@ pub(crate) const PAGES: &[ManualPage] = &[
     page!("controllers"; "diagram-controller-rules.svg"),
     page!("daily-tasks", "/admin/tasks"),
     page!("directory-kinds"),
+    page!("several-directories"),
     page!("directory-selftest"),
     page!("errors"),
     page!("factors", "/admin/factors"),

@@ -1,6 +1,6 @@
 //! Reaches a user by `objectGUID`, or by what the server has instead.
 
-use crate::connection::{Connection, Entry, dn_of, filter};
+use crate::connection::{Connection, Entry, REFERRAL, dn_of, filter};
 use crate::error::Fault;
 use ldap3::Scope;
 use passquorum_domain::directory::ObjectGuid;
@@ -13,7 +13,11 @@ pub(crate) async fn read(
 ) -> Result<Entry, Fault> {
     let schema = connection.schema();
     let found = if schema.is_of_microsoft() {
-        connection.read(&dn_of(guid), schema.users, attributes).await?
+        match connection.read(&dn_of(guid), schema.users, attributes).await {
+            // The object belongs to another domain of the forest.
+            Err(Fault::Refused(result)) if result.rc == REFERRAL => None,
+            other => other?,
+        }
     } else {
         let filter = filter::user_with(schema, guid);
         let mut found =

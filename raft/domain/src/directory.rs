@@ -2,6 +2,7 @@
 
 mod ad_site;
 mod computer;
+mod identity;
 mod kind;
 mod login_name;
 mod password_rules;
@@ -11,6 +12,7 @@ mod spelling;
 
 pub use ad_site::AdSite;
 pub use computer::{Computer, ComputerName};
+pub use identity::{DirectoryId, UserId};
 pub use kind::{DirectoryKind, UnknownDirectoryKind};
 pub use login_name::{LoginName, implicit_upn};
 pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};

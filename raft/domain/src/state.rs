@@ -7,11 +7,13 @@ pub mod apply;
 pub mod audit;
 pub mod bulk_task;
 mod cell;
+pub mod claimed_staff;
 pub mod command;
 pub mod config_history;
 pub mod controllers;
 pub mod daily_task;
 pub mod drill;
+pub mod id_owner;
 pub mod instance;
 pub mod label;
 pub mod offline;
@@ -34,9 +36,11 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
+use crate::directory::{DirectoryId, ObjectGuid};
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{AuditRecord, ChainHash};
+use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::config_history::KeptRevision;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap, Role};
@@ -159,6 +163,16 @@ pub struct State {
     pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
     /// By source.
     pub(crate) right_attempts: OrdMap<KeyedHash, RightAttempts>,
+    /// The directory that owns every id without a record of its own.
+    pub(crate) default_owner: Option<DirectoryId>,
+    /// By bare key.
+    pub(crate) id_owners: OrdMap<KeyedHash, DirectoryId>,
+    /// The ids whose owner is unknown, by bare key.
+    pub(crate) shared_ids: OrdMap<KeyedHash, ObjectGuid>,
+    /// By subject.
+    pub(crate) claimed_staff: OrdMap<KeyedHash, ClaimedStaff>,
+    /// The users who once had a factor.
+    pub(crate) had_factor: imbl::OrdSet<KeyedHash>,
     /// An index, rebuilt from `streaks`.
     pub(crate) streaks_by_length: imbl::OrdSet<(FailureStreak, StreakKey)>,
     /// The number of credentials that each generation of the data key seals: rebuilt from `credentials`.

@@ -12,6 +12,7 @@ use crate::wire::{Message, Proposed};
 use bytes::Bytes;
 use passquorum_domain::ports::{ProposeError, ReadError};
 use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::id_owner::OwnerRecord;
 use passquorum_domain::state::instance::Role;
 use passquorum_domain::state::outcome::{Outcome, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
@@ -71,6 +72,9 @@ fn may_propose(role: Role, action: &Action) -> bool {
                 | Action::SendMailCodeAfterProof(_)
                 | Action::SpendMailCodeAfterProof { .. }
                 | Action::NoteRadiusServer { .. }
+                | Action::RecordIdOwners(OwnerRecord::Owned { .. })
+                | Action::RememberClaimedStaff { .. }
+                | Action::MarkHadFactor(_)
         ),
         Role::DmzLearner => false,
     }

@@ -18,7 +18,8 @@ use crate::failure::Failure;
 use crate::offline::fleet;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
-use futures::future::{join, join_all};
+use crate::users::identity::owners;
+use futures::future::{join_all, join5};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::ports::{LeaderRead, LeaderReads, Leadership};
 use passquorum_domain::state::audit::Actor;
@@ -38,6 +39,8 @@ use tokio::time::{Instant, sleep};
 
 /// How often the leader looks for due tasks.
 const TASK_INTERVAL: Duration = Duration::from_secs(5);
+/// The pause after a failed attempt to record the owners of ids, which lists whole directories.
+const OWNERS_RETRY: Duration = Duration::from_secs(60);
 /// The pause between two steps of a bulk task. Each step writes records for its users, and webhooks and the history have to keep up
 /// with them before the audit window drops them.
 const BULK_PAUSE: Duration = Duration::from_millis(250);
@@ -80,7 +83,12 @@ impl DailyTasks {
                 sleep(if self.advance_bulk_tasks().await { BULK_PAUSE } else { TASK_INTERVAL }).await;
             }
         };
-        join(join(missing_key, bulk), join(again(true), again(false))).await;
+        let id_owners = async {
+            loop {
+                sleep(if self.record_id_owners().await { TASK_INTERVAL } else { OWNERS_RETRY }).await;
+            }
+        };
+        join5(missing_key, bulk, id_owners, again(true), again(false)).await;
     }
 
     fn leads(&self, term: u64) -> bool {
@@ -108,6 +116,16 @@ impl DailyTasks {
         }
         let Ok(read) = self.reads.read_as_leader().await else { return false };
         bulk_task::advance(&self.ports, &read.state).await
+    }
+
+    /// Records which directory owns each id, if that is due. Returns false if it fails.
+    pub async fn record_id_owners(&self) -> bool {
+        if !self.is_leader() || !owners::are_due(&self.ports.consensus.local()) {
+            return true;
+        }
+        let Err(failure) = owners::record(&self.ports).await else { return true };
+        tracing::warn!(%failure, cause = failure.cause.as_deref(), "cannot record which directory owns each id; trying again");
+        false
     }
 
     fn is_leader(&self) -> bool {

@@ -117,9 +117,20 @@ pub(crate) async fn open<'s>(
     let Some(code) = LinkCode::parse(code) else {
         return Err(Failure::bad_input(Key("link-not-whole")));
     };
-    let (subject, secret) = (users::subject(ports, code.0)?, code.hash(ports)?);
-    let held = state.passcode(subject, now).and_then(|held| Some((held, held.link?)));
-    let Some((held, terms)) = held.filter(|(held, terms)| held.is(&secret, now.max(terms.from))) else {
+    let secret = code.hash(ports)?;
+    // The code does not name the directory.
+    let mut found = None;
+    for connection in state.config().ok_or(Rejection::NoRealm)?.user_connections() {
+        let user = UserRef { connection: connection.id, guid: code.0, dc: String::new() };
+        let subject = users::subject(ports, &user)?;
+        if let Some(held) = state.passcode(subject, now)
+            && let Some(terms) = held.link
+            && held.is(&secret, now.max(terms.from))
+        {
+            found = Some((subject, held, terms));
+        }
+    }
+    let Some((subject, held, terms)) = found else {
         return Err(refuse(ports, None, &format!("{note}: unknown, used or expired")).await);
     };
     source.take_back(ports).await;
@@ -165,6 +176,7 @@ async fn still_new<'s>(
     note: &str,
 ) -> Result<NewAccount<'s>, Failure> {
     let why = match NewAccount::of(ports, state, user).await? {
+        Ok(account) if account.subject != subject => "The link is for another directory.".to_owned(),
         Ok(account) if link.survives(account.password()) => return Ok(account),
         Ok(_) => "The password was set after the link was sent.".to_owned(),
         Err(why) => Texts::english().text(why.0),

@@ -2,8 +2,11 @@
 //! outside.
 
 pub mod decoy;
+pub mod identity;
 pub mod roles;
 pub mod standing;
+
+pub use identity::subject;
 
 use crate::failure::Failure;
 use crate::locale::text;
@@ -15,7 +18,7 @@ use passquorum_domain::directory::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, VaultError};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::sealed::Purpose;
@@ -31,7 +34,7 @@ const OPTIONAL_DOMAIN_TIMEOUT: Duration = Duration::from_secs(3);
 pub enum UserMatch {
     One(DirectoryMatches),
     Nobody,
-    /// More than one user has this name. passquorum never guesses which one is meant.
+    /// More than one user has this name, or its user's key. passquorum never guesses which one is meant.
     Several,
 }
 
@@ -174,14 +177,27 @@ async fn find_in(
     }
     let found =
         name.owners(found, |(_, matched): &(bool, DirectoryMatch)| matched.record.upn.as_deref(), implicit);
-    let identity = |matched: &DirectoryMatch| matched.record.user.guid;
-    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| identity(matched));
-    let Some(guid) = meant.next() else { return Ok(UserMatch::Nobody) };
-    if meant.any(|other| other != guid) {
-        return Ok(UserMatch::Several);
+    let result = single_user(ports, config, found);
+    if let UserMatch::One(matches) = &result {
+        if identity::has_twin(ports, config, &matches.first.record).await {
+            return Ok(UserMatch::Several);
+        }
+    } else if let Some(connection) = home.first().or(in_use.first()).or(named.first()) {
+        identity::search_decoy_twin(ports, config, connection).await;
     }
-    let matches = found.into_iter().map(|(_, matched)| matched).filter(|matched| identity(matched) == guid);
-    Ok(DirectoryMatches::new(ports, matches).map_or(UserMatch::Nobody, UserMatch::One))
+    Ok(result)
+}
+
+/// Each match comes with whether the name means its connection.
+fn single_user(ports: &Ports, config: &RealmConfig, found: Vec<(bool, DirectoryMatch)>) -> UserMatch {
+    let id_of = |matched: &DirectoryMatch| config.user_id(&matched.record.user);
+    let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| id_of(matched));
+    let Some(id) = meant.next() else { return UserMatch::Nobody };
+    if meant.any(|other| other != id) {
+        return UserMatch::Several;
+    }
+    let matches = found.into_iter().map(|(_, matched)| matched).filter(|matched| id_of(matched) == id);
+    DirectoryMatches::new(ports, matches).map_or(UserMatch::Nobody, UserMatch::One)
 }
 
 /// Finds a known user of one connection through every connection that may show the same object.
@@ -223,7 +239,19 @@ pub(crate) async fn matches_with(
             Err(error) => Err(error),
         }
     });
-    Ok(DirectoryMatches::new(ports, try_join_all(asked).await?.into_iter().flatten()))
+    let found = try_join_all(asked).await?;
+    let Some(matches) = DirectoryMatches::new(ports, found.into_iter().flatten()) else { return Ok(None) };
+    // Not `None`, which callers take for an account that is gone and needs no protection.
+    if identity::has_twin(ports, config, &matches.first.record).await {
+        return Err(DirectoryError {
+            dc: matches.user().dc.clone(),
+            operation: "compare ids across directories",
+            reason: DirectoryReason::Ambiguous,
+            ad_code: None,
+            retry: Retry::Pointless,
+        });
+    }
+    Ok(Some(matches))
 }
 
 /// Whether a search by name through this connection would find the user. Reading by identity also finds objects outside its base.
@@ -268,11 +296,6 @@ pub async fn likely<'c>(
 
 pub(crate) fn once_each<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
     names.collect::<BTreeSet<_>>().into_iter().cloned().collect()
-}
-
-/// The key of a user's counters and tickets.
-pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
-    ports.vault.keyed_hash(Purpose::Subject, &user.guid.0)
 }
 
 /// The key of the counter of an unknown name, so that it gets locked like a user's. Spellings that would all find the same user share a

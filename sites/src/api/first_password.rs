@@ -11,6 +11,7 @@ use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::first_password::sending::{self, LinkOrder, LinkSender, SentLink};
 use passquorum_sites_engine::locale::Texts;
+use passquorum_sites_engine::users::identity;
 use serde::Deserialize;
 
 #[derive(Deserialize)]
@@ -42,8 +43,12 @@ pub(super) async fn send(
         let (field, why) = first.unwrap_or_default();
         return Err(ApiProblem::bad_input(field, why));
     };
-    let request =
-        request_id(&app.ports, &caller, "POST", &format!("first password of {}", user.guid), &headers)?;
+    let id = if identity::owns_id(&app.ports, &user)? {
+        user.guid.to_string()
+    } else {
+        identity::subject(&app.ports, &user)?.to_string()
+    };
+    let request = request_id(&app.ports, &caller, "POST", &format!("first password of {id}"), &headers)?;
     let sender = LinkSender { actor: caller.actor, request, note: name.to_string() };
     Ok(Json(sending::send(&app, sender, &user, order).await?))
 }

@@ -3,6 +3,8 @@
 //!
 //! `ops/previous-release.sh` builds the previous release. Without it these tests fail.
 
+mod directories;
+
 use crate::{LIMIT, TURN, authority};
 use passquorum_tests::rig::cluster::{self, Cluster};
 use passquorum_tests::rig::haproxy::HaProxy;

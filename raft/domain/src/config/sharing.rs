@@ -3,6 +3,7 @@
 
 use super::{ConfigChange, DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
 use crate::config::factors::FactorSettings;
+use crate::directory::{DirectoryId, UserId, UserRef};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::Activity;
 use crate::types::ids::{ConnectionId, PolicyId};
@@ -29,6 +30,21 @@ pub enum ConnectionUse<'a> {
 }
 
 impl RealmConfig {
+    /// Who an account is. An unknown connection counts as a directory of its own.
+    #[must_use]
+    pub fn user_id(&self, user: &UserRef) -> UserId {
+        let unknown = DirectoryId(user.connection.0.into_bytes());
+        let directory = self.connection(user.connection).map_or(unknown, DomainConnection::directory_id);
+        UserId { directory, guid: user.guid }
+    }
+
+    /// Whether users come from more than one directory.
+    #[must_use]
+    pub fn has_several_directories(&self) -> bool {
+        let next = self.user_connections().skip(1);
+        self.user_connections().zip(next).any(|(one, other)| one.directory_id() != other.directory_id())
+    }
+
     /// Where a connection is used.
     #[must_use]
     pub fn uses_of(&self, id: ConnectionId) -> Vec<ConnectionUse<'_>> {
@@ -96,12 +112,17 @@ impl RealmConfig {
 }
 
 impl DomainConnection {
+    #[must_use]
+    pub fn directory_id(&self) -> DirectoryId {
+        self.ldaps().map_or(DirectoryId::EMBEDDED, |ldaps| DirectoryId::new(ldaps.kind, &ldaps.base))
+    }
+
     /// Whether both connections can find the same user object.
     #[must_use]
     pub fn may_share_users(&self, other: &Self) -> bool {
         match (&self.endpoint, &other.endpoint) {
             (DirectoryEndpoint::Ldaps(one), DirectoryEndpoint::Ldaps(other)) => {
-                one.kind == other.kind
+                DirectoryId::new(one.kind, &one.base) == DirectoryId::new(other.kind, &other.base)
                     && !one.passwords_only
                     && !other.passwords_only
                     && (one.base.is_within(&other.base) || other.base.is_within(&one.base))

@@ -9,6 +9,7 @@ mod credential;
 mod daily_task;
 mod epoch;
 mod exchange;
+mod id_owner;
 mod keys;
 mod label;
 mod level;
@@ -24,6 +25,7 @@ mod radius;
 mod revocation;
 mod session;
 mod ticket;
+mod user_marks;
 mod webhook;
 
 pub use epoch::{ApiTokens, EpochError, Founder, NewEpoch};
@@ -196,6 +198,13 @@ impl Change<'_> {
             }
             Action::Offline(change) => self.offline(change),
             Action::BulkTask { id, step } => self.bulk_task(id, step),
+            Action::RecordIdOwners(record) => self.record_id_owners(record),
+            Action::RememberClaimedStaff { subject, groups } => self.remember_claimed_staff(subject, groups),
+            Action::ForgetClaimedStaff(subject) => self.forget_claimed_staff(subject),
+            Action::MarkHadFactor(subject) => {
+                self.mark_had_factor(subject);
+                Ok(Effect::Done)
+            }
             Action::Record { event, subject } => {
                 self.audit(event, subject);
                 Ok(Effect::Done)

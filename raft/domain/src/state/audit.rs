@@ -308,6 +308,10 @@ pub enum AuditEvent {
         /// Whether it ran to its end, and no check failed.
         ok: bool,
     },
+    /// The leader has recorded which directory owns each id; the detail counts the ids that several hold.
+    IdOwnersRecorded,
+    /// A user no longer counts as staff by an issuer's claim.
+    ClaimedStaffForgotten,
 }
 
 /// What is done to many profiles.
@@ -366,6 +370,7 @@ impl AuditEvent {
             | Self::PasscodeWithdrawn
             | Self::EarlierPasswordTyped
             | Self::RadiusServerChanged { .. } => FeatureLevel::EIGHTH,
+            Self::IdOwnersRecorded | Self::ClaimedStaffForgotten => FeatureLevel::NINTH,
             _ => FeatureLevel::START,
         }
     }

@@ -11,11 +11,12 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
-use crate::directory::ObjectGuid;
+use crate::directory::{DirectoryId, ObjectGuid};
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
 use crate::state::bulk_task::BulkTask;
+use crate::state::claimed_staff::ClaimedStaff;
 use crate::state::config_history::KeptRevision;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
@@ -114,6 +115,12 @@ pub enum CellKey {
     KnownBrowsers(KeyedHash),
     /// The right attempts of a source.
     RightAttempts(KeyedHash),
+    DefaultOwner,
+    /// The owner of the id with this bare key.
+    IdOwner(KeyedHash),
+    SharedId(KeyedHash),
+    ClaimedStaff(KeyedHash),
+    HadFactor(KeyedHash),
 }
 
 /// The content of one cell. [`State::restore_cell`] loads it together with its key.
@@ -188,6 +195,10 @@ pub enum Cell {
     Streak(FailureStreak),
     KnownBrowsers(Vec<KnownBrowser>),
     RightAttempts(RightAttempts),
+    IdOwner(DirectoryId),
+    SharedId(ObjectGuid),
+    ClaimedStaff(Document<ClaimedStaff>),
+    HadFactor,
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -213,6 +224,7 @@ impl State {
             self.raised_level().map(|_| CellKey::Level),
             self.statistics.as_ref().map(|_| CellKey::Statistics),
             self.offline.keys.as_ref().map(|_| CellKey::OfflineKeys),
+            self.default_owner.map(|_| CellKey::DefaultOwner),
         ];
         single
             .into_iter()
@@ -249,6 +261,8 @@ impl State {
             .chain(self.failing_open.keys().cloned().map(CellKey::FailingOpen))
             .chain(self.streaks.keys().copied().map(CellKey::Streak))
             .chain(self.right_attempts.keys().copied().map(CellKey::RightAttempts))
+            .chain(self.shared_ids.keys().copied().map(CellKey::SharedId))
+            .chain(self.claimed_staff.keys().copied().map(CellKey::ClaimedStaff))
     }
 
     /// The content of one cell; `None` when it was removed.
@@ -312,6 +326,13 @@ impl State {
             CellKey::Streak(key) => self.streaks.get(key).copied().map(Cell::Streak),
             CellKey::KnownBrowsers(user) => self.known_browsers.get(user).cloned().map(Cell::KnownBrowsers),
             CellKey::RightAttempts(from) => self.right_attempts.get(from).copied().map(Cell::RightAttempts),
+            CellKey::DefaultOwner => self.default_owner.map(Cell::IdOwner),
+            CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(Cell::IdOwner),
+            CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(Cell::SharedId),
+            CellKey::ClaimedStaff(user) => {
+                self.claimed_staff.get(user).cloned().map(Document).map(Cell::ClaimedStaff)
+            }
+            CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(Cell::HadFactor),
             CellKey::JoinTokenRecord(id) => {
                 self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
             }
@@ -410,6 +431,13 @@ impl State {
             (CellKey::RightAttempts(source), Cell::RightAttempts(right)) => {
                 self.right_attempts.insert(source, right);
             }
+            (CellKey::DefaultOwner, Cell::IdOwner(owner)) => self.default_owner = Some(owner),
+            (CellKey::IdOwner(key), Cell::IdOwner(owner)) => drop(self.id_owners.insert(key, owner)),
+            (CellKey::SharedId(key), Cell::SharedId(guid)) => drop(self.shared_ids.insert(key, guid)),
+            (CellKey::ClaimedStaff(user), Cell::ClaimedStaff(Document(claimed))) => {
+                self.claimed_staff.insert(user, claimed);
+            }
+            (CellKey::HadFactor(user), Cell::HadFactor) => drop(self.had_factor.insert(user)),
             (key, _) => return Err(MismatchedCell { key }),
         }
         Ok(())

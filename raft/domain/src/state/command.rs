@@ -18,11 +18,13 @@ use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::ConfigChange;
 use crate::mail::{MailClaim, MailResult, MailTrouble};
+use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
 use crate::state::bulk_task::BulkStep;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
+use crate::state::id_owner::OwnerRecord;
 use crate::state::instance::Role;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
@@ -401,6 +403,15 @@ pub enum Action {
     },
     /// Stores a link for a first password, and queues its mail. [`Action::SpendPasscode`] uses it.
     IssueFirstPasswordLink(Box<NewLink>),
+    RecordIdOwners(OwnerRecord),
+    /// Replaces the groups that an issuer has claimed for a user. The sign-in has the audit record.
+    RememberClaimedStaff {
+        subject: KeyedHash,
+        groups: Vec<RoleScope>,
+    },
+    ForgetClaimedStaff(KeyedHash),
+    /// Notes for good that a user has had a factor. Leaves no record in the audit.
+    MarkHadFactor(KeyedHash),
 }
 
 impl Action {
@@ -447,6 +458,8 @@ impl Action {
                 | Self::StoreCookie { .. }
                 | Self::RememberBrowser { .. }
                 | Self::TakeBackAttempts { .. }
+                | Self::RememberClaimedStaff { .. }
+                | Self::MarkHadFactor(_)
         )
     }
 }

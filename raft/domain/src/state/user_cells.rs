@@ -7,18 +7,27 @@ impl CellKey {
     /// Whether it is among [`State::user_cell_keys`].
     #[must_use]
     pub fn is_of_a_user(&self) -> bool {
-        matches!(self, Self::Credential(..) | Self::PasswordRecord(_) | Self::KnownBrowsers(_))
+        matches!(
+            self,
+            Self::Credential(..)
+                | Self::PasswordRecord(_)
+                | Self::KnownBrowsers(_)
+                | Self::IdOwner(_)
+                | Self::HadFactor(_)
+        )
     }
 }
 
 impl State {
     /// The keys of the users' cells, kind by kind. The encoded keys of each kind are in ascending order.
     #[must_use]
-    pub fn user_cell_keys(&self) -> [Box<dyn Iterator<Item = CellKey> + Send + '_>; 3] {
+    pub fn user_cell_keys(&self) -> [Box<dyn Iterator<Item = CellKey> + Send + '_>; 5] {
         [
             Box::new(self.credentials.keys().map(|(subject, id)| CellKey::Credential(*subject, *id))),
             Box::new(self.password_records.keys().copied().map(CellKey::PasswordRecord)),
             Box::new(self.known_browsers.keys().copied().map(CellKey::KnownBrowsers)),
+            Box::new(self.id_owners.keys().copied().map(CellKey::IdOwner)),
+            Box::new(self.had_factor.iter().copied().map(CellKey::HadFactor)),
         ]
     }
 
@@ -30,6 +39,8 @@ impl State {
             credentials_by_generation: self.credentials_by_generation.clone(),
             password_records: self.password_records.clone(),
             known_browsers: self.known_browsers.clone(),
+            id_owners: self.id_owners.clone(),
+            had_factor: self.had_factor.clone(),
             ..Self::default()
         }
     }
@@ -40,6 +51,8 @@ impl State {
             CellKey::Credential(subject, id) => drop(self.take_credential(*subject, *id)),
             CellKey::PasswordRecord(subject) => drop(self.password_records.remove(subject)),
             CellKey::KnownBrowsers(subject) => drop(self.known_browsers.remove(subject)),
+            CellKey::IdOwner(key) => drop(self.id_owners.remove(key)),
+            CellKey::HadFactor(subject) => drop(self.had_factor.remove(subject)),
             _ => {}
         }
     }

@@ -19,6 +19,8 @@ mod level;
 #[cfg(test)]
 mod names;
 #[cfg(test)]
+mod ninth_level;
+#[cfg(test)]
 mod outbox;
 #[cfg(test)]
 mod projection;

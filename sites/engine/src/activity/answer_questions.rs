@@ -242,7 +242,7 @@ pub(super) async fn stored(context: &Context<'_>) -> Result<Stored, Failure> {
     let Some(user) = context.user() else { return Ok(Stored::Nothing) };
     let directory = context.directory(user).await?;
     match directory.read_profile(user).await {
-        Ok(held) => Ok(profile_store::open(&context.app.ports, user.guid, &held)),
+        Ok(held) => Ok(profile_store::open(&context.app.ports, user, &held)),
         Err(error) if says_nothing_is_there(&error) => {
             tracing::warn!(subject = %context.subject(), %error, "cannot read a user's Q&A profile");
             Ok(Stored::Foreign)

@@ -74,7 +74,7 @@ impl ActivityHandler for EditProfile {
             None => {
                 let user = context.known_user()?;
                 let held = context.directory(user).await?.read_profile(user).await?;
-                let profile = profile_store::open(&context.app.ports, user.guid, &held).profile();
+                let profile = profile_store::open(&context.app.ports, user, &held).profile();
                 if let Some(profile) = profile {
                     keep_choices(&mut slots, &profile);
                 }
@@ -125,10 +125,10 @@ impl ActivityHandler for EditProfile {
         let level = app.ports.consensus.local().level();
         let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
         let profile = kept_answers::put(app.hasher.run(register).await??, kept);
-        let private_address = profile_store::open(&app.ports, user.guid, &expected).private_address();
+        let private_address = profile_store::open(&app.ports, &user, &expected).private_address();
         let profile = QaProfile { private_address, ..profile };
         let registered = Registered { profile, made_under: RequirementsDigest::of(qa) };
-        let sealed = profile_store::seal(&*app.ports.vault, user.guid, registered, &expected)?;
+        let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
         Ok(SubmitOutcome::right(under_ticket(context, TicketKind::WriteProfile, work).await?, verdict))

@@ -273,7 +273,7 @@ impl Present {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let held = directory.read_profile(&user).await?;
-        let registered = match profile_store::open(&context.app.ports, user.guid, &held) {
+        let registered = match profile_store::open(&context.app.ports, &user, &held) {
             Stored::Profile(registered) => registered,
             Stored::Rewritten(registered) if registered.has_questions() => {
                 return Err(Failure::new(ErrorCode::ProfileRewritten).saying(text::QUESTIONS_FIRST));
@@ -320,7 +320,7 @@ impl Present {
             None
         } else {
             let registered = Registered { profile, made_under };
-            Some(profile_store::seal(&*ports.vault, user.guid, registered, &held)?)
+            Some(profile_store::seal_for(ports, &user, registered, &held)?)
         };
         Ok(async move { profile_store::write(&permit, &*directory, &user, &held, next.as_ref()).await })
     }

@@ -129,6 +129,8 @@ pub fn event(event: &AuditEvent) -> String {
         AuditEvent::FirstPasswordLinkUsed => "Link for a first password used".to_owned(),
         AuditEvent::PasscodeSpent => "Passcode used".to_owned(),
         AuditEvent::PasscodeWithdrawn => "Passcode withdrawn".to_owned(),
+        AuditEvent::IdOwnersRecorded => "Recorded which directory owns each id".to_owned(),
+        AuditEvent::ClaimedStaffForgotten => "No longer counted as staff by an issuer's claim".to_owned(),
         AuditEvent::EarlierPasswordTyped => {
             "Operator typed a present or earlier password of the user".to_owned()
         }

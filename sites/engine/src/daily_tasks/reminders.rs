@@ -165,8 +165,11 @@ async fn judged(
     let Some(matches) = users::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
     let assessment = standing::assess(&config, &matches).await?;
     // A password expires also for a user who cannot register.
-    let serving =
-        if matches!(task, DailyTask::PasswordExpiry(_)) { assessment.covering()? } else { assessment.serving()? };
+    let serving = if matches!(task, DailyTask::PasswordExpiry(_)) {
+        assessment.covering()?
+    } else {
+        assessment.serving()?
+    };
     let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(Seen::Nothing) };
     let (record, status) = (&matched.record, matched.record.status);
     // A user whom the policy serves through another connection is handled in that connection's run.

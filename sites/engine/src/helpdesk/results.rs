@@ -179,7 +179,7 @@ impl<'s> Search<'s> {
     async fn among(&self, found: Vec<Vec<Hit>>) -> Result<Results, DirectoryError> {
         let is_cut = found.iter().any(|candidates| candidates.len() >= MOST_CANDIDATES as usize);
         let (mut candidates, mut seen) = (found.concat(), BTreeSet::new());
-        candidates.retain(|candidate| seen.insert(candidate.user.guid));
+        candidates.retain(|candidate| seen.insert(self.config.user_id(&candidate.user)));
         candidates.sort_by(|one, other| one.order.cmp(&other.order));
         let (mut users, mut allowed) = (Vec::new(), BTreeMap::new());
         for some in candidates.chunks(AT_ONCE) {

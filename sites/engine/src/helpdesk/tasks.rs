@@ -112,12 +112,12 @@ pub(crate) async fn enforce_update(help: &Help<'_>) -> Result<Message, Failure> 
     let (directory, who) = help.directory().await?;
     let ports = &help.context.app.ports;
     let held = directory.read_profile(&who).await?;
-    let profile = match profile_store::open(ports, who.guid, &held) {
+    let profile = match profile_store::open(ports, &who, &held) {
         Stored::Profile(registered) if registered.has_questions() => registered.profile,
         _ => return Err(Failure::new(ErrorCode::NoProfile).saying(Key("user-not-registered"))),
     };
     let registered = Registered { profile, made_under: RequirementsDigest::OUTDATED };
-    let sealed = profile_store::seal(&*ports.vault, who.guid, registered, &held)?;
+    let sealed = profile_store::seal_for(ports, &who, registered, &held)?;
     let permit = help.context.permit()?;
     let work = async move { profile_store::write(&permit, &*directory, &who, &held, Some(&sealed)).await };
     help.under_ticket(known, work).await?.done()?;

@@ -7,6 +7,7 @@ use super::{Claim, MethodOutcome, method_mails, passcodes};
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::ports::Ports;
+use crate::users::identity;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
 use passquorum_domain::authentication::mail_code::SealedMail;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
@@ -48,6 +49,7 @@ pub(super) async fn add<T: Serialize>(
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
     let user = claim.user.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
+    identity::reserve_key(ports, claim.config, user, subject).await?;
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
     let owner = Owner { user, subject, policy, language: Some(claim.texts.language()) };
     let notice = (MailTemplate::MethodAdded, &*format!("Add method: {kind}"));

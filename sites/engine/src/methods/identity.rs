@@ -84,8 +84,9 @@ impl Dialogue for OutsideIdentity<'_> {
             Err(Refused::Away) => return Ok(MethodOutcome::wrong("", Refused::Away.key())),
             Err(refused) => return claim.failed(&counted, "", refused.key()).await,
         };
+        let user = claim.user.map(|user| claim.config.user_id(user));
         match self.0.owner(&claim.app.ports, claim.config, value).await? {
-            UserMatch::One(owner) if claim.user.is_some_and(|user| user.guid == owner.guid()) => {
+            UserMatch::One(owner) if user == Some(claim.config.user_id(owner.user())) => {
                 Ok(claim.passed(&counted).await)
             }
             _ => claim.failed(&counted, "", Key("identity-of-another")).await,

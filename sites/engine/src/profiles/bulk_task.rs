@@ -11,6 +11,7 @@ pub(crate) use work::advance;
 use crate::failure::Failure;
 use crate::ports::Ports;
 use crate::staff::permission::Rights;
+use crate::users::identity::user_id;
 use crate::visitor::session::Staff;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
@@ -90,7 +91,12 @@ pub async fn request(
 }
 
 pub async fn approve(ports: &Ports, staff: &Staff, id: BulkTaskId) -> Result<(), Failure> {
-    if users(ports, &*ports.current().await?, id)?.contains(&staff.user.guid) {
+    let state = ports.current().await?;
+    let task = state.bulk_task(id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let listed = user_in(task.plan.connection, staff.user.guid);
+    if user_id(&state, &listed) == user_id(&state, &staff.user)
+        && users(ports, &state, id)?.contains(&listed.guid)
+    {
         let why = "You are among the users of this task, which could keep you out of this site. Another administrator has to approve it.";
         return Err(Failure::new(ErrorCode::ConditionFailed).saying(why));
     }

@@ -1,5 +1,6 @@
 //! The format of a Q&A profile in the directory: a format byte, then JSON, sealed with the user's `objectGUID` and the format as
-//! context, so that one user's profile does not open as another's.
+//! context, so that one user's profile does not open as another's. Outside the realm's default owner of ids the context has the
+//! directory too.
 //!
 //! A profile contains the requirements under which it was created and a stamp of the value that it replaced. So an earlier value that
 //! someone writes back is recognised as [`Stored::Rewritten`] and not used. A directory that reports no versions cannot show this.
@@ -7,12 +8,14 @@
 use crate::failure::Failure;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
+use crate::users::identity;
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest, Stamp};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Vault};
 use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::sealed::{Purpose, Sealed};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
@@ -77,14 +80,40 @@ impl Stored {
     }
 }
 
-fn context(guid: ObjectGuid) -> Vec<u8> {
-    [guid.0.as_slice(), &[FORMAT]].concat()
+fn context(id: &[u8]) -> Vec<u8> {
+    [id, &[FORMAT]].concat()
 }
 
 /// Seals a profile that is to replace the value in `held`. Fails if this node does not hold the realm key.
+pub(crate) fn seal_for(
+    ports: &Ports,
+    user: &UserRef,
+    registered: Registered,
+    held: &HeldProfile,
+) -> Result<ProfileValue, Failure> {
+    let state = ports.consensus.local();
+    let id = identity::user_id(&state, user);
+    let is_default = state.default_owner() == Some(id.directory) && identity::owns_id(ports, user)?;
+    if is_default || state.level() < FeatureLevel::NINTH {
+        seal(&*ports.vault, user.guid, registered, held)
+    } else {
+        seal_bound(&*ports.vault, &id.to_bytes(), registered, held)
+    }
+}
+
+/// Seals a profile for the user whose directory owns this id.
 pub fn seal(
     vault: &dyn Vault,
     guid: ObjectGuid,
+    registered: Registered,
+    held: &HeldProfile,
+) -> Result<ProfileValue, Failure> {
+    seal_bound(vault, &guid.0, registered, held)
+}
+
+fn seal_bound(
+    vault: &dyn Vault,
+    id: &[u8],
     registered: Registered,
     held: &HeldProfile,
 ) -> Result<ProfileValue, Failure> {
@@ -92,7 +121,7 @@ pub fn seal(
     let digest = made_under;
     let inside = Inside { digest, stamp: held.stamp(), profile };
     let clear = Zeroizing::new(serde_json::to_vec(&inside).map_err(Failure::internal)?);
-    let Sealed(sealed) = vault.seal(Purpose::Profile, &context(guid), &clear)?;
+    let Sealed(sealed) = vault.seal(Purpose::Profile, &context(id), &clear)?;
     Ok(ProfileValue { sealed: Blob::from([&[FORMAT], sealed.as_bytes()].concat()), digest: Some(digest) })
 }
 
@@ -121,15 +150,27 @@ pub async fn read(
 ) -> Result<Stored, DirectoryError> {
     match directory.read_profile(user).await {
         Err(error) if error.reason == DirectoryReason::ForeignValue => Ok(Stored::Foreign),
-        held => Ok(open(ports, user.guid, &held?)),
+        held => Ok(open(ports, user, &held?)),
     }
 }
 
 /// Opens the value of the attribute.
-pub fn open(ports: &Ports, guid: ObjectGuid, held: &HeldProfile) -> Stored {
+pub fn open(ports: &Ports, user: &UserRef, held: &HeldProfile) -> Stored {
     let Some(value) = &held.value else { return Stored::Nothing };
-    let stored = opened(&*ports.vault, guid, value).map_or(Stored::Foreign, |(registered, stamp)| {
-        if stamp.fits(&held.at) { Stored::Profile(registered) } else { Stored::Rewritten(registered) }
+    let guid = user.guid;
+    let bare = opened(&*ports.vault, &guid.0, value);
+    // A profile that is bound to the id alone may be a copy from the directory that owns the id.
+    let is_own = bare.is_none() || identity::owns_id(ports, user).unwrap_or(false);
+    let content = bare.or_else(|| {
+        let id = identity::user_id(&ports.consensus.local(), user);
+        opened(&*ports.vault, &id.to_bytes(), value)
+    });
+    let stored = content.map_or(Stored::Foreign, |(registered, stamp)| {
+        if is_own && stamp.fits(&held.at) {
+            Stored::Profile(registered)
+        } else {
+            Stored::Rewritten(registered)
+        }
     });
     match stored {
         Stored::Foreign => {
@@ -143,12 +184,12 @@ pub fn open(ports: &Ports, guid: ObjectGuid, held: &HeldProfile) -> Stored {
     stored
 }
 
-fn opened(vault: &dyn Vault, guid: ObjectGuid, value: &ProfileValue) -> Option<(Registered, Stamp)> {
+fn opened(vault: &dyn Vault, id: &[u8], value: &ProfileValue) -> Option<(Registered, Stamp)> {
     let (format, sealed) = value.sealed.as_bytes().split_first()?;
     if *format != FORMAT {
         return None;
     }
-    let clear = vault.open(Purpose::Profile, &context(guid), &Sealed(Blob::from(sealed))).ok()?;
+    let clear = vault.open(Purpose::Profile, &context(id), &Sealed(Blob::from(sealed))).ok()?;
     let Inside { digest, stamp, profile } = serde_json::from_slice(&clear).ok()?;
     Some((Registered { profile, made_under: digest }, stamp))
 }

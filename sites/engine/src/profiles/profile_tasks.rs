@@ -17,11 +17,11 @@ pub use unregister::{RemovalSelection, unregister};
 use crate::failure::Failure;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
-use crate::profiles::profile_store::{self, Registered};
+use crate::profiles::profile_store;
 use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::DomainConnection;
-use passquorum_domain::directory::{ListedUser, ObjectGuid, UserRef};
+use passquorum_domain::directory::{ListedUser, UserRef};
 use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
 use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Listing};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
@@ -195,9 +195,9 @@ impl TaskContext {
     }
 
     /// Writes the audit record that has to exist before the answers of these users change.
-    async fn note(&self, task: ProfileTask, people: &[ObjectGuid]) -> Result<(), Failure> {
-        let subjects = people.iter().map(|guid| users::subject(&self.ports, *guid));
-        let people = subjects.collect::<Result<Vec<_>, _>>()?;
+    async fn note(&self, task: ProfileTask, people: &[&UserRef]) -> Result<(), Failure> {
+        let people =
+            people.iter().map(|user| users::subject(&self.ports, user)).collect::<Result<Vec<_>, _>>()?;
         self.commit(AuditEvent::ProfilesTaken { task, people }, None).await
     }
 
@@ -228,7 +228,7 @@ impl TaskContext {
             }
         }
         if !writes.is_empty() {
-            let people: Vec<ObjectGuid> = writes.iter().map(|write| write.user.guid).collect();
+            let people: Vec<&UserRef> = writes.iter().map(|write| &write.user).collect();
             self.note(task, &people).await?;
         }
         let permit = self.permit()?;
@@ -238,15 +238,6 @@ impl TaskContext {
             listener.count(outcome?);
         }
         Ok(())
-    }
-
-    fn seal(
-        &self,
-        guid: ObjectGuid,
-        registered: Registered,
-        held: &HeldProfile,
-    ) -> Result<ProfileValue, Failure> {
-        profile_store::seal(&*self.ports.vault, guid, registered, held)
     }
 
     /// Runs `act` for each user of a list.

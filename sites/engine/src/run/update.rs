@@ -43,7 +43,7 @@ async fn registered(context: &Context<'_>) -> Option<Registered> {
         }
     };
     match held {
-        Ok(held) => match profile_store::open(&context.app.ports, user.guid, &held) {
+        Ok(held) => match profile_store::open(&context.app.ports, user, &held) {
             Stored::Profile(registered) => Some(registered),
             Stored::Nothing | Stored::Rewritten(_) | Stored::Foreign => None,
         },

@@ -15,6 +15,7 @@ use crate::visitor::{Form, Visitor};
 use passquorum_domain::config::{PersonSearch, RealmConfig, ShownAttribute};
 use passquorum_domain::directory::{PersonQuery, UserRef};
 use passquorum_domain::policy::workflow::Captcha;
+use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -72,11 +73,16 @@ async fn people(
         }
         for candidate in candidates {
             let user = &candidate.record.user;
-            if seen.contains(&user.guid) {
+            let id = config.user_id(user);
+            if seen.contains(&id) {
                 continue;
             }
-            seen.push(user.guid);
-            let Some(matches) = users::matches_of(ports, config, user).await? else { continue };
+            seen.push(id);
+            let matches = match users::matches_of(ports, config, user).await {
+                Err(error) if error.reason == DirectoryReason::Ambiguous => None,
+                other => other?,
+            };
+            let Some(matches) = matches else { continue };
             if users::serving(config, &matches).await?.is_none() {
                 continue;
             }

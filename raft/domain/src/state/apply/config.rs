@@ -43,6 +43,7 @@ impl Change<'_> {
         self.keep(KeptRevision::new(Arc::clone(&config), Some(origin)));
         self.state.config = Some(config);
         self.touch(CellKey::Config);
+        self.record_sole_directory();
         for revision in surplus(&self.state.revisions) {
             self.state.revisions.remove(&revision);
             self.touch(CellKey::Revision(revision));

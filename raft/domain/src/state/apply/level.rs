@@ -18,6 +18,7 @@ impl Change<'_> {
         }
         self.state.level = to;
         self.touch(CellKey::Level);
+        self.record_sole_directory();
         self.audit(AuditEvent::LevelRaised(to), None);
         Ok(Effect::Done)
     }

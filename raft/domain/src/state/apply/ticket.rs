@@ -48,6 +48,7 @@ impl State {
             || self.mail_codes.values().any(|code| code.is_past(at))
             || self.exchanges.values().any(|exchange| at >= exchange.until)
             || self.ended.values().any(|until| at >= *until)
+            || self.claimed_staff.values().any(|claimed| at >= claimed.until)
             || self.cookies.values().any(|cookie| at >= cookie.until)
             || self.revocations.values().any(|revocation| revocation.is_past(at))
             || self.offline.responses.values().any(|kept| at >= kept.until)
@@ -161,6 +162,7 @@ impl Change<'_> {
         self.forget_sessions();
         self.forget_cookies();
         self.forget_revocations();
+        self.sweep_claimed_staff();
         self.forget_exchanges();
         self.forget_passwords();
         self.forget_responses();

@@ -164,6 +164,8 @@ impl AuditEvent {
             Self::RealmRestored { .. } => "realm.restore",
             Self::RealmRecovered { .. } => "realm.recover",
             Self::LevelRaised(_) => "realm.upgrade",
+            Self::IdOwnersRecorded => "directory.record-owners",
+            Self::ClaimedStaffForgotten => "staff.forget",
             Self::BackupBegun => "realm.backup",
             Self::DrillBegun { .. } | Self::DrillEnded { .. } => "realm.drill",
             Self::NodeAdmitted(..) => "node.admit",

@@ -63,6 +63,8 @@ impl AuditEvent {
             | Self::PointRemoved
             | Self::MirrorRebuilt
             | Self::SelfTestBegun
+            | Self::IdOwnersRecorded
+            | Self::ClaimedStaffForgotten
             | Self::SelfTestEnded { .. }
             | Self::ComputerRevoked
             | Self::ComputerReinstated

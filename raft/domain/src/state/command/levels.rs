@@ -56,6 +56,10 @@ impl Action {
             | Self::SendMailCodeAfterProof(_)
             | Self::SpendMailCodeAfterProof { .. }
             | Self::NoteRadiusServer { .. } => FeatureLevel::EIGHTH,
+            Self::RecordIdOwners(_)
+            | Self::RememberClaimedStaff { .. }
+            | Self::ForgetClaimedStaff(_)
+            | Self::MarkHadFactor(_) => FeatureLevel::NINTH,
             _ => FeatureLevel::START,
         }
     }

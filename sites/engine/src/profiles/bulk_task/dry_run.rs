@@ -99,7 +99,10 @@ pub async fn dry_run(
             }
         }
     }
-    left_out.extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
+    if config.user_id(&staff.user).directory == connection.directory_id() {
+        left_out
+            .extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
+    }
     let mut users = Vec::new();
     for (guid, ListedUser { account, user, .. }) in listed {
         let methods = state.credentials(users::subject(ports, &user)?).count();

@@ -108,7 +108,7 @@ async fn one(
         Ok(held) => held,
         Err(error) => return about(&typed, error).map(Plan::Settled),
     };
-    let before = profile_store::open(&context.ports, user.guid, &held).profile();
+    let before = profile_store::open(&context.ports, &user, &held).profile();
     // A profile with only a private address does not count as a registration.
     let has_answers = held.value.is_some() && before.as_ref().is_none_or(|before| !before.entries.is_empty());
     if has_answers && !replace {
@@ -124,7 +124,7 @@ async fn one(
     let profile = kept_answers::put(registered(context, hashing, answers).await?, kept);
     let profile = QaProfile { private_address, ..profile };
     let registered = Registered { profile, made_under };
-    let next = Some(context.seal(user.guid, registered, &held)?);
+    let next = Some(profile_store::seal_for(&context.ports, &user, registered, &held)?);
     Ok(Plan::Write(Write { directory, user, name: typed, held, next }))
 }
 

@@ -75,7 +75,7 @@ async fn one(
         };
         let Some(value) = &held.value else { return Ok(Outcome::Unchanged) };
         let is_due = always || profile_store::is_older(value, sealing);
-        let (registered, is_accepted) = match profile_store::open(&context.ports, user.guid, &held) {
+        let (registered, is_accepted) = match profile_store::open(&context.ports, user, &held) {
             Stored::Rewritten(registered) if rewritten == Rewritten::Accepted => (registered, true),
             Stored::Rewritten(_) => {
                 let why = "it is not the profile that this realm wrote last; it was not changed";
@@ -94,9 +94,10 @@ async fn one(
         let Registered { profile, made_under } = registered;
         let profile =
             kept_answers::sealed_anew(&*context.ports.vault, user.guid, profile).map_err(Failure::from)?;
-        let sealed = context.seal(user.guid, Registered { profile, made_under }, &held)?;
+        let sealed =
+            profile_store::seal_for(&context.ports, user, Registered { profile, made_under }, &held)?;
         if is_accepted {
-            context.note(rewritten.task(), &[user.guid]).await?;
+            context.note(rewritten.task(), &[user]).await?;
         }
         match profile_store::write(&context.permit()?, directory, user, &held, Some(&sealed)).await {
             Ok(()) => return Ok(Outcome::Changed),

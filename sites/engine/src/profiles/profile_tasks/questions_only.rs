@@ -9,7 +9,7 @@ use crate::profiles::{profile_store, user_methods};
 use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{ListedUser, ObjectGuid};
+use passquorum_domain::directory::{ListedUser, UserId};
 use passquorum_domain::ports::{HavingProfile, Listing};
 use serde::Serialize;
 use std::collections::HashSet;
@@ -45,7 +45,7 @@ struct Report<'a> {
     line: QuestionsOnly,
     lines: &'a mpsc::Sender<QuestionsOnly>,
     /// Several connections may show the same user.
-    known: HashSet<ObjectGuid>,
+    known: HashSet<UserId>,
 }
 
 impl Report<'_> {
@@ -100,7 +100,10 @@ async fn of_domain(
         for people in steps(page) {
             let mut unsure = Vec::new();
             for listed in people {
-                if report.known.insert(listed.user.guid) {
+                if report
+                    .known
+                    .insert(UserId { directory: connection.directory_id(), guid: listed.user.guid })
+                {
                     report.line.seen += 1;
                     if !user_methods::has_any(&state, users::subject(ports, &listed.user)?) {
                         unsure.push(listed);
@@ -112,7 +115,7 @@ async fn of_domain(
             let mut profiles = stream::iter(unsure).map(read).buffered(CONCURRENT_USERS);
             while let Some((held, listed)) = profiles.next().await {
                 let user = name_of(connection, &listed.account);
-                match held.map(|held| profile_store::open(ports, listed.user.guid, &held).profile()) {
+                match held.map(|held| profile_store::open(ports, &listed.user, &held).profile()) {
                     Ok(Some(profile)) if !profile.entries.is_empty() && profile.private_address.is_none() => {
                         report.line.found += 1;
                         report.line.users.push(FoundUser { user, dn: listed.dn.to_string() });

@@ -295,7 +295,7 @@ async fn one(
         Ok(held) => held,
         Err(error) => return about(&name, error).map(Plan::Settled),
     };
-    if !unreadable && matches!(profile_store::open(&context.ports, user.guid, &held), Stored::Foreign) {
+    if !unreadable && matches!(profile_store::open(&context.ports, user, &held), Stored::Foreign) {
         let why = "it cannot be decrypted and may belong to another realm; it was not changed";
         let problem = UserProblem::new(&name, ErrorCode::ForeignValue, why);
         return Ok(Plan::Settled(Outcome::Failed(problem)));

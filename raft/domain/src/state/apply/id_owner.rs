@@ -1,0 +1,70 @@
+//! Records which directory owns each id.
+
+use super::Change;
+use crate::directory::DirectoryId;
+use crate::state::CellKey;
+use crate::state::audit::AuditEvent;
+use crate::state::id_owner::{IdOwner, OwnerRecord, SharedId};
+use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::types::feature_level::FeatureLevel;
+
+impl Change<'_> {
+    /// Skips the ids that have an owner, so that any leader can start again.
+    pub(super) fn record_id_owners(&mut self, record: OwnerRecord) -> Outcome {
+        match record {
+            OwnerRecord::Owned { directory, keys } if keys.len() <= OwnerRecord::MAX_IDS => {
+                for key in keys {
+                    if self.state.id_owner(key) == IdOwner::NotRecorded {
+                        self.state.id_owners.insert(key, directory);
+                        self.touch(CellKey::IdOwner(key));
+                    }
+                }
+            }
+            OwnerRecord::Shared(ids) if ids.len() <= OwnerRecord::MAX_IDS => {
+                ids.into_iter().for_each(|id| self.record_shared_id(id));
+            }
+            OwnerRecord::Owned { .. } | OwnerRecord::Shared(_) => return Err(Rejection::TooLarge),
+            OwnerRecord::Default { directory, revision } => {
+                let current = self.state.config().ok_or(Rejection::NoRealm)?.revision;
+                if current != revision {
+                    return Err(Rejection::StaleRevision { current });
+                }
+                if self.state.default_owner.is_none() {
+                    self.set_default_owner(directory);
+                    self.audit(AuditEvent::IdOwnersRecorded, None);
+                }
+            }
+        }
+        Ok(Effect::Done)
+    }
+
+    fn record_shared_id(&mut self, id: SharedId) {
+        let key = id.bare_key;
+        if self.state.id_owner(key) != IdOwner::NotRecorded {
+            return;
+        }
+        self.state.shared_ids.insert(key, id.guid);
+        self.touch(CellKey::SharedId(key));
+        self.revoke_proofs(key, None);
+        if self.state.had_factor(key) || self.state.credentials(key).next().is_some() {
+            id.subjects.into_iter().for_each(|subject| self.mark_had_factor(subject));
+        }
+    }
+
+    /// The only directory of a realm owns all ids.
+    pub(super) fn record_sole_directory(&mut self) {
+        if self.state.level < FeatureLevel::NINTH || self.state.default_owner.is_some() {
+            return;
+        }
+        let config = self.state.config().filter(|config| !config.has_several_directories());
+        let sole = config.and_then(|config| Some(config.user_connections().next()?.directory_id()));
+        if let Some(directory) = sole {
+            self.set_default_owner(directory);
+        }
+    }
+
+    fn set_default_owner(&mut self, directory: DirectoryId) {
+        self.state.default_owner = Some(directory);
+        self.touch(CellKey::DefaultOwner);
+    }
+}

@@ -1,0 +1,65 @@
+//! What the realm remembers to protect a user: that an issuer claimed a role for them, and that they once had a factor.
+
+use super::Change;
+use crate::policy::scope::RoleScope;
+use crate::state::audit::AuditEvent;
+use crate::state::claimed_staff::ClaimedStaff;
+use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::{CellKey, State};
+use crate::types::feature_level::FeatureLevel;
+use crate::types::ids::KeyedHash;
+use crate::types::time::Timestamp;
+
+impl State {
+    /// The groups that an issuer has claimed for a user at a recent sign-in.
+    #[must_use]
+    pub fn claimed_groups(&self, subject: KeyedHash, now: Timestamp) -> &[RoleScope] {
+        let claimed = self.claimed_staff.get(&subject).filter(|claimed| now < claimed.until);
+        claimed.map(|claimed| claimed.groups.as_slice()).unwrap_or_default()
+    }
+
+    #[must_use]
+    pub fn claimed_staff_count(&self, now: Timestamp) -> usize {
+        self.claimed_staff.values().filter(|claimed| now < claimed.until).count()
+    }
+
+    /// Whether the user has the mark of a former factor. Present credentials do not count here.
+    #[must_use]
+    pub fn had_factor(&self, subject: KeyedHash) -> bool {
+        self.had_factor.contains(&subject)
+    }
+}
+
+impl Change<'_> {
+    pub(super) fn remember_claimed_staff(&mut self, subject: KeyedHash, groups: Vec<RoleScope>) -> Outcome {
+        if groups.len() > ClaimedStaff::MAX_GROUPS {
+            return Err(Rejection::TooLarge);
+        }
+        let until = self.at.plus(ClaimedStaff::LIFETIME);
+        self.state.claimed_staff.insert(subject, ClaimedStaff { groups, until });
+        self.touch(CellKey::ClaimedStaff(subject));
+        Ok(Effect::Done)
+    }
+
+    pub(super) fn forget_claimed_staff(&mut self, subject: KeyedHash) -> Outcome {
+        self.state.claimed_staff.remove(&subject).ok_or(Rejection::NotFound)?;
+        self.touch(CellKey::ClaimedStaff(subject));
+        self.audit(AuditEvent::ClaimedStaffForgotten, Some(subject));
+        Ok(Effect::Done)
+    }
+
+    pub(super) fn sweep_claimed_staff(&mut self) {
+        let expired = self.state.claimed_staff.iter().filter(|(_, claimed)| self.at >= claimed.until);
+        for subject in expired.map(|(subject, _)| *subject).collect::<Vec<_>>() {
+            self.state.claimed_staff.remove(&subject);
+            self.touch(CellKey::ClaimedStaff(subject));
+        }
+    }
+
+    /// Does nothing below feature level 9, where older programs apply the same commands.
+    pub(super) fn mark_had_factor(&mut self, subject: KeyedHash) {
+        if self.state.level >= FeatureLevel::NINTH && self.state.had_factor.insert(subject).is_none() {
+            self.touch(CellKey::HadFactor(subject));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+//! Which directory owns an id. The owner's user has the *bare key*, the keyed hash of the id alone, which all users have below feature
+//! level 9. The key of any other user includes their directory.
+//!
+//! Invariant: an owner never changes once it is recorded.
+
+use super::State;
+use crate::directory::{DirectoryId, ObjectGuid};
+use crate::types::ids::{KeyedHash, Revision};
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum IdOwner {
+    NotRecorded,
+    Directory(DirectoryId),
+    /// Several directories held the id, so its bare key is nobody's.
+    Unknown,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OwnerRecord {
+    /// This directory owns the ids with these bare keys.
+    Owned {
+        directory: DirectoryId,
+        keys: Vec<KeyedHash>,
+    },
+    Shared(Vec<SharedId>),
+    /// This directory owns all other ids, also future ones. `revision` is the configuration whose directories were listed.
+    Default {
+        directory: DirectoryId,
+        revision: Revision,
+    },
+}
+
+impl OwnerRecord {
+    pub const MAX_IDS: usize = 1_000;
+}
+
+/// An id that several directories hold.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SharedId {
+    pub guid: ObjectGuid,
+    pub bare_key: KeyedHash,
+    /// The new keys of its users.
+    pub subjects: Vec<KeyedHash>,
+}
+
+impl State {
+    #[must_use]
+    pub fn id_owner(&self, bare_key: KeyedHash) -> IdOwner {
+        if self.shared_ids.contains_key(&bare_key) {
+            return IdOwner::Unknown;
+        }
+        let owner = self.id_owners.get(&bare_key).copied().or(self.default_owner);
+        owner.map_or(IdOwner::NotRecorded, IdOwner::Directory)
+    }
+
+    #[must_use]
+    pub fn default_owner(&self) -> Option<DirectoryId> {
+        self.default_owner
+    }
+
+    /// Whether users of two directories can still have one key.
+    #[must_use]
+    pub fn lacks_id_owners(&self) -> bool {
+        self.default_owner.is_none() && self.config().is_some_and(|config| config.has_several_directories())
+    }
+
+    /// The ids whose owner is unknown.
+    pub fn shared_ids(&self) -> impl Iterator<Item = ObjectGuid> {
+        self.shared_ids.values().copied()
+    }
+}

@@ -1,0 +1,222 @@
+//! A user's key, which keeps equal ids in two directories apart. Until the state says which directory owns an id, the other directories
+//! are searched for a *twin*: another account with that id. [`owners`] records the owners.
+
+pub mod owners;
+
+use super::{is_looked_for, staff_connections};
+use crate::failure::Failure;
+use crate::ports::Ports;
+use futures::future::{join_all, try_join_all};
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId, UserRecord, UserRef};
+use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::ports::{DirectoryError, DirectoryReason, VaultError};
+use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord};
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::sealed::Purpose;
+use std::collections::BTreeMap;
+use std::time::Duration;
+use tokio::time::timeout;
+
+/// How long a lookup waits for a directory that is not the user's own.
+const TWIN_TIMEOUT: Duration = Duration::from_secs(1);
+const MAX_IDS_IN_NOTICE: usize = 20;
+
+/// The key of a user's credentials, counters, tickets and audit records.
+pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
+    let state = ports.consensus.local();
+    let bare = bare_key(ports, user.guid)?;
+    let id = user_id(&state, user);
+    let is_owner = match state.id_owner(bare) {
+        IdOwner::NotRecorded => config_of(&state, user).is_some(),
+        IdOwner::Directory(owner) => owner == id.directory,
+        IdOwner::Unknown => false,
+    };
+    if is_owner || planted::on(Plant::ShareIdsAcrossDirectories) {
+        Ok(bare)
+    } else {
+        qualified_key(ports, id)
+    }
+}
+
+/// Whether what is bound to the id alone belongs to this user.
+pub fn owns_id(ports: &Ports, user: &UserRef) -> Result<bool, VaultError> {
+    Ok(subject(ports, user)? == bare_key(ports, user.guid)?)
+}
+
+fn bare_key(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
+    ports.vault.keyed_hash(Purpose::Subject, &guid.0)
+}
+
+fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
+    ports.vault.keyed_hash(Purpose::Subject, &id.to_bytes())
+}
+
+pub(crate) fn user_id(state: &State, user: &UserRef) -> UserId {
+    config_of(state, user).map_or_else(|| RealmConfig::empty().user_id(user), |config| config.user_id(user))
+}
+
+/// The newest configuration with the user's connection. A bulk task may outlive its connection.
+fn config_of<'s>(state: &'s State, user: &UserRef) -> Option<&'s RealmConfig> {
+    let mut configs = state.config().into_iter().chain(state.revisions().rev().map(|kept| &kept.config));
+    configs.find(|config| config.connection(user.connection).is_some()).map(|config| &**config)
+}
+
+/// Whether an account that this connection shows can register or sign in.
+fn is_in_use(config: &RealmConfig, connection: &DomainConnection) -> bool {
+    config.may_serve_users_of(connection) || staff_connections(config).any(|id| id == connection.id)
+}
+
+/// The connections in which a twin would have this user's key.
+fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) -> Vec<&'c DomainConnection> {
+    let state = ports.consensus.local();
+    if !state.lacks_id_owners()
+        || bare_key(ports, user.guid).is_ok_and(|key| state.id_owner(key) != IdOwner::NotRecorded)
+        || planted::on(Plant::ShareIdsAcrossDirectories)
+    {
+        return Vec::new();
+    }
+    let own = config.user_id(user).directory;
+    config
+        .user_connections()
+        .filter(|other| other.directory_id() != own && is_in_use(config, other))
+        .collect()
+}
+
+/// The logon name of the account with this id.
+async fn read_name(
+    ports: &Ports,
+    connection: &DomainConnection,
+    guid: ObjectGuid,
+) -> Result<Option<String>, DirectoryError> {
+    let user = UserRef { connection: connection.id, guid, dc: String::new() };
+    let record = match ports.directories.open(connection.id).await?.read(&user).await {
+        Err(error) if error.reason == DirectoryReason::NotFound => return Ok(None),
+        other => other?,
+    };
+    let is_held = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
+        // A global catalog also shows the users of other domains.
+        Some(ldaps) => DirectoryId::new(ldaps.kind, &record.dn) == connection.directory_id(),
+        None => is_looked_for(&record, connection),
+    };
+    Ok(is_held.then(|| format!("{}\\{}", connection.alias, record.account)))
+}
+
+/// One name for each directory that holds the id. A directory that is down must not stop the others, so it is passed over.
+async fn find_holders(ports: &Ports, connections: &[&DomainConnection], guid: ObjectGuid) -> Vec<String> {
+    let mut requests = Vec::new();
+    for connection in connections {
+        requests.push(timeout(TWIN_TIMEOUT, read_name(ports, connection, guid)));
+    }
+    let responses = join_all(requests).await;
+    let mut names = BTreeMap::new();
+    for (connection, response) in connections.iter().zip(responses) {
+        if let Ok(Ok(Some(name))) = response {
+            names.insert(connection.directory_id(), name);
+        }
+    }
+    names.into_values().collect()
+}
+
+/// Whether an account in another directory has this user's key. Neither is served then.
+pub(super) async fn has_twin(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> bool {
+    let user = &record.user;
+    let twins = find_holders(ports, &twin_connections(ports, config, user), user.guid).await;
+    if twins.is_empty() {
+        return false;
+    }
+    tracing::warn!(guid = %user.guid, "two directories hold one id, so neither account is served; the audit log names them");
+    let note = format!("{} has the same id as {}, so neither is served", record.dn, twins.join(" and "));
+    if let Err(failure) = audit_twin(ports, user.guid, &note).await {
+        tracing::warn!(%failure, "cannot record that two directories hold one id");
+    }
+    true
+}
+
+/// Strangers can cause any number of lookups, so an id gets one record in the audit window.
+async fn audit_twin(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), Failure> {
+    let key = bare_key(ports, guid)?;
+    let event = AuditEvent::NotServed(Site::SelfService);
+    let state = ports.consensus.local();
+    if state.audit_of(key).any(|record| record.actor == Actor::Realm && record.event == event) {
+        return Ok(());
+    }
+    ports.record(Actor::Realm, event, Some(key), note).await
+}
+
+/// Makes an unknown name take as long as [`has_twin`] takes for a user of this connection.
+pub(super) async fn search_decoy_twin(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) {
+    let decoy = UserRef { connection: connection.id, guid: ObjectGuid([0xff; 16]), dc: String::new() };
+    find_holders(ports, &twin_connections(ports, config, &decoy), decoy.guid).await;
+}
+
+/// Makes sure that `key` is this user's alone, before a credential is stored under it. Here every other directory has to answer.
+pub(crate) async fn reserve_key(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+    key: KeyedHash,
+) -> Result<(), Failure> {
+    let mut requests = Vec::new();
+    for connection in twin_connections(ports, config, user) {
+        requests.push(read_name(ports, connection, user.guid));
+    }
+    let twins = try_join_all(requests).await?;
+    if twins.iter().any(Option::is_some) {
+        return Err(Failure::new(ErrorCode::SessionExpired));
+    }
+    if owners::are_due(&ports.consensus.local()) {
+        // The leader may have listed this directory before the account existed.
+        let directory = config.user_id(user).directory;
+        let record = OwnerRecord::Owned { directory, keys: vec![bare_key(ports, user.guid)?] };
+        ports.commit(Actor::User(key), Action::RecordIdOwners(record)).await?;
+        // Brings the local state, from which the key comes, up to date.
+        ports.current().await?;
+    }
+    if subject(ports, user)? == key { Ok(()) } else { Err(Failure::new(ErrorCode::SessionExpired)) }
+}
+
+/// Tells administrators about ids whose owner is not recorded or unknown.
+pub async fn notices(ports: &Ports, state: &State) -> Vec<Finding> {
+    let mut notices = Vec::from_iter(shared_ids_notice(ports, state).await);
+    if state.lacks_id_owners() {
+        let remedy = if state.level() < FeatureLevel::NINTH {
+            "Run `passquorum upgrade finalise`."
+        } else {
+            "The leader records it once it can list the users of every connection. If this lasts, read the leader's log."
+        };
+        let what = "The realm has not recorded which directory owns each user's id. Until then, accounts with equal ids are not \
+                    served, and registering a method needs all directories.";
+        notices.push(Finding { severity: Severity::Note, what: what.to_owned(), remedy: remedy.to_owned() });
+    }
+    notices
+}
+
+async fn shared_ids_notice(ports: &Ports, state: &State) -> Option<Finding> {
+    let config = state.config().filter(|config| config.has_several_directories())?;
+    let connections: Vec<_> = config.user_connections().collect();
+    let mut requests = Vec::new();
+    for guid in state.shared_ids().take(MAX_IDS_IN_NOTICE) {
+        requests.push(find_holders(ports, &connections, guid));
+    }
+    let holders = join_all(requests).await;
+    let mut pairs: Vec<_> =
+        holders.iter().filter(|names| names.len() > 1).map(|names| names.join(" and ")).collect();
+    let more = state.shared_ids().count() - holders.len();
+    pairs.extend((more > 0).then(|| format!("the accounts of {more} more ids")));
+    let remedy = "Find out why the ids are equal, and delete any account that is a copy. Give the others a passcode to register again.";
+    (!pairs.is_empty()).then(|| Finding {
+        severity: Severity::Note,
+        what: format!(
+            "These accounts have equal ids, so their earlier methods work for neither: {}.",
+            pairs.join("; ")
+        ),
+        remedy: remedy.to_owned(),
+    })
+}

@@ -1,0 +1,105 @@
+//! The leader's one-time duty in a realm that reaches feature level 9 with several directories: to record which one owns each id.
+
+use super::{bare_key, is_in_use, qualified_key};
+use crate::failure::Failure;
+use crate::ports::Ports;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId};
+use passquorum_domain::ports::Listing;
+use passquorum_domain::state::State;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord, SharedId};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::KeyedHash;
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Default)]
+struct DirectoryListing {
+    ids: BTreeSet<ObjectGuid>,
+    is_in_use: bool,
+}
+
+type Listings = BTreeMap<DirectoryId, DirectoryListing>;
+
+pub(crate) fn are_due(state: &State) -> bool {
+    state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
+}
+
+/// Lists all directories and records the owners. The largest becomes the default owner, whose ids need no records.
+pub(crate) async fn record(ports: &Ports) -> Result<(), Failure> {
+    let state = ports.current().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let listings = list_all(ports, config).await?;
+    let largest = listings.iter().max_by_key(|(_, listing)| (listing.is_in_use, listing.ids.len()));
+    let Some((&default, _)) = largest else { return Ok(()) };
+    for record in plan_exceptions(ports, &state, &listings, default)? {
+        ports.commit(Actor::Realm, Action::RecordIdOwners(record)).await?;
+    }
+    let shared = ports.current().await?.shared_ids().count();
+    let detail = ports.seal_detail(&format!("ids that several directories hold: {shared}"))?;
+    let record = OwnerRecord::Default { directory: default, revision: config.revision };
+    ports.commit_with(Actor::Realm, Action::RecordIdOwners(record), Some(detail)).await.map(drop)
+}
+
+async fn list_all(ports: &Ports, config: &RealmConfig) -> Result<Listings, Failure> {
+    let connections: Vec<_> = config.user_connections().collect();
+    // While one directory is down, the others are not listed again and again.
+    for connection in &connections {
+        ports.directories.open(connection.id).await?.check().await?;
+    }
+    let mut listings = Listings::new();
+    for connection in connections {
+        let listing = listings.entry(connection.directory_id()).or_default();
+        listing.is_in_use |= is_in_use(config, connection);
+        let directory = ports.directories.open(connection.id).await?;
+        let mut pages = directory.list(&Listing::default()).await?;
+        while let Some(page) = pages.next().await? {
+            listing.ids.extend(page.iter().map(|listed| listed.user.guid));
+        }
+    }
+    Ok(listings)
+}
+
+/// The missing records of the ids that the default owner does not get.
+fn plan_exceptions(
+    ports: &Ports,
+    state: &State,
+    listings: &Listings,
+    default: DirectoryId,
+) -> Result<Vec<OwnerRecord>, Failure> {
+    let others = listings.iter().filter(|(directory, _)| **directory != default);
+    let ids: BTreeSet<ObjectGuid> = others.flat_map(|(_, listing)| &listing.ids).copied().collect();
+    let mut owned = BTreeMap::<DirectoryId, Vec<KeyedHash>>::new();
+    let mut shared = Vec::new();
+    for guid in ids {
+        let key = bare_key(ports, guid)?;
+        if state.id_owner(key) != IdOwner::NotRecorded {
+            continue;
+        }
+        match possible_owners(listings, guid).as_slice() {
+            [owner] if *owner == default => {}
+            [owner] => owned.entry(*owner).or_default().push(key),
+            several => {
+                let subjects =
+                    several.iter().map(|&directory| qualified_key(ports, UserId { directory, guid }));
+                shared.push(SharedId { guid, bare_key: key, subjects: subjects.collect::<Result<_, _>>()? });
+            }
+        }
+    }
+    let mut records: Vec<_> =
+        shared.chunks(OwnerRecord::MAX_IDS).map(|ids| OwnerRecord::Shared(ids.to_vec())).collect();
+    for (directory, keys) in owned {
+        let batches = keys.chunks(OwnerRecord::MAX_IDS);
+        records.extend(batches.map(|keys| OwnerRecord::Owned { directory, keys: keys.to_vec() }));
+    }
+    Ok(records)
+}
+
+/// A directory that serves nobody, such as a clone for tests, costs the users of another one nothing.
+fn possible_owners(listings: &Listings, guid: ObjectGuid) -> Vec<DirectoryId> {
+    let holders = listings.iter().filter(|(_, listing)| listing.ids.contains(&guid));
+    let any_in_use = holders.clone().any(|(_, listing)| listing.is_in_use);
+    holders.filter(|(_, listing)| listing.is_in_use == any_in_use).map(|(directory, _)| *directory).collect()
+}

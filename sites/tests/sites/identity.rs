@@ -1,0 +1,247 @@
+//! Equal ids in two directories are two users, before, during and after the rise to feature level 9.
+
+#![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
+
+use crate::browser::{Browser, STEP, register, start};
+use crate::daily_tasks::leader;
+use crate::factors::{add_codes, forgot, overview, press, reset};
+use crate::fakes::{Controller, SECOND, World};
+use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
+use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, UserRef};
+use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::policy::workflow::*;
+use passquorum_domain::ports::Vault as _;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::id_owner::OwnerRecord;
+use passquorum_domain::types::ids::{ConnectionId, KeyedHash, NodeId};
+use passquorum_domain::types::sealed::Purpose;
+use passquorum_sites_engine::profiles::profile_store::{self, Stored};
+use passquorum_sites_engine::users::{self, UserMatch, identity};
+use serde_json::json;
+use uuid::Uuid;
+
+const PASSWORD: &str = "Alice-0ld-Secret";
+const ALICE: &str = "EXAMPLE\\alice";
+const TWIN: &str = "OTHER\\twin";
+const DORA: &str = "OTHER\\dora";
+const ALICE_ID: u8 = 1;
+const THIRD: ConnectionId = ConnectionId(Uuid::from_u128(0xc3));
+
+fn raise(world: &World, level: u32) {
+    for from in world.consensus.state().level().number()..level {
+        let raise = Action::RaiseLevel { from: from.into(), to: (from + 1).into(), asked: vec![NodeId(1)] };
+        world.consensus.apply(raise).unwrap();
+    }
+}
+
+fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
+    let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
+    change(&mut config);
+    world.consensus.configure(ConfigChange::Replace(Box::new(config)));
+}
+
+fn connect(world: &World, id: ConnectionId, alias: &str, base: &str) {
+    let ldaps = json!({
+        "servers": [format!("ldaps://{}.example.com", alias.to_lowercase())],
+        "base": base,
+        "authorities": include_str!("authorities/other.pem"),
+        "bind_name": "svc",
+        "bind_password": world.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), b"secret").unwrap(),
+    });
+    let endpoint = DirectoryEndpoint::Ldaps(serde_json::from_value(ldaps).unwrap());
+    configure(world, |config| {
+        let connection =
+            DomainConnection { id, alias: alias.into(), endpoint, ..config.connections[0].clone() };
+        config.connections.push(connection);
+        let scope = UserScope { connection: id, ..config.policies[0].scope[0].clone() };
+        config.policies[0].scope.push(scope);
+    });
+}
+
+/// Two directories whose users reset with recovery codes. Dora is in the second.
+fn realm(level: u32) -> World {
+    let world = World::new();
+    raise(&world, level);
+    connect(&world, SECOND, "OTHER", "DC=other");
+    configure(&world, |config| {
+        let offered = [Registrable::RecoveryCodes, Registrable::App].into();
+        let mut workflows = config.policies[0].workflows.iter_mut();
+        workflows.find(|workflow| workflow.kind == WorkflowKind::Register).unwrap().activities = vec![
+            Activity::AuthenticateWithPassword(PasswordAuthentication {}),
+            Activity::RegisterMethods(RegisterMethods { offered, least: 1, ..RegisterMethods::usual() }),
+        ];
+    });
+    let factor = Factor::RecoveryCode;
+    world.set_steps(vec![Activity::AuthenticateWithFactor(FactorAuthentication { factor }), reset()]);
+    add_account(&world, "dora", 40);
+    world
+}
+
+/// Copies Alice's entry into the second directory.
+fn add_account(world: &World, account: &str, id: u8) -> UserRef {
+    let mut user = world.directory.user("alice");
+    user.record.user.connection = SECOND;
+    user.record.user.guid = ObjectGuid([id; 16]);
+    user.record.account = account.into();
+    user.record.upn = None;
+    user.record.dn = DistinguishedName::parse(&format!("CN={account},DC=other")).unwrap();
+    world.second.add(user.clone());
+    user.record.user
+}
+
+fn key(world: &World, user: &UserRef) -> KeyedHash {
+    users::subject(&world.ports(), user).unwrap()
+}
+
+async fn register_codes(world: &World, name: &str) -> Vec<String> {
+    add_codes(&mut overview(world, name, PASSWORD).await.0).await
+}
+
+async fn accepts(world: &World, name: &str, code: &str) -> bool {
+    forgot(world, name).await.0.post(STEP, &[("code", code)]).await.heading() == "Choose a new password"
+}
+
+async fn record_owners(world: &World) -> bool {
+    leader(world, 1).0.record_id_owners().await
+}
+
+async fn notices(world: &World) -> String {
+    let notices = identity::notices(&world.ports(), &world.consensus.state()).await;
+    notices.into_iter().map(|notice| notice.what).collect()
+}
+
+#[tokio::test]
+async fn twins_have_separate_methods() {
+    let world = realm(9);
+    add_account(&world, "twin", ALICE_ID);
+    let codes = register_codes(&world, TWIN).await;
+    assert!(!accepts(&world, ALICE, &codes[0]).await);
+    assert!(accepts(&world, TWIN, &codes[0]).await);
+    world.second.set_controller(Controller::Down);
+    assert!(accepts(&world, ALICE, &register_codes(&world, ALICE).await[0]).await);
+}
+
+#[tokio::test]
+async fn twins_of_one_name_are_not_merged() {
+    let world = realm(9);
+    add_account(&world, "alice", ALICE_ID);
+    let ports = world.ports();
+    let config = ports.local_config().unwrap();
+    let found = users::find(&ports, &config, &LoginName::parse("alice").unwrap()).await.unwrap();
+    assert!(matches!(found, UserMatch::Several));
+}
+
+#[tokio::test]
+async fn neither_twin_is_served_at_level_8() {
+    let world = realm(8);
+    let codes = register_codes(&world, ALICE).await;
+    let twin = add_account(&world, "twin", ALICE_ID);
+    assert!(!accepts(&world, TWIN, &codes[0]).await);
+    assert!(!accepts(&world, ALICE, &codes[0]).await);
+    let state = world.consensus.state();
+    let records = state.audit_of(key(&world, &twin)).filter(|record| record.actor == Actor::Realm);
+    assert_eq!(records.filter(|record| matches!(record.event, AuditEvent::NotServed(_))).count(), 1);
+    world.second.remove("twin");
+    assert!(accepts(&world, ALICE, &codes[0]).await);
+}
+
+#[tokio::test]
+async fn an_outage_at_level_8_stops_only_registrations_elsewhere() {
+    let world = realm(8);
+    let codes = register_codes(&world, DORA).await;
+    let twin = add_account(&world, "twin", ALICE_ID);
+    world.directory.set_controller(Controller::Down);
+    assert!(accepts(&world, DORA, &codes[0]).await);
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "register", TWIN).await;
+    browser.post(STEP, &[("password", PASSWORD)]).await;
+    assert_eq!(press(&mut browser, "add-recovery-codes").await.status.as_u16(), 503);
+    assert_eq!(world.consensus.state().credentials(key(&world, &twin)).count(), 0);
+}
+
+#[tokio::test]
+async fn an_upgrade_keeps_the_methods_of_both_directories() {
+    let world = realm(8);
+    let of_alice = register_codes(&world, ALICE).await;
+    let of_dora = register_codes(&world, DORA).await;
+    raise(&world, 9);
+    world.second.set_controller(Controller::Down);
+    assert!(!record_owners(&world).await);
+    assert!(notices(&world).await.contains("has not recorded"));
+    world.second.set_controller(Controller::Up);
+    assert!(record_owners(&world).await);
+    assert_eq!(notices(&world).await, "");
+    add_account(&world, "twin", ALICE_ID);
+    assert!(!accepts(&world, TWIN, &of_alice[0]).await);
+    assert!(accepts(&world, ALICE, &of_alice[0]).await);
+    assert!(accepts(&world, DORA, &of_dora[0]).await);
+}
+
+#[tokio::test]
+async fn a_registration_that_the_listing_missed_is_kept() {
+    let world = realm(8);
+    raise(&world, 9);
+    let codes = register_codes(&world, DORA).await;
+    let config = world.ports().local_config().unwrap();
+    let record =
+        OwnerRecord::Default { directory: config.connections[0].directory_id(), revision: config.revision };
+    world.consensus.apply(Action::RecordIdOwners(record)).unwrap();
+    assert!(accepts(&world, DORA, &codes[0]).await);
+}
+
+#[tokio::test]
+async fn methods_of_an_unknown_owner_work_for_neither_twin() {
+    let world = realm(8);
+    let codes = register_codes(&world, ALICE).await;
+    let twin = add_account(&world, "twin", ALICE_ID);
+    raise(&world, 9);
+    assert!(record_owners(&world).await);
+    for (name, user) in [(TWIN, twin), (ALICE, world.directory.user("alice").record.user)] {
+        assert!(!accepts(&world, name, &codes[0]).await);
+        assert!(world.consensus.state().had_factor(key(&world, &user)));
+        assert!(notices(&world).await.contains(name));
+    }
+}
+
+#[tokio::test]
+async fn an_unused_clone_costs_no_methods() {
+    let world = realm(8);
+    configure(&world, |config| config.policies[0].scope.truncate(1));
+    add_account(&world, "twin", ALICE_ID);
+    let codes = register_codes(&world, ALICE).await;
+    raise(&world, 9);
+    assert!(record_owners(&world).await);
+    assert!(accepts(&world, ALICE, &codes[0]).await);
+}
+
+#[test]
+fn a_key_depends_on_the_directory_and_not_on_the_connection() {
+    let world = realm(9);
+    let twin = add_account(&world, "twin", ALICE_ID);
+    let original = key(&world, &twin);
+    let moved = UserRef { connection: THIRD, ..twin };
+    let alice = key(&world, &world.directory.user("alice").record.user);
+    assert!(![original, alice].contains(&key(&world, &moved)), "an unknown connection");
+    connect(&world, THIRD, "AGAIN", "OU=People,dc=Other");
+    assert_eq!(key(&world, &moved), original, "two connections");
+    configure(&world, |config| {
+        config.connections.remove(1);
+        config.policies[0].scope.remove(1);
+    });
+    assert_eq!(key(&world, &moved), original, "only the new connection");
+}
+
+#[tokio::test]
+async fn a_profile_copied_to_a_twin_is_not_used() {
+    let world = World::raised();
+    connect(&world, SECOND, "OTHER", "DC=other");
+    let dora = add_account(&world, "dora", 40);
+    for name in [ALICE, DORA] {
+        register(&world.node("n1"), name, PASSWORD).await;
+    }
+    let twin = add_account(&world, "twin", ALICE_ID);
+    let ports = world.ports();
+    assert!(matches!(profile_store::read(&ports, &*world.second, &twin).await, Ok(Stored::Rewritten(_))));
+    assert!(matches!(profile_store::read(&ports, &*world.second, &dora).await, Ok(Stored::Profile(_))));
+}
