@@ -900,6 +900,10 @@ class Recipes:
         self.get("runReport", body={"report": "audit", "action": "configuration", "file": "csv"})
         self.get("runReport", [400], body={"report": "resets", "policy": "No such policy"})
 
+    def listNotices(self): self.get("listNotices")
+
+    def forgetClaim(self): self.get("forgetClaim", [404], body={"name": "alice"})
+
     def explainUser(self):
         found = [self.get("explainUser", body={"name": name}).json()["found"] for name in ("alice", "nobody-at-all")]
         if found != ["one", "nobody"]:

@@ -92,6 +92,9 @@ pub struct NodeStatus {
     /// RADIUS servers and identity providers that prove less than they should.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub factors: Vec<Finding>,
+    /// The command line adds these from the API, since `/status` must not wait for a directory.
+    #[serde(skip)]
+    pub notices: Vec<Finding>,
 }
 
 /// Whether a node can look up breached passwords.
@@ -185,6 +188,7 @@ impl Health {
             idle_policies: idle.into_iter().map(|policy| policy.name.clone()).collect(),
             controllers: DomainControllers::of(&state),
             factors: projections::factors::findings(&state),
+            notices: Vec::new(),
             cluster: self.consensus.status(),
             mirror: self.mirrored.borrow().clone(),
             points: self.published.borrow().clone(),

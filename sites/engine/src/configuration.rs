@@ -8,6 +8,7 @@ pub mod directory_names;
 pub mod editing;
 pub mod history;
 pub mod legacy;
+pub mod notices;
 mod password_warnings;
 pub mod saving;
 pub mod scripts;

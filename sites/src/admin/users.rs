@@ -16,6 +16,7 @@ use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
 use passquorum_sites_engine::profiles::explained::{self, Decided, PolicyExplanation};
 use passquorum_sites_engine::profiles::reset_verdict::ResetObstacle;
 use passquorum_sites_engine::staff::permission::Permission;
+use passquorum_sites_engine::users::standing::claims;
 
 pub(super) const PART: &str = "/admin/users";
 
@@ -60,6 +61,16 @@ impl UserPage {
 
 pub(super) async fn start(context: AdminContext) -> Result<Response, PageError> {
     render_as(StatusCode::OK, &UserPage::blank(&context)?)
+}
+
+pub(super) async fn forget_claim(
+    context: AdminContext,
+    Checked(form): Checked,
+) -> Result<Response, PageError> {
+    if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
+        claims::forget(&context.app.ports, context.staff.actor(), &name).await?;
+    }
+    find(context, Checked(form)).await
 }
 
 /// A POST, so that no user name appears in a URL.

@@ -1,11 +1,18 @@
-//! The status of the cluster as this node sees it. `passquorum status --json` prints it.
+//! The status of the cluster and the realm's notices, as this node sees them. `passquorum status` prints both.
 
 use super::Shared;
 use axum::Json;
 use axum::extract::State;
 use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::projections::findings::Finding;
+use passquorum_sites_engine::configuration::notices;
 
 /// `GET /api/v1/status`.
 pub(super) async fn show(State(ports): State<Shared>) -> Json<ClusterStatus> {
     Json(ports.consensus.status())
+}
+
+/// `GET /api/v1/notices`.
+pub(super) async fn list_notices(State(ports): State<Shared>) -> Json<Vec<Finding>> {
+    Json(notices::list(&ports).await)
 }

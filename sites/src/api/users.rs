@@ -1,12 +1,15 @@
-//! `POST /api/v1/users/explain`: explains whether a user can reset, and which policy serves them.
+//! `/api/v1/users/…`: one user's standing and policy, and whether they can reset.
 
 use super::Shared;
+use super::auth::Caller;
 use super::problem::ApiProblem;
 use super::request::Body;
-use axum::Json;
 use axum::extract::State;
+use axum::{Extension, Json};
+use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_sites_engine::profiles::explained::{PolicyExplanation, explain};
+use passquorum_sites_engine::users::standing::claims;
 use serde::Deserialize;
 
 /// The name is in the body, so that it does not get into logs of URLs.
@@ -27,4 +30,13 @@ pub(super) async fn why(
     body: Body,
 ) -> Result<Json<PolicyExplanation>, ApiProblem> {
     Ok(Json(explain(&ports, &name_in(&body)?).await?))
+}
+
+pub(super) async fn forget_claim(
+    State(ports): State<Shared>,
+    Extension(caller): Extension<Caller>,
+    body: Body,
+) -> Result<StatusCode, ApiProblem> {
+    claims::forget(&ports, caller.actor, &name_in(&body)?).await?;
+    Ok(StatusCode::NO_CONTENT)
 }

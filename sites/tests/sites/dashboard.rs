@@ -6,6 +6,7 @@ use crate::notify::with_mail;
 use crate::reports::{busy_day, configure, reset_at};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::mail::Notices;
 use passquorum_domain::ports::Clock;
 use passquorum_domain::ports::history::Entry;
@@ -62,6 +63,10 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
 async fn beyond_the_allowance_every_administrator_is_warned_and_the_trend_has_one_count_a_day() {
     const WARNING: &str = "The policies serve 4 users, and the allowance is 3. Nothing is blocked.";
     let world = realm();
+    // All users are staff, so the policy without administrators of its own has to come first.
+    let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
+    config.policies.reverse();
+    world.consensus.configure(ConfigChange::Replace(Box::new(config)));
     configure(&world, |general| general.reports.allowance = Some(3));
     count_next_day(&world).await;
     let page = first_page(&world).await;

@@ -57,6 +57,14 @@ pub(crate) fn realm() -> World {
     world
 }
 
+/// The same, but Hilda reads in place of Alice, whom the delegated policy therefore serves.
+pub(crate) fn realm_with_ordinary_alice() -> World {
+    let world = realm();
+    world.directory.edit("alice", |user| user.groups = vec![dn("Staff")]);
+    world.directory.edit("hilda", |user| user.groups = vec![dn("Role of alice")]);
+    world
+}
+
 pub(crate) async fn signed_in(world: &World, name: &str) -> Browser {
     let mut browser = Browser::new(world.node("n1"));
     let (_, password) = PASSWORDS.into_iter().find(|(known, _)| *known == name).unwrap();
@@ -251,13 +259,13 @@ async fn an_administrator_of_a_policy_takes_back_what_changed_it_and_nothing_els
 
 #[tokio::test]
 async fn a_dry_run_and_the_search_tell_an_administrator_of_a_policy_of_that_one_only() {
-    let world = realm();
+    let world = realm_with_ordinary_alice();
     let mut olga = signed_in(&world, "olga").await;
     let workflow = config(&world).policies[0].workflows[0].id;
     let path = format!("/admin/policies/{POLICY}/workflows/{workflow}");
     let fields = fields_of(&olga.get(&path).await);
     let mut told = Vec::new();
-    for name in ["alice", "hilda", "nobody"] {
+    for name in ["alice", "root", "hilda", "nobody"] {
         let mut fields = fields.clone();
         set(&mut fields, "do", "try");
         set(&mut fields, "tester", name);
@@ -266,7 +274,7 @@ async fn a_dry_run_and_the_search_tell_an_administrator_of_a_policy_of_that_one_
         told.push(page.html.contains("This policy serves no user with this name."));
         assert_eq!(page.html.contains("Step by step"), name == "alice", "{name}: {}", page.html);
     }
-    assert_eq!(told, [false, true, true]);
+    assert_eq!(told, [false, true, true, true]);
     let found = olga.get("/admin/search?q=lock").await;
     assert!(found.html.contains(&POLICY.to_string()), "{}", found.html);
     assert!(!found.html.contains(&OTHER.to_string()) && !found.html.contains("/admin/general"));
@@ -333,8 +341,7 @@ async fn nobody_wins_a_role_by_a_policy_that_others_administer() {
     register(&node, "root", "Rita-0ld-Secret").await;
     world.consensus.configure(ConfigChange::SetAdministrators(delegating));
     let page = reset("root").await;
-    assert_eq!(page.status, StatusCode::FORBIDDEN, "{}", page.html);
-    assert!(page.html.contains("You may use the Admin or the Helpdesk site"), "{}", page.html);
+    assert!(page.html.contains("attempts left"), "{}", page.html);
     // The policy's lockout must not govern the sign-in of staff. Its administrator could otherwise lock them out, or
     // allow guessing of their passwords.
     let mut policy = config(&world).policies[0].clone();

@@ -5,7 +5,7 @@
 use crate::browser::{Browser, Page, STEP, start};
 use crate::custom::{FILLED, FORGOT, badge};
 use crate::fakes::{FakeExtensions, POLICY, World};
-use crate::roles::{OTHER, give, realm, signed_in};
+use crate::roles::{OTHER, give, realm_with_ordinary_alice, signed_in};
 use crate::staff::{administrator, fields_of, send, set};
 use http::StatusCode;
 use passquorum_domain::config::admin_role::AdminRole;
@@ -34,7 +34,7 @@ async fn proved(node: &axum::Router) -> Page {
 
 #[tokio::test]
 async fn a_run_that_fails_is_found_by_the_request_that_the_persons_page_names() {
-    let world = realm();
+    let world = realm_with_ordinary_alice();
     give(&world, "bob", AdminRole::PolicyAdministrator([OTHER].into()));
     world.set_steps(steps());
     let fault = ScriptFault { line: 4, column: 7, message: "there is no function shwo".into() };
@@ -49,7 +49,7 @@ async fn a_run_that_fails_is_found_by_the_request_that_the_persons_page_names() 
         assert!(!page.html.contains(inside), "{inside}: {}", page.html);
     }
 
-    for (name, sees) in [("root", true), ("alice", true), ("olga", true), ("bob", false)] {
+    for (name, sees) in [("root", true), ("hilda", true), ("olga", true), ("bob", false)] {
         let mut browser = signed_in(&world, name).await;
         browser.node = node.clone();
         for (address, runs) in
@@ -71,7 +71,7 @@ async fn a_run_that_fails_is_found_by_the_request_that_the_persons_page_names() 
 
 #[tokio::test]
 async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy() {
-    let world = realm();
+    let world = realm_with_ordinary_alice();
     let own = Activity::Custom(Box::new(badge()));
     world.set_steps([steps(), vec![own]].concat());
     let fault = ScriptFault { line: 4, column: 7, message: "it gives up".into() };
@@ -86,7 +86,7 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
     person.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     assert_eq!(person.post(STEP, &[]).await.heading(), "Tell us your badge");
     assert!(person.post(STEP, &FILLED).await.html.contains("PQ-SCRIPT-FAILED"));
-    for (name, sees) in [("root", true), ("alice", false), ("olga", false)] {
+    for (name, sees) in [("root", true), ("hilda", false), ("olga", false)] {
         let mut browser = signed_in(&world, name).await;
         browser.node = node.clone();
         let page = browser.get("/admin/scripts?failed=yes").await;
@@ -100,7 +100,7 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
 /// A command runs under the node's account, so its output is restricted even without any user input.
 #[tokio::test]
 async fn what_a_command_writes_is_for_the_full_role_alone() {
-    let world = realm();
+    let world = realm_with_ordinary_alice();
     let command = Some(FakeExtensions::COMMAND.parse().unwrap());
     let around = Some(Box::new(Hooks { command, ..Hooks::default() }));
     world.set_steps(vec![
@@ -113,7 +113,7 @@ async fn what_a_command_writes_is_for_the_full_role_alone() {
     start(&mut person, "forgot-password", "alice").await;
     person.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
     person.post(STEP, &[]).await;
-    for (name, sees) in [("root", true), ("alice", false), ("olga", false)] {
+    for (name, sees) in [("root", true), ("hilda", false), ("olga", false)] {
         let mut browser = signed_in(&world, name).await;
         browser.node = node.clone();
         let page = browser.get("/admin/scripts").await;

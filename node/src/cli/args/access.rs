@@ -10,6 +10,14 @@ pub enum AccessCommand {
     Set(AccessArgs),
     /// Print a one-time link to the set-up in the browser, for a realm that has no administrators yet.
     Link(Local),
+    /// Stop counting a user as staff whose role an identity provider no longer claims.
+    ForgetClaim {
+        /// Which node to ask.
+        #[command(flatten)]
+        local: Local,
+        /// The user: `DOMAIN\name`, a user principal name, an account name or an email address.
+        user: String,
+    },
 }
 
 /// `access set`.

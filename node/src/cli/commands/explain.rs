@@ -11,12 +11,18 @@ use serde_json::{Value, json};
 enum Explained {
     Nobody,
     Several,
-    One { dn: String, domain: String, policies: Vec<Decided>, verdict: Option<VerdictText> },
+    One {
+        dn: String,
+        domain: String,
+        standing: Option<Summary>,
+        policies: Vec<Decided>,
+        verdict: Option<Summary>,
+    },
 }
 
 /// A node of an earlier release sends none.
 #[derive(Deserialize)]
-struct VerdictText {
+struct Summary {
     text: String,
 }
 
@@ -42,8 +48,11 @@ pub(super) async fn run(args: &ExplainArgs) -> Result<(), Failure> {
         Explained::Several => Err(Failure::not_now(
             "more than one user has this name; use DOMAIN\\name or the user principal name",
         )),
-        Explained::One { dn, domain, policies, verdict } => {
+        Explained::One { dn, domain, standing, policies, verdict } => {
             answer(&format!("{} in {}", plain(&dn), plain(&domain)))?;
+            if let Some(standing) = standing {
+                answer(&format!("standing: {}", plain(&standing.text)))?;
+            }
             for (place, policy) in (1..).zip(&policies) {
                 answer(&format!("{place}. {}: {}", plain(&policy.name), plain(&policy.why)))?;
             }

@@ -1,4 +1,4 @@
-//! `policy add` and `access set`: what a new realm needs before an administrator can sign in to the Admin site.
+//! `policy add` and `access`: who may use the sites, which a new realm needs before an administrator can sign in to the Admin site.
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
 use super::{Failure, answer, connection_of, data_dir, log, plain};
@@ -96,6 +96,12 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
 pub(super) async fn access(command: AccessCommand) -> Result<(), Failure> {
     match command {
         AccessCommand::Set(args) => set_access(args).await,
+        AccessCommand::ForgetClaim { local, user } => {
+            let client = Client::of(data_dir(&local.dir)?);
+            let body = json!({ "name": user }).to_string().into_bytes();
+            client.send(http::Method::POST, "/api/v1/users/forget-claim", &[], body).await?;
+            answer(&format!("the claimed role of {} is forgotten", plain(&user)))
+        }
         AccessCommand::Link(local) => {
             let made: Value =
                 Client::of(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;

@@ -20,6 +20,10 @@ use passquorum_raft::PeerIdentity;
 use serde::Deserialize;
 use serde_json::json;
 use std::fmt::Write as _;
+use std::time::Duration;
+use tokio::time::timeout;
+
+const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
     let client = Client::of(data_dir(&args.output.local.dir)?);
@@ -31,6 +35,7 @@ pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
     }
     let asked = client.get::<NodeStatus>("/status").await;
     let status = asked.map_err(|error| if args.check { unchecked(error) } else { error.into() })?;
+    let status = NodeStatus { notices: fetch_notices(&client).await, ..status };
     answer(&if args.output.json { in_json(&status)? } else { render(&status) })?;
     if !args.output.json {
         // A node in the perimeter, or one that has just joined, has no configuration to show.
@@ -40,6 +45,13 @@ pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
         }
     }
     Ok(if args.check { checked(&all_findings(&status)) } else { Exit::Done })
+}
+
+/// A DMZ node has none, nor has a program of feature level 8.
+pub(super) async fn fetch_notices(client: &Client) -> Vec<Finding> {
+    let response = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
+    let notices = response.ok().and_then(Result::ok).unwrap_or_default();
+    notices.into_iter().map(|notice| Finding { what: plain(&notice.what), ..notice }).collect()
 }
 
 /// `--ready`. It fails with 1 only, since Docker reserves the exit code 2 of a health check.
@@ -99,10 +111,10 @@ fn all_findings(told: &NodeStatus) -> Vec<Finding> {
     all
 }
 
-/// Policies that serve nobody or that this node cannot apply, and factors that prove too little.
+/// Policies that serve nobody or that this node cannot apply, factors that prove too little, and notices.
 pub(super) fn of_policies(told: &NodeStatus) -> Vec<Finding> {
     let mut all: Vec<_> = told.idle_policies.iter().map(|policy| idle(policy)).collect();
-    all.extend(told.factors.iter().cloned());
+    all.extend(told.factors.iter().chain(&told.notices).cloned());
     if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
         const WHAT: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
         all.push(Finding { severity: Severity::Bad, what: WHAT.to_owned(), remedy: why.clone() });

@@ -7,9 +7,9 @@ use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
-use crate::users::standing::{self, PolicyDecision, SkipReason};
-use passquorum_domain::directory::{LoginName, UserRecord};
-use passquorum_domain::policy::scope::ScopeDecision;
+use crate::users::standing::{self, PolicyDecision, SkipReason, Standing};
+use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
@@ -26,11 +26,45 @@ pub enum PolicyExplanation {
         dn: String,
         /// The alias of the connection through which a policy serves the user, or else of the first that shows them.
         domain: String,
+        standing: Box<StandingSummary>,
         policies: Vec<Decided>,
         verdict: ResetVerdict,
         #[serde(skip)]
         account: Box<ExplainedAccount>,
     },
+}
+
+#[derive(Debug, Serialize)]
+pub struct StandingSummary {
+    pub staff: bool,
+    pub protected: bool,
+    pub access_account: bool,
+    /// The groups that the realm remembers from an issuer's claim.
+    pub claimed_groups: Vec<DistinguishedName>,
+    pub text: String,
+}
+
+impl StandingSummary {
+    fn new(standing: Standing, claimed: &[RoleScope]) -> Self {
+        let labels = [
+            standing.is_staff().then_some("staff"),
+            standing.is_protected().then_some("protected account"),
+            standing.is_access_account().then_some("access account"),
+            (!standing.is_privileged()).then_some("ordinary user"),
+        ];
+        let mut text = labels.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        if !claimed.is_empty() {
+            let names: Vec<_> = claimed.iter().map(|role| role.group.as_str()).collect();
+            text = format!("{text} (an identity provider has claimed {})", names.join("; "));
+        }
+        Self {
+            staff: standing.is_staff(),
+            protected: standing.is_protected(),
+            access_account: standing.is_access_account(),
+            claimed_groups: claimed.iter().map(|role| role.group.clone()).collect(),
+            text,
+        }
+    }
 }
 
 /// What only the Admin site shows.
@@ -91,6 +125,9 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     };
     let mut serving = None;
     let assessment = standing::assess(config, &matches).await?;
+    let subject = users::subject(ports, matches.user())?;
+    let standing =
+        Box::new(StandingSummary::new(assessment.standing, state.claimed_groups(subject, ports.now())));
     let is_passed_over = assessment.skip_reason() == Some(SkipReason::Delegated);
     let is_undecided = assessment.serving().is_err();
     let decided = assessment.decisions.into_iter().map(
@@ -125,9 +162,9 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     };
     let account = Box::new(ExplainedAccount {
         record: UserRecord::clone(record),
-        subject: users::subject(ports, matches.user())?,
+        subject,
         password: PasswordDates::of(ports, config, matched).await?,
     });
     let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
-    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, policies, verdict, account })
+    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, standing, policies, verdict, account })
 }

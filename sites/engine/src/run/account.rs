@@ -49,6 +49,9 @@ impl Context<'_> {
         ports
             .record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), Some(self.subject()), &note)
             .await?;
+        if self.progress.link.is_some() {
+            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("link-void")));
+        }
         Err(Failure::new(ErrorCode::SessionExpired).saying(Key("task-standing-changed")))
     }
 

@@ -21,6 +21,7 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, TicketId};
+use passquorum_domain::types::time::Span;
 
 /// One try to set a password in these accounts.
 pub(crate) struct Delivery {
@@ -130,9 +131,30 @@ impl Context<'_> {
         if !self.delivers() {
             return Ok(&[]);
         }
-        let (policy, user) = (self.policy()?, self.known_user()?);
-        let find = || connected_systems::accounts(&self.app.ports, self.config(), policy, user);
-        Ok(self.connected_accounts.get_or_init(find).await)
+        let accounts = self.connected_accounts.get_or_try_init(|| self.find_accounts(self.systems())).await?;
+        Ok(accounts.as_slice())
+    }
+
+    /// The user's accounts in these systems, as far as this run may set them.
+    pub(crate) async fn find_accounts(
+        &self,
+        systems: Vec<&ConnectedSystem>,
+    ) -> Result<Vec<SystemAccount>, Failure> {
+        let ports = &self.app.ports;
+        let user = self.known_user()?;
+        let max_age = Span::days(self.policy()?.first_password.max_account_days.into());
+        let mut lookups = Vec::new();
+        for system in systems {
+            lookups.push(async move {
+                let account = connected_systems::account(ports, self.config(), system, user).await;
+                if self.progress.link.is_some() {
+                    account.require_unused(ports.now().minus(max_age)).await
+                } else {
+                    account
+                }
+            });
+        }
+        Ok(join_all(lookups).await)
     }
 
     /// The ticket of the password that the run has set, or that its present step sets.

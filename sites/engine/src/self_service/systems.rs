@@ -2,7 +2,6 @@
 
 use super::outcome::End;
 use crate::activity::check_password::{self, Checked};
-use crate::connected_systems;
 use crate::connected_systems::results::{SystemReport, SystemTries};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -10,7 +9,6 @@ use crate::locale::{Key, Texts, text};
 use crate::run::{Context, basis};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, StepForm, Typing};
-use futures::future::join_all;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
 use passquorum_domain::state::ticket::{TicketResult, TicketState};
@@ -81,14 +79,11 @@ async fn deliver(
     password: &Password,
     is_due: fn(&SystemTries) -> bool,
 ) -> Result<(), Failure> {
-    let (ports, user) = (&context.app.ports, context.known_user()?);
-    let mut lookups = Vec::new();
+    let mut systems = Vec::new();
     for (system, tries) in tries(context).await? {
-        lookups.extend(
-            is_due(&tries).then(|| connected_systems::account(ports, context.config(), system, user)),
-        );
+        systems.extend(is_due(&tries).then_some(system));
     }
-    let accounts = join_all(lookups).await;
+    let accounts = context.find_accounts(systems).await?;
     context.delivery(password, &accounts).await?.deliver().await;
     Ok(())
 }

@@ -11,6 +11,7 @@ mod running;
 
 use crate::attempt::Claimant;
 use crate::users::roles::Member;
+use crate::users::standing::claims;
 use crate::visitor::Visitor;
 use passquorum_domain::authentication::method_attempt::AttemptPlace;
 pub use password::{credentials, sign_in};
@@ -62,6 +63,10 @@ pub async fn admit(
     Identified { name, matches, way, claimed }: Identified,
     origin: Origin,
 ) -> Result<Admission, Failure> {
+    if let Some(groups) = &claimed {
+        // First of all: a user who is refused here, or still lacks a second factor, needs the protection too.
+        claims::remember(ports, config, &matches, groups).await?;
+    }
     let marks = claimed.as_deref().map(|groups| GroupMark::all(ports, groups)).transpose()?;
     let proof = SignInProof { at: ports.now(), way, second_factor: None, claimed: marks };
     let (member, note) = (Member { matches, claimed }, format!("{name} from {origin}, {proof}"));

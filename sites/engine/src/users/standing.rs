@@ -3,6 +3,8 @@
 //! Invariants: only [`assess`] creates a [`Standing`]; no ticket opens and no run changes a method without one; it is never stored, so
 //! each request that changes something asks again.
 
+pub mod claims;
+
 use super::roles::{groups_of, need_factor, operators_need_factor};
 use super::{DirectoryMatch, DirectoryMatches, matches_of, once_each};
 use crate::ports::Ports;
@@ -157,6 +159,42 @@ pub async fn privileged_needs(
     Ok(applies.then_some(needs))
 }
 
+/// The groups with a role on either site.
+pub(crate) fn staff_groups(config: &RealmConfig) -> Vec<RoleScope> {
+    [groups_of(config, Site::Admin), groups_of(config, Site::Helpdesk)].concat()
+}
+
+pub(crate) fn is_among(group: &RoleScope, groups: &[RoleScope]) -> bool {
+    groups.iter().any(|other| other.connection == group.connection && other.group.is_same(&group.group))
+}
+
+/// The index of the serving policy, for counts and notices, which cannot ask the directory about each user.
+pub(crate) fn find_policy_index(
+    config: &RealmConfig,
+    is_staff: bool,
+    admits: impl Fn(&ManagementPolicy) -> bool,
+) -> Option<usize> {
+    let mut follows_delegated = false;
+    for (index, policy) in config.policies.iter().enumerate().filter(|(_, policy)| admits(policy)) {
+        if !is_staff || skip_for_privileged(config, policy, follows_delegated).is_none() {
+            return Some(index);
+        }
+        follows_delegated = true;
+    }
+    None
+}
+
+fn skip_for_privileged(
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    follows_delegated: bool,
+) -> Option<SkipReason> {
+    if config.is_delegated(policy.id) {
+        return Some(SkipReason::Delegated);
+    }
+    (follows_delegated && !policy.requires_factor_of_staff()).then_some(SkipReason::RequiresNoFactor)
+}
+
 /// A user's groups and OUs among those that the configuration names.
 struct Memberships<'m> {
     matches: &'m DirectoryMatches,
@@ -169,8 +207,8 @@ impl<'m> Memberships<'m> {
         matches: &'m DirectoryMatches,
         extra_groups: &[RoleScope],
     ) -> Result<Self, DirectoryError> {
-        let mut named =
-            [&groups_of(config, Site::Admin), &groups_of(config, Site::Helpdesk), extra_groups].concat();
+        let mut named = staff_groups(config);
+        named.extend_from_slice(extra_groups);
         named.extend(config.policies.iter().flat_map(|policy| policy.safeguards.protected_groups.clone()));
         let mut by_connection = Vec::new();
         for matched in matches.iter() {
@@ -193,11 +231,15 @@ impl<'m> Memberships<'m> {
 
     /// A membership that is too weak to give a role still protects.
     fn contains(&self, group: &RoleScope) -> bool {
-        let is_claimed = |claimed: &RoleScope| {
-            claimed.connection == group.connection && claimed.group.is_same(&group.group)
-        };
         self.belonging_for(group).is_some_and(|belonging| belonging.to.contains(&group.group))
-            || (self.matches.claimed_groups.iter().any(is_claimed) && !planted::on(Plant::IgnoreClaimedRoles))
+            || (is_among(group, &self.matches.claimed_groups) && !planted::on(Plant::IgnoreClaimedRoles))
+    }
+
+    /// Only such a membership lifts a protection.
+    fn proves(&self, group: &RoleScope) -> bool {
+        self.belonging_for(group).is_some_and(|belonging| {
+            belonging.to.contains(&group.group) && !belonging.unproven.contains(&group.group)
+        })
     }
 
     fn is_gone(&self, group: &RoleScope) -> bool {
@@ -226,7 +268,7 @@ impl<'m> Memberships<'m> {
             if let ScopeDecision::Allowed(part) = &decision.scope
                 && standing.is_protected
                 && safeguards.exclude_protected
-                && !safeguards.protected_groups.iter().any(|group| self.contains(group))
+                && !safeguards.protected_groups.iter().any(|group| self.proves(group))
             {
                 decision.scope = ScopeDecision::Protected(part.clone());
             }
@@ -235,13 +277,12 @@ impl<'m> Memberships<'m> {
                 None
             } else if standing.is_access_account {
                 Some(SkipReason::AccessAccount)
-            } else if standing.is_privileged() && config.is_delegated(policy.id) {
-                follows_delegated = true;
-                Some(SkipReason::Delegated)
+            } else if standing.is_privileged() {
+                skip_for_privileged(config, policy, follows_delegated)
             } else {
-                (follows_delegated && !policy.requires_factor_of_staff())
-                    .then_some(SkipReason::RequiresNoFactor)
+                None
             };
+            follows_delegated |= decision.skipped == Some(SkipReason::Delegated);
             decisions.push(decision);
         }
         decisions

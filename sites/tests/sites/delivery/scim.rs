@@ -36,7 +36,7 @@ impl Services for ScimService {
     }
 }
 
-async fn reset_with(users: Value, patch: Result<u16, ServiceError>) -> (Page, Vec<(String, Value)>) {
+async fn connect(users: Value, patch: Result<u16, ServiceError>) -> (World, Arc<ScimService>) {
     let world = world().await;
     let url = "https://scim.example.com/v2/".parse().unwrap();
     let token =
@@ -53,6 +53,11 @@ async fn reset_with(users: Value, patch: Result<u16, ServiceError>) -> (Page, Ve
     });
     let service = Arc::new(ScimService { users, patch, patched: Mutex::default() });
     *world.services.0.lock().unwrap() = Some(service.clone());
+    (world, service)
+}
+
+async fn reset_with(users: Value, patch: Result<u16, ServiceError>) -> (Page, Vec<(String, Value)>) {
+    let (world, service) = connect(users, patch).await;
     let (_, page) = reset(&world).await;
     (page, service.patched.lock().unwrap().clone())
 }
@@ -93,4 +98,11 @@ async fn a_service_that_ignores_the_filter_or_hides_a_match_gets_no_password() {
         says(&page, words);
         assert_eq!(patched, []);
     }
+}
+
+#[tokio::test]
+async fn a_link_sets_no_scim_account() {
+    let (world, service) = connect(list(&[json!({ "id": "1", "userName": "alice" })]), Ok(204)).await;
+    says(&choose(&mut links::open_link(&world).await, NEW).await, NOT_ALLOWED);
+    assert!(service.patched.lock().unwrap().is_empty());
 }

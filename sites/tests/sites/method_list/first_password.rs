@@ -44,7 +44,7 @@ fn links(world: &World, to: &str) -> Vec<String> {
     letters(world).iter().filter(|mail| mail.to.to_string() == to).map(|mail| link_in(&mail.text)).collect()
 }
 
-async fn sent(world: &World) -> String {
+pub(crate) async fn sent(world: &World) -> String {
     send_link(world, "1", &[("to", HOME)]).await;
     links(world, HOME).pop().unwrap()
 }
@@ -114,6 +114,23 @@ async fn the_account_is_checked_when_the_link_is_sent_when_it_is_opened_and_befo
     let link = sent(&world).await;
     add_app(&world, &mut alice(&world).await, 0).await;
     assert!(open(&world, &link).await.1.html.contains(VOID));
+}
+
+#[tokio::test]
+async fn a_links_second_try_checks_the_account_again() {
+    let changes: [fn(&mut FakeUser); 2] = [
+        |user| user.has_logged_on = true,
+        |user| user.groups.push(DistinguishedName::parse("CN=PQ Admins,DC=example,DC=com").unwrap()),
+    ];
+    for change in changes {
+        let world = hiring();
+        let (mut browser, _) = open(&world, &sent(&world).await).await;
+        world.directory.set_controller(Controller::Remembers);
+        assert_eq!(choose(&mut browser, "Refused by the domain 7").await.heading(), NEW_PASSWORD);
+        world.directory.edit("alice", change);
+        assert!(choose(&mut browser, FIRST).await.html.contains(VOID));
+        assert_ne!(world.directory.user("alice").password, FIRST);
+    }
 }
 
 #[tokio::test]

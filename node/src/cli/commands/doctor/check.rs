@@ -19,7 +19,7 @@ use passquorum_domain::types::time::Timestamp;
 pub(super) async fn run(data: &DataDir) -> DoctorReport {
     let (client, now) = (Client::of(data.clone()), SystemClock.now());
     let told = match timely(client.get::<NodeStatus>("/status")).await {
-        Ok(told) => told,
+        Ok(told) => NodeStatus { notices: status::fetch_notices(&client).await, ..told },
         // A full disk may be why the node does not run.
         Err(error) if error.is_outage() => {
             return DoctorReport::of(vec![

@@ -3,7 +3,7 @@
 //!
 //! If the node does not answer, the view shows that and continues.
 
-use super::{in_json, render, word};
+use super::{fetch_notices, in_json, render, word};
 use crate::cli::client::Client;
 use crate::cli::commands::{Failure, answer};
 use crate::server::supervise;
@@ -19,8 +19,11 @@ pub(super) async fn run(client: &Client, as_json: bool) -> Result<(), Failure> {
     let stop = supervise::stop_signal()?;
     tokio::pin!(stop);
     let screen = (!as_json && std::io::stdout().is_terminal()).then(Screen::enter).transpose()?;
+    // Once only, since they may cost requests to the directories.
+    let notices = fetch_notices(client).await;
     loop {
         let seen = client.get::<NodeStatus>("/status").await;
+        let seen = seen.map(|status| NodeStatus { notices: notices.clone(), ..status });
         match (&screen, as_json) {
             (_, true) => answer(&match seen {
                 Ok(status) => in_json(&status)?,

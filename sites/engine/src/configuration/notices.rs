@@ -1,0 +1,103 @@
+//! Lasting warnings about a realm that works. They are notes, so they change no exit code.
+
+use crate::ports::Ports;
+use crate::users::{identity, standing};
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::scope::{RoleScope, UserScope};
+use passquorum_domain::projections::findings::{Finding, Severity};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use std::time::Duration;
+use tokio::time::timeout;
+
+const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// All notices, from this node's own state. It needs no quorum.
+pub async fn list(ports: &Ports) -> Vec<Finding> {
+    let state = ports.consensus.local();
+    let Some(config) = state.config() else { return Vec::new() };
+    let mut notices = timeout(DIRECTORY_TIMEOUT, identity::notices(ports, &state)).await.unwrap_or_else(|_| {
+        let what = "It is not known whether two directories hold the same id, because one did not respond in time.";
+        vec![note(what.to_owned(), "Run passquorum doctor --check to see which directory is slow.")]
+    });
+    notices.extend(check_config(ports, config));
+    notices
+}
+
+/// The notices that a change would add, in whole sentences.
+pub(super) fn list_added(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let known = check_config(ports, present);
+    let added = check_config(ports, next)
+        .into_iter()
+        .filter(|notice| known.iter().all(|old| old.what != notice.what));
+    added.map(|notice| format!("{} {}", notice.what, notice.remedy)).collect()
+}
+
+fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
+    let issuers = config.general.factors.issuers.iter().filter(|issuer| issuer.groups_claim.is_some());
+    let policies = config.policies.iter().filter(|policy| may_leave_staff_unserved(config, policy));
+    issuers.map(|issuer| describe_claims(ports, issuer)).chain(policies.map(describe_delegated)).collect()
+}
+
+fn describe_claims(ports: &Ports, issuer: &Issuer) -> Finding {
+    let cause = format!("The identity provider {} gives roles by a claim.", issuer.name);
+    if !ports.is_at(FeatureLevel::NINTH) {
+        return note(
+            format!(
+                "{cause} Below feature level 9 such staff are not remembered, so the helpdesk can take over their accounts."
+            ),
+            "Put them into the role's group in the directory too, or run passquorum upgrade finalise and have them sign in.",
+        );
+    }
+    let count = ports.consensus.local().claimed_staff_count(ports.now());
+    note(
+        format!(
+            "{cause} Staff who have not signed in with it cannot be known, so the helpdesk can take over their accounts."
+        ),
+        &format!(
+            "Have new staff sign in at once, or put them into the role's group in the directory too. Remembered so far: {count}."
+        ),
+    )
+}
+
+fn describe_delegated(policy: &ManagementPolicy) -> Finding {
+    note(
+        format!(
+            "The policy {} has administrators of its own, so it serves no staff. Staff in its scope may be left without a policy.",
+            policy.name
+        ),
+        "Name the groups of staff in a policy that requires a factor and has no administrators of its own. To check a user, run passquorum policy explain USER.",
+    )
+}
+
+/// Goes by the names in the scopes, without the directory, so it assumes that any group of staff has members in the scope.
+fn may_leave_staff_unserved(config: &RealmConfig, policy: &ManagementPolicy) -> bool {
+    let is_unserved = |scope: &UserScope, role: &RoleScope| {
+        let connections = config.connection(scope.connection).zip(config.connection(role.connection));
+        let admits = |other: &ManagementPolicy| other.scope.iter().any(|outer| covers(outer, scope, role));
+        connections.is_some_and(|(own, other)| own.id == other.id || own.may_share_users(other))
+            && !scope.denied_groups.contains(&role.group)
+            && standing::find_policy_index(config, true, admits).is_none()
+    };
+    config.is_delegated(policy.id)
+        && standing::staff_groups(config)
+            .iter()
+            .any(|role| policy.scope.iter().any(|scope| is_unserved(scope, role)))
+}
+
+/// Whether `outer` admits each member of the role's group whom `inner` admits.
+fn covers(outer: &UserScope, inner: &UserScope, role: &RoleScope) -> bool {
+    let allows_role = outer.connection == role.connection
+        && outer.allowed_groups.iter().any(|group| group.is_same(&role.group));
+    let allows_all = outer.connection == inner.connection
+        && inner.allowed_groups.iter().all(|group| outer.allowed_groups.contains(group))
+        && inner.allowed_ous.iter().all(|ou| outer.allowed_ous.iter().any(|parent| ou.is_within(parent)));
+    (allows_role || allows_all)
+        && outer.denied_groups.iter().all(|group| inner.denied_groups.contains(group))
+        && outer.denied_ous.iter().all(|ou| inner.denied_ous.contains(ou))
+}
+
+fn note(what: String, remedy: &str) -> Finding {
+    Finding { severity: Severity::Note, what, remedy: remedy.to_owned() }
+}
