@@ -23,6 +23,9 @@ pub(super) static KNOWN: LazyLock<Keys> = LazyLock::new(|| {
     english.layers.first().and_then(|layer| keys(&layer.source).ok()).unwrap_or_default()
 });
 
+/// Texts of earlier releases that no page shows any more. Operators' catalogues and trees may still have them.
+const RETIRED: [&str; 2] = ["methods-not-for-staff", "reset-not-for-staff"];
+
 /// An error in a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {why}")]
@@ -46,7 +49,7 @@ pub(super) fn keys(source: &str) -> Result<Keys, Mistake> {
 
 /// Checks a file of somebody else: it may have only keys and parameters that the program knows.
 pub(super) fn check(source: &str) -> Result<(), Mistake> {
-    for (key, values) in keys(source)? {
+    for (key, values) in keys(source)?.into_iter().filter(|(key, _)| !RETIRED.contains(&key.as_str())) {
         let mistake = |why| Mistake { line: line_of(source, &key), why };
         let known = KNOWN.get(&key).ok_or_else(|| mistake(format!("there is no text named {key}")))?;
         if let Some(value) = values.difference(known).next() {
