@@ -28,12 +28,13 @@ shipped() {
     read -r -a nodes <<<"$RIG_NODES"
     sed -e "s|10.0.0.11:8443|${nodes[0]}|; s|10.0.0.12:8443|${nodes[1]}|; s|10.0.0.13:8443|${nodes[2]}|" \
         -e "s|listen 443|listen $RIG_LISTEN|; s|:443\b|:${RIG_LISTEN##*:}|; s|pw.corp.example|localhost|" \
+        -e "s|/var/log/[a-z0-9]*/access.log|$dir/access.log|" \
         -e "s|/etc/ssl/passquorum|$dir|g; s|127.0.0.0/8|127.0.0.1/32|" "$here/../$1"
 }
 
 start_nginx() {
     {
-        echo "daemon off; master_process off; pid $dir/pid; events {} http { access_log off;"
+        echo "daemon off; master_process off; pid $dir/pid; events {} http { access_log $dir/access.log;"
         for kind in client_body proxy fastcgi uwsgi scgi; do echo "${kind}_temp_path $dir/$kind;"; done
         shipped proxies/nginx.conf
         echo '}'
@@ -54,10 +55,7 @@ start_apache2() {
 }
 
 start_caddy() {
-    {
-        printf '%s\n' '{' 'admin off' 'auto_https off' "default_bind ${RIG_LISTEN%:*}" '}'
-        shipped proxies/Caddyfile
-    } >"$dir/settings"
+    shipped proxies/Caddyfile | sed "s|^{\$|{\nadmin off\nauto_https off\ndefault_bind ${RIG_LISTEN%:*}|" >"$dir/settings"
     XDG_DATA_HOME=$dir XDG_CONFIG_HOME=$dir start_group "$pid_file" "$dir/log" caddy run --adapter caddyfile --config "$dir/settings"
 }
 

@@ -110,6 +110,13 @@ async fn staff_sign_in_and_a_user_registers_and_resets_by_passkey_while_the_lead
     assert!(bytes <= 4_000, "{cookies:?}");
 
     browser.stop().await.unwrap();
-    drop(proxy);
+    let link = format!("{site}/self-service/first-password?code=secret-of-the-link");
+    assert_eq!(status(&link, "127.0.0.2", "Accept: */*").await, "200");
     cluster.stop().await.unwrap();
+    assert!(status(&link, "127.0.0.2", "Accept: */*").await.starts_with('5'));
+    drop(proxy);
+    let logs = ["log", "access.log"]
+        .map(|name| std::fs::read_to_string(files.join(name)).unwrap_or_default())
+        .concat();
+    assert!(logs.contains("first-password") && !logs.contains("secret-of-the-link"), "{logs}");
 }
