@@ -24,6 +24,7 @@ mod history_store;
 mod join;
 mod keys;
 mod labels;
+mod lease;
 mod lines;
 mod mail;
 mod methods;
@@ -100,6 +101,9 @@ const WORKFLOWS: ApiAccess = ApiAccess::Scope(ApiScope::Workflows);
 const FIRST_PASSWORD: ApiAccess = ApiAccess::Scope(ApiScope::FirstPassword);
 const REPORTS: ApiAccess = ApiAccess::Scope(ApiScope::Reports);
 const HELPDESK: ApiAccess = ApiAccess::Scope(ApiScope::Helpdesk);
+
+/// The routes that show the state of the cluster. A node serves them although it may have missed the revocation of a token.
+const WITHOUT_QUORUM: [&str; 2] = ["/api/v1/status", "/api/v1/nodes"];
 
 /// Every route, as `api/openapi.yaml` describes it.
 pub const ROUTES: &[ApiRoute] = &[
@@ -240,7 +244,8 @@ pub const ROUTES: &[ApiRoute] = &[
 /// Guards each route of a router with [`ApiAccess::Monitor`].
 pub(crate) fn for_monitors(monitoring: Router, ports: Ports, sources: SourceLimits) -> Router {
     let uses = auth::Uses::default();
-    let guard = auth::Guard { ports: Arc::new(ports), sources, uses, access: ApiAccess::Monitor };
+    let guard =
+        auth::Guard { ports: Arc::new(ports), sources, uses, access: ApiAccess::Monitor, lease: None };
     let pass = async |State(guard): State<Arc<auth::Guard>>, request, next| guard.pass(request, next).await;
     monitoring.route_layer(from_fn_with_state(Arc::new(guard), pass))
 }
@@ -273,11 +278,13 @@ async fn enter(State(parts): State<Arc<RouteParts>>, mut request: Request, next:
 pub(crate) fn router(app: &App) -> Router {
     let (shared, sources): (Shared, _) = (Arc::new(app.ports.clone()), &app.sources);
     let (limits, uses) = (profiles::TaskLimits::new(sources), auth::Uses::default());
+    let lease = lease::StateLease::default();
     ROUTES
         .iter()
         .fold(Router::new(), |router, route| {
             let (ports, sources, uses) = (Arc::clone(&shared), sources.clone(), uses.clone());
-            let guard = auth::Guard { ports, sources, uses, access: route.access };
+            let lease = (!WITHOUT_QUORUM.contains(&route.path)).then(|| lease.clone());
+            let guard = auth::Guard { ports, sources, uses, access: route.access, lease };
             let (app, limits, body) = (app.clone(), limits.clone(), DefaultBodyLimit::max(route.body_limit));
             let layer = from_fn_with_state(Arc::new(RouteParts { guard, app, limits, body }), enter);
             router.route(route.path, (route.handler)().route_layer(layer))

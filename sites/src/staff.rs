@@ -38,6 +38,20 @@ use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::Staff;
 use watch::Watch;
 
+const CLUSTER_PAGE: &str = "/admin/nodes";
+
+/// The routes that a node serves although it may have missed the end of a session: those that help to repair the cluster, and the
+/// sign-out, which must still clear the cookie.
+const WITHOUT_QUORUM: [&str; 7] = [
+    CLUSTER_PAGE,
+    "/admin/cluster",
+    "/admin/instances",
+    "/admin/manual",
+    "/admin/manual/{picture}",
+    "/admin/sign-out",
+    "/helpdesk/sign-out",
+];
+
 /// Who may call a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Access {
@@ -185,6 +199,7 @@ async fn let_in(
     let check = match guard.check_session(&visit, &staff, reads).await {
         Ok(SessionCheck::Ended) => return signed_out(app, &visit, &staff, reads).await,
         Ok(check) => check,
+        Err(_) if route.path == home(Site::Admin) => return go(CLUSTER_PAGE, None),
         Err(failure) => return PageError(failure.again(home(*site))).into_response(),
     };
     // The Helpdesk site checks the roles itself, since they depend on the user who is being helped.
@@ -223,9 +238,9 @@ impl Visit {
 }
 
 impl Guard {
-    /// Checks whether a session still holds. A change needs the cluster's present state, since this node may not know yet of a
-    /// sign-out. On the Admin site it also needs a fresh answer of the directory, which the Helpdesk site asks for in each task.
-    /// A read may use what is a few seconds old.
+    /// Checks whether a session still holds. That needs the cluster's present state, since this node may not know yet of a
+    /// sign-out. On the Admin site a change also needs a fresh answer of the directory, which the Helpdesk site asks for in each task.
+    /// A read may use an answer that is a few seconds old.
     async fn check_session(
         &self,
         visit: &Visit,
@@ -233,9 +248,9 @@ impl Guard {
         reads: bool,
     ) -> Result<SessionCheck, Failure> {
         let ports = &self.app.ports;
-        // Without a quorum a sign-out must still clear the cookie.
         let changes = !reads && !self.route.path.ends_with("/sign-out");
-        let state = if changes { ports.current().await? } else { ports.consensus.local() };
+        let needs_quorum = changes || !WITHOUT_QUORUM.contains(&self.route.path);
+        let state = if needs_quorum { ports.current().await? } else { ports.consensus.local() };
         let config = state.config().filter(|_| !cookies::has_ended(ports, &state, &visit.cookies, staff));
         Ok(match config {
             None => SessionCheck::Ended,

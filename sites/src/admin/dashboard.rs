@@ -1,5 +1,4 @@
-//! The first page: what to do next, who has registered, what users did, and the cluster. It reads only this node's state and history,
-//! so it works without a quorum.
+//! The first page: what to do next, who has registered, what users did, and the cluster.
 
 mod advice;
 mod chart;

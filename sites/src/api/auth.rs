@@ -3,9 +3,11 @@
 //!
 //! The secret part of a token is compared by keyed hash, in constant time. Another node may have created an unknown token a moment
 //! ago, so it is looked up in the realm's committed state before it is refused. So is a known one before it changes anything
-//! but a label: it may have been revoked through another node. A source that keeps sending wrong tokens is refused for a while, unless it
+//! but a label, or if this node's state may be stale: it may have been revoked through another node.
+//! A source that keeps sending wrong tokens is refused for a while, unless it
 //! sends a right one that this node knows. Now and then the realm records when a token was last used.
 
+use super::lease::StateLease;
 use super::monitors::may_watch;
 use super::problem::ApiProblem;
 use super::{ApiAccess, Shared};
@@ -40,6 +42,8 @@ pub(super) struct Guard {
     pub(super) sources: SourceLimits,
     pub(super) uses: Uses,
     pub(super) access: ApiAccess,
+    /// None for a route that works without a quorum.
+    pub(super) lease: Option<StateLease>,
 }
 
 /// The tokens whose use this node has recorded recently.
@@ -149,7 +153,8 @@ impl Guard {
         let is_change =
             !method.is_safe() && !matches!(needed, ApiScope::Read | ApiScope::Reports | ApiScope::Labels);
         let caller = self.holder(headers, sent_too_many).await?;
-        if is_change
+        let may_be_stale = self.lease.as_ref().is_some_and(|lease| !lease.holds(&self.ports.consensus));
+        if (is_change || may_be_stale)
             && let Actor::ApiToken(id) = caller.actor
             && self.ports.consensus.read(Consistency::Linearizable).await?.api_token(id).is_none()
         {

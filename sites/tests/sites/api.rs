@@ -20,6 +20,7 @@ mod reports;
 mod revisions;
 mod runs;
 mod saving;
+mod stale_node;
 mod steps;
 mod tokens;
 mod upgrade;

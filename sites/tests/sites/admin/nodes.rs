@@ -9,7 +9,7 @@ async fn the_cluster_page_shows_each_member_and_needs_no_quorum() {
     world.consensus.set_quorum(Quorum::Lost);
     let first = browser.get("/admin/").await;
     assert!(
-        first.html.contains("No quorum") && first.html.contains("The leader has no majority"),
+        first.heading() == "Cluster" && first.html.contains("The leader has no majority"),
         "{}",
         first.html
     );

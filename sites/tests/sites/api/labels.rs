@@ -82,7 +82,6 @@ async fn nothing_done_and_outcome_unknown_are_told_apart() {
     api.fail(Quorum::Lost);
     api.call("PUT", "/api/v1/labels/k", &[], "x").await.problem(503, "PQ-NO-QUORUM");
     api.call("GET", "/api/v1/labels/k", &[], "").await.problem(503, "PQ-NO-QUORUM");
-    api.call("GET", "/api/v1/labels/k?consistency=local", &[], "").await.problem(404, "PQ-NOT-FOUND");
     api.fail(Quorum::Silent);
     api.call("PUT", "/api/v1/labels/k", &[], "x").await.problem(504, "PQ-UNKNOWN-OUTCOME");
     api.call("DELETE", "/api/v1/labels/k", &[], "").await.problem(504, "PQ-UNKNOWN-OUTCOME");
