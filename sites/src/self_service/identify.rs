@@ -79,7 +79,7 @@ async fn page(
     computer: Computer,
 ) -> Result<IdentifyPage, Failure> {
     let config = front.app.ports.local_config().ok_or(Rejection::NoRealm)?;
-    let (policy, workflow) = offered(&config, task, 0)?;
+    let (policy, workflow) = offered(&config, task)?;
     let asked = AskedFor::by(&config, domain);
     let csrf = front.enter(visit).await?;
     let title = visit.said(&workflow.name, &workflow.names);

@@ -1,5 +1,7 @@
 //! A stranger cannot find out which user names exist: the pages are the same for all names.
 
+mod directories;
+
 use crate::browser::*;
 use crate::fakes::*;
 use passquorum_domain::config::{ConfigChange, PersonalData, masked};

@@ -34,7 +34,7 @@ pub enum AttemptPlace {
     SelfService,
     /// The sign-in of the Admin or the Helpdesk site.
     SignIn,
-    /// A call, in which an operator makes the attempt.
+    /// An operator's attempt as 0.2.0 writes it. It is part of no streak, so later releases write [`Self::SelfService`].
     Call,
 }
 

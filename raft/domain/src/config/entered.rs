@@ -165,8 +165,15 @@ impl RealmConfig {
             found.push(Unusable { value: value.to_owned(), problem: Problem { field, message } });
         };
         for (index, connection) in self.connections.iter().enumerate() {
-            let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
             let at = format!("connections[{index}]");
+            let earlier = self.connections.iter().take(index);
+            for other in earlier.filter(|other| passquorum_text::same(&other.alias, &connection.alias)) {
+                let pair = format!("{} {}", other.id.min(connection.id), other.id.max(connection.id));
+                let message =
+                    format!("users cannot tell this alias from {:?}; choose another one", other.alias);
+                add(format!("{at}.alias"), &pair, message);
+            }
+            let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
             if ldaps.base.misspelling().is_some() {
                 add(format!("{at}.base"), ldaps.base.as_str(), WRITE_A_BASE.to_owned());
             }

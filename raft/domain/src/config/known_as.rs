@@ -6,13 +6,19 @@ use crate::types::ids::ConnectionId;
 
 impl RealmConfig {
     /// Resolves the domain in `DOMAIN\name`. Tries the alias, then the DNS name, then the first label of the DNS name,
-    /// which is a domain's default NetBIOS name.
+    /// which is a domain's default NetBIOS name. Among aliases that count as equal the exact one wins, and each connection's id works too.
     #[must_use]
     pub fn connections_called(&self, domain: &str) -> Vec<&DomainConnection> {
         let domain = domain.to_lowercase();
         let that = |is_meant: &dyn Fn(&DomainConnection) -> bool| {
             self.user_connections().filter(|connection| is_meant(connection)).collect::<Vec<_>>()
         };
+        let exact = that(&|connection| {
+            connection.alias.to_lowercase() == domain || connection.id.to_string() == domain
+        });
+        if !exact.is_empty() {
+            return exact;
+        }
         let by_alias = that(&|connection| passquorum_text::same(&connection.alias, &domain));
         if !by_alias.is_empty() {
             return by_alias;
@@ -24,6 +30,18 @@ impl RealmConfig {
         that(&|connection| {
             connection.dns_domain().is_some_and(|own| own.split('.').next() == Some(domain.as_str()))
         })
+    }
+
+    /// `ALIAS\account`. It has the connection's id instead if a typed name cannot tell the alias from another one.
+    #[must_use]
+    pub fn logon_name(&self, connection: ConnectionId, account: &str) -> String {
+        let alias = self.connection(connection).map_or("", |connection| connection.alias.as_str());
+        let found = self.connections_called(passquorum_text::visible(alias).trim_start());
+        if found.iter().all(|found| found.id == connection) {
+            format!("{alias}\\{account}")
+        } else {
+            format!("{connection}\\{account}")
+        }
     }
 
     /// Whether a policy names this connection, or another one that may show the same users.

@@ -230,8 +230,15 @@ async fn masked(context: &Context<'_>) -> Result<String, Failure> {
     if let Some((_, address)) = recipient {
         return Ok(address.masked());
     }
-    let typed = (context.progress.typed.as_str(), context.config().general.logon.identifier.as_ref());
-    decoy::masked_address(&context.app.ports, context.subject(), typed, &mail.sender)
+    let typed = &context.progress.typed;
+    decoy::masked_address(
+        &context.app.ports,
+        context.config(),
+        context.subject(),
+        context.user(),
+        typed,
+        &mail.sender,
+    )
 }
 
 /// Sends a code. A code without a recipient is generated and counted like any other. If too many were requested

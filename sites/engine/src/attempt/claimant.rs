@@ -30,10 +30,10 @@ pub struct Claimant {
 }
 
 impl Claimant {
-    /// A user for whom staff make the attempts.
+    /// A user for whom staff make the attempts. They count as a visitor's, so an operator adds no guesses.
     pub fn caller(ports: &Ports, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
         let dialogue = fresh_uuid(&*ports.entropy);
-        Self { subject, counter: subject, policy, place: AttemptPlace::Call, dialogue, browser: None }
+        Self { subject, counter: subject, policy, place: AttemptPlace::SelfService, dialogue, browser: None }
     }
 
     pub fn rules(&self, config: &RealmConfig) -> GuessRules {

@@ -91,6 +91,9 @@ pub(crate) async fn assign(
 pub async fn withdraw(context: &OperatorContext, form: &Form) -> HelpdeskOutcome {
     let user = context.seen(form).await?;
     user.refuse_own_account()?;
+    if user.is_privileged() {
+        return Err(Failure::new(ErrorCode::Forbidden).saying(user.privileged_refusal()));
+    }
     let had_one =
         passcodes::withdraw(&context.app.ports, &context.staff.actor(), user.subject, &context.note(&user))
             .await?;

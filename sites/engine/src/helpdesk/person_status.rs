@@ -133,9 +133,7 @@ impl Registration {
 
 /// `ALIAS\account`.
 pub(super) fn logon_name(config: &RealmConfig, record: &UserRecord) -> String {
-    let connection = config.connection(record.user.connection);
-    let alias = connection.map_or("", |connection| connection.alias.as_str());
-    format!("{alias}\\{}", record.account)
+    config.logon_name(record.user.connection, &record.account)
 }
 
 impl PersonStatus {

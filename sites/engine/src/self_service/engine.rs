@@ -33,7 +33,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{KeyedHash, WorkflowId};
+use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::language::Language;
 use passquorum_offline::code::Response;
 use uuid::Uuid;
@@ -372,11 +372,10 @@ async fn begin(
         Ok(served) => served,
         Err(why) => {
             not_served(app, origin, name, why).await?;
-            let hash = users::nobody(ports, config, name)?;
-            // An unknown name gets any of the policies, as users do, but always the same one.
-            let KeyedHash([high, low, ..]) = hash;
-            let (policy, workflow) = offered(config, task, u16::from_be_bytes([high, low]).into())?;
-            (policy, workflow, Subject::Nobody { hash })
+            let decoy = users::DecoyUser::new(ports, config, name)?;
+            let own = decoy.policies().find_map(|policy| Some((policy, task.of(policy)?)));
+            let (policy, workflow) = own.map_or_else(|| offered(config, task), Ok)?;
+            (policy, workflow, Subject::Nobody { hash: decoy.subject })
         }
     };
     if let Some(until) = state.locked_until(AttemptTarget::User(subject.hash()), now) {

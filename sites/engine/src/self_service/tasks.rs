@@ -54,19 +54,13 @@ impl RequestedTask {
     }
 }
 
-/// The first policy that offers the task, starting with the one at `from`. Its texts are shown before the user is known, and for
-/// unknown names.
-pub fn offered(
-    config: &RealmConfig,
-    task: RequestedTask,
-    from: usize,
-) -> Result<(&ManagementPolicy, &Workflow), Failure> {
+/// The first policy that offers the task. Its texts are shown before the user is known.
+pub fn offered(config: &RealmConfig, task: RequestedTask) -> Result<(&ManagementPolicy, &Workflow), Failure> {
     // Policies without a scope come last. They serve no user, so they would reveal that a name is unknown.
     let (serving, idle): (Vec<_>, Vec<_>) =
         config.policies.iter().partition(|policy| !policy.scope.is_empty());
-    let count = serving.len();
-    let turned = serving.iter().copied().cycle().skip(from.checked_rem(count).unwrap_or(0)).take(count);
-    turned
+    serving
+        .into_iter()
         .chain(idle)
         .find_map(|policy| task.of(policy).map(|workflow| (policy, workflow)))
         .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))

@@ -1,9 +1,11 @@
 //! Invented questions and mail addresses for names that have none, so that a visitor cannot tell unknown names from registered users. They
 //! derive from a keyed hash, so the same name always gets the same ones.
 
+use super::DecoyUser;
 use crate::failure::Failure;
 use crate::ports::Ports;
-use passquorum_domain::config::LogonIdentifier;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind};
 use passquorum_domain::policy::workflow::QuestionSort;
@@ -45,25 +47,37 @@ pub fn questions(
     Ok(sorted.into_iter().flat_map(|(sort, texts)| texts.into_iter().map(move |text| (sort, text))).collect())
 }
 
-/// An invented, masked address in the realm's own domain. Most users' addresses begin with the same letter as their account, so most of
+/// An invented, masked address in a domain of the realm. Most users' addresses begin with the same letter as their account, so most of
 /// these do too. If the visitor typed a mail address, it is that one.
 pub fn masked_address(
     ports: &Ports,
+    config: &RealmConfig,
     subject: KeyedHash,
-    (typed, identifier): (&str, Option<&LogonIdentifier>),
+    user: Option<&UserRef>,
+    typed: &str,
     sender: &MailAddress,
 ) -> Result<String, Failure> {
+    let identifier = config.general.logon.identifier.as_ref();
     let by_mail = identifier.is_some_and(|identifier| identifier.attribute.eq_ignore_ascii_case("mail"));
     if let (true, Ok(address)) = (by_mail, typed.parse::<MailAddress>()) {
         return Ok(address.masked());
     }
     let data = [b"passquorum decoy address: ".as_slice(), &subject.0].concat();
-    let KeyedHash([chance, letter, ..]) = ports.vault.keyed_hash(Purpose::Subject, &data)?;
+    let KeyedHash([chance, letter, side, ..]) = ports.vault.keyed_hash(Purpose::Subject, &data)?;
     let account = typed.rsplit('\\').next().unwrap_or(typed);
     let may_be_own = identifier.is_none() && chance < 208;
     let own = account.chars().next().filter(|first| first.is_ascii_alphanumeric() && may_be_own);
     let first = own.unwrap_or(char::from(b'a' + letter % 26));
-    Ok(MailAddress::mask(first, sender.domain()))
+    let connection = match (user, config.general.logon.name(typed, None)) {
+        (Some(user), _) => config.connection(user.connection),
+        (None, Ok(name)) => DecoyUser::new(ports, config, &name)?.connection,
+        (None, Err(_)) => None,
+    };
+    // The users of several directories may have the sender's domain or their directory's, so neither must prove that a user exists.
+    let domain = connection
+        .and_then(DomainConnection::dns_domain)
+        .filter(|_| side < 128 && config.has_several_domains());
+    Ok(MailAddress::mask(first, domain.as_deref().unwrap_or(sender.domain())))
 }
 
 /// A complete set of questions for a preview: the first of each list.

@@ -44,7 +44,16 @@ impl BrowserId {
     /// The browser id of visitors who talk to a program. No browser or other program can present it.
     pub fn of_program(ports: &Ports, program: Uuid) -> Result<Self, VaultError> {
         let data = [b"passquorum program: ".as_slice(), program.as_bytes()].concat();
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
+        Self::derive(ports, &data)
+    }
+
+    /// One browser id for all who present this passcode.
+    pub(crate) fn of_passcode(ports: &Ports, secret: KeyedHash) -> Result<Self, VaultError> {
+        Self::derive(ports, &[b"passquorum passcode holder: ".as_slice(), &secret.0].concat())
+    }
+
+    fn derive(ports: &Ports, data: &[u8]) -> Result<Self, VaultError> {
+        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, data)?;
         let mut id = [0; 16];
         id.iter_mut().zip(hash).for_each(|(byte, from)| *byte = from);
         Ok(Self(id))

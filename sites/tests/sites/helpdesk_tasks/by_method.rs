@@ -277,3 +277,31 @@ async fn staff_are_never_verified_in_another_way() {
     world.directory.edit("bob", |user| user.groups.push(dn("CN=PQ Admins,DC=example,DC=com")));
     assert!(!is_verified(&mut browser, "bob").await, "he has become staff");
 }
+
+#[tokio::test]
+async fn an_operators_guesses_turn_a_method_off() {
+    let (world, mut browser, key) = called(by_factors()).await;
+    edit_policy(&world, |policy| {
+        policy.lockout.threshold = 20;
+        policy.safeguards.max_failures = Some(10);
+    });
+    let last = begin(&world, &mut browser, "alice", "app").await;
+    for _ in 0..10 {
+        let run = begin(&world, &mut browser, "alice", "app").await;
+        send(&world, &mut browser, "alice", &[("run", &run), ("code", "000000")]).await;
+    }
+    let page =
+        send(&world, &mut browser, "alice", &[("run", &last), ("code", &next_code(&world, &key))]).await;
+    assert!(page.html.contains("This method is turned off"), "{}", page.html);
+    assert!(!is_verified(&mut browser, "alice").await);
+}
+
+#[tokio::test]
+async fn an_operator_cannot_withdraw_the_passcode_of_staff() {
+    let (world, mut browser, _) = called(by_factors()).await;
+    crate::sign_in::enrolment::passcode(&world, "root").await;
+    assert!(!find(&mut browser, "root").await.html.contains("/helpdesk/withdraw-passcode"));
+    let page = act(&mut browser, "/helpdesk/withdraw-passcode", &named(&world, "root", "1"), &[]).await;
+    assert_eq!(page.status, StatusCode::FORBIDDEN);
+    assert!(world.consensus.state().passcode(subject(&world, "root"), world.clock.now()).is_some());
+}

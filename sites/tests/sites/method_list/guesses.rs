@@ -267,3 +267,28 @@ async fn the_id_of_a_browser_outlives_its_session_only_where_browsers_are_rememb
         assert_eq!(cookie.contains("Max-Age"), lasts, "{cookie}");
     }
 }
+
+#[tokio::test]
+async fn wrong_passwords_beside_a_passcode_are_limited_and_leave_it_valid() {
+    let world = set_up();
+    crate::sign_in::second_factor::configure(&world, |factors| {
+        factors.staff.second_factors = vec![Factor::App];
+    });
+    count(&world, AttemptSettings { one_password_counter: false, ..AttemptSettings::RECOMMENDED });
+    let typed = passcode(&world, "root").await;
+    let signs_in = async |password: &str| {
+        let mut browser = fresh(&world);
+        browser.get("/admin/sign-in").await;
+        browser
+            .submit("/admin/sign-in", &[("name", "root"), ("password", password), ("passcode", &typed)])
+            .await;
+        is_in(&mut browser).await
+    };
+    for _ in 0..5 {
+        assert!(!signs_in("Guess-1234").await);
+    }
+    assert!(!signs_in(PASSWORD).await, "all browsers with the passcode share a lock");
+    world.clock.forward(Span::minutes(31));
+    assert!(signs_in(PASSWORD).await);
+    assert!(!signs_in(PASSWORD).await, "the passcode is used up");
+}

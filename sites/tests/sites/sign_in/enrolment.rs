@@ -104,3 +104,22 @@ async fn the_password_alone_registers_no_first_factor_for_staff_where_that_needs
     assert!(!thief.post(STEP, &[("add-app", "on")]).await.html.contains("otpauth:"));
     add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
 }
+
+#[tokio::test]
+async fn a_copy_of_a_finished_enrolment_gets_no_factor() {
+    let world = registering();
+    demand(&world, StaffRole::Full);
+    configure(&world, |factors| factors.staff.second_factors.push(Factor::Passkey));
+    let (mut browser, _) = asked(&world).await;
+    browser.post(FACTOR, &[("passcode", &passcode(&world, "root").await)]).await;
+    let mut at_app = browser.clone();
+    let mut at_passkey = browser.clone();
+    let page = at_passkey.post(FACTOR, &[("other-factor", "passkey")]).await;
+    let device = Authenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
+    let response = device.create(&options(&page)).unwrap();
+    enrol_app(&world, &mut browser, FACTOR).await;
+
+    at_passkey.submit(FACTOR, &[("passkey", &response)]).await;
+    assert_eq!(world.consensus.state().all_credentials().count(), 1);
+    assert!(!at_app.get(FACTOR).await.html.contains("id=\"key\""));
+}

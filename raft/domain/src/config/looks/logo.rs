@@ -72,7 +72,7 @@ impl Logo {
         &self.hash
     }
 
-    /// Why no browser would show a picture of a known kind.
+    /// Why no browser would show a picture of a known kind, or why it is more than a picture.
     pub(in crate::config) fn defect(&self) -> Option<&'static str> {
         let has = |part: &[u8]| self.as_bytes().windows(part.len()).any(|window| window == part);
         let is_whole = match self.kind().ok()? {
@@ -80,6 +80,11 @@ impl Logo {
             Picture::Jpeg => has(b"\xff\xd9"),
             Picture::Svg => {
                 let text = std::str::from_utf8(self.as_bytes()).ok()?;
+                if has_foreign_part(text) {
+                    return Some(
+                        "this SVG has HTML, or a link that is no web address; remove that, or use a PNG",
+                    );
+                }
                 let text: String = text
                     .split("<!--")
                     .map(|part| part.split_once("-->").map_or(part, |(_, rest)| rest))
@@ -139,6 +144,22 @@ fn passive(text: &str) -> Result<(), LogoFault> {
     }
     let begins = text.trim_start_matches('\u{feff}').trim_start().starts_with('<');
     if is_svg && begins { Ok(()) } else { Err(LogoFault::Unknown) }
+}
+
+/// Whether an SVG declares XHTML or has a link that could run. [`passive`] cannot check this, since `apply` must accept what it once did.
+fn has_foreign_part(text: &str) -> bool {
+    const SAFE_LINKS: [&str; 5] = ["#", "data:image/", "data:img/", "http://", "https://"];
+    attributes(text).zip(text.split('=').skip(1)).any(|(name, rest)| {
+        let value = rest.split(['"', '\'']).nth(1).unwrap_or_default().trim();
+        // A character reference can spell anything.
+        let may_contain = |word: &str| value.contains(word) || value.contains('&');
+        match name.rsplit(':').next() {
+            _ if name.starts_with("xmlns") => may_contain("/1999/xhtml"),
+            Some("href") => !value.is_empty() && !SAFE_LINKS.iter().any(|start| value.starts_with(start)),
+            Some("attributeName") => may_contain("href"),
+            _ => false,
+        }
+    })
 }
 
 /// The names before the equals signs.
@@ -228,6 +249,24 @@ mod tests {
         ] {
             let fault = kind(format!("<svg>{active}</svg>"));
             assert_eq!(fault, Err(LogoFault::Active(named.to_owned())), "{active}");
+        }
+    }
+
+    #[test]
+    fn script_links_and_xhtml_are_refused_only_when_entered() {
+        for (content, is_refused) in [
+            ("<a href='javascript:alert(1)'/>", true),
+            ("<a x:href = \"&#106;avascript:a=1\"/>", true),
+            ("<a href='\"javascript:1'/><a href=' javascript:1'/>", true),
+            ("<a><set attributeName='href' to='javascript:1'/></a>", true),
+            ("<h:form xmlns:h='http://www.w3.org/1999/xhtml'/>", true),
+            ("<img xmlns='http://www.w3.org/1999/&#120;html'/>", true),
+            ("<image href='data:image/png;base64,AA=='/><use xlink:href='#a'/>", false),
+        ] {
+            let logo =
+                Logo::from(format!("<svg xmlns='http://www.w3.org/2000/svg'>{content}</svg>").into_bytes());
+            assert_eq!(logo.defect().is_some(), is_refused, "{content}");
+            assert_eq!(logo.fault(FeatureLevel::EIGHTH), None, "{content}");
         }
     }
 

@@ -9,8 +9,8 @@ use crate::attempt::{Attempt, AttemptNames, Claimant, limits};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::methods::staff_passcode::{self, StaffPasscode};
-use crate::methods::{Claim, Dialogue, MethodOutcome, Position};
+use crate::methods::staff_passcode;
+use crate::methods::{Claim, Position};
 use crate::ports::Ports;
 use crate::users;
 use crate::users::roles::Member;
@@ -18,19 +18,21 @@ use crate::users::{DirectoryMatch, UserMatch};
 use crate::visitor::session::SignInMethod;
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
+use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::ports::{PasswordCheck, fresh_uuid};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
+use zeroize::Zeroizing;
 
 /// What the form of the sign-in holds.
 pub struct TypedCredentials {
     name: LoginName,
     password: Password,
-    /// The part of the form with an administrator's passcode, which turns the user's methods on again.
-    passcode: Option<Form>,
+    /// An administrator's passcode, which turns the user's methods on again.
+    passcode: Option<Zeroizing<String>>,
 }
 
 pub fn credentials(form: &Form, problems: &mut Problems) -> Option<TypedCredentials> {
@@ -38,7 +40,7 @@ pub fn credentials(form: &Form, problems: &mut Problems) -> Option<TypedCredenti
     let name = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID));
     let password = problems.take("password", form.password("password"));
     let passcode = form.text(staff_passcode::FIELD).filter(|typed| !typed.trim().is_empty());
-    let passcode = passcode.map(|typed| Form::default().with(staff_passcode::FIELD, Some(typed.to_owned())));
+    let passcode = passcode.map(|typed| Zeroizing::new(typed.to_owned()));
     Some(TypedCredentials { name: name?, password: password?, passcode })
 }
 
@@ -66,11 +68,21 @@ pub async fn sign_in(
         Ok(matches) => (users::subject(ports, matches.guid())?, Some(&matches.first.record.user)),
         Err(_) => (users::nobody(ports, &config, name)?, None),
     };
-    let policy = lockout_policy(&config, matches.as_ref().ok()).await?;
+    let policy = match &matches {
+        Ok(matches) => lockout_policy(&config, matches).await?,
+        Err(_) => users::DecoyUser::new(ports, &config, name)?.sign_in_policy(),
+    };
     let claimant = claimant(ports, (visitor, site, fresh_uuid(&*ports.entropy)), subject, policy)?;
-    if let Some(form) = passcode {
-        spend_passcode((app, &config), visitor, (claimant, user), form, &note).await?;
-    }
+    let user = user.cloned();
+    let claim = passcode_claim(app, &config, visitor, claimant, user.as_ref(), &note);
+    let passcode = passcode
+        .as_ref()
+        .map(|typed| PasscodeText::parse(typed).map_err(|_| wrong_passcode()))
+        .transpose()?;
+    let claimant = match &passcode {
+        Some(typed) => staff_passcode::verify(&claim, typed).await?.ok_or_else(wrong_passcode)?,
+        None => claimant,
+    };
     let method = Some(GuessableMethod::Password);
     let attempt = Attempt { app, config: &config, claimant, method, operator: None, note: &note };
     let count = attempt.count(AttemptNames::fresh(ports), Some(from_source));
@@ -107,19 +119,25 @@ pub async fn sign_in(
     if let Some(why) = refusal {
         return Err(refuse(ports, site, &note, why).await);
     }
+    if let Some(typed) = &passcode
+        && !staff_passcode::spend(&claim, typed).await?
+    {
+        return Err(wrong_passcode());
+    }
     let way = if settings.single_sign_on_only { SignInMethod::Emergency } else { SignInMethod::Password };
     let identified = Identified { name: name.to_string(), matches: member.matches, way, claimed: None };
     admit(ports, &config, site, identified, source).await
 }
 
-async fn spend_passcode(
-    (app, config): (&App, &RealmConfig),
+fn passcode_claim<'a>(
+    app: &'a App,
+    config: &'a RealmConfig,
     visitor: &Visitor,
-    (claimant, user): (Claimant, Option<&UserRef>),
-    form: &Form,
+    claimant: Claimant,
+    user: Option<&'a UserRef>,
     note: &str,
-) -> Result<(), Failure> {
-    let claim = Claim {
+) -> Claim<'a> {
+    Claim {
         app,
         config,
         user,
@@ -134,13 +152,11 @@ async fn spend_passcode(
         request: visitor.request(),
         note: format!("{note}: passcode"),
         texts: Texts::english(),
-    };
-    match StaffPasscode.take(&claim, form).await? {
-        MethodOutcome::Done => Ok(()),
-        MethodOutcome::Wrong(_) | MethodOutcome::Next(_) => {
-            Err(Failure::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE))
-        }
     }
+}
+
+fn wrong_passcode() -> Failure {
+    Failure::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE)
 }
 
 async fn refuse(ports: &Ports, site: Site, note: &str, why: Refusal) -> Failure {

@@ -195,7 +195,10 @@ impl SigningIn<'_> {
             Some(matches) => users::subject(ports, matches.guid())?,
             None => users::nobody(ports, &config, name)?,
         };
-        let policy = lockout_policy(&config, matches.as_ref()).await?;
+        let policy = match &matches {
+            Some(matches) => lockout_policy(&config, matches).await?,
+            None => users::DecoyUser::new(ports, &config, name)?.sign_in_policy(),
+        };
         let user = matches.map(|matches| matches.first.record.user.clone());
         let pending =
             PendingSignIn { id, user, ..PendingSignIn::new(ports, site, &name.to_string(), subject, policy) };

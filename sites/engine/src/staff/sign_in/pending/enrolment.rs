@@ -1,6 +1,7 @@
 //! A member of staff registers a factor during their sign-in. It then counts as their second factor.
 //!
-//! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser.
+//! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser. A sign-in
+//! registers one factor.
 
 use super::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, expired};
 use crate::failure::Failure;
@@ -13,12 +14,13 @@ use crate::visitor::session::{BrowserId, SealedCookie};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
 use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
 
 /// Long enough to install an app.
 const AFTER_SETUP: Span = Span::hours(1);
+const REGISTRABLE: [Factor; 2] = [Factor::App, Factor::Passkey];
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum EnrolmentStep {
@@ -41,10 +43,7 @@ impl SigningIn<'_> {
     pub(super) fn registrable(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
         let (accepted, may_enrol) =
             (pending.accepted(config), pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH));
-        [Factor::App, Factor::Passkey]
-            .into_iter()
-            .filter(|factor| may_enrol && accepted.contains(factor))
-            .collect()
+        REGISTRABLE.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
     /// Begins the enrolment, if there is anything to register. `setup` is the browser's cookie of the set-up.
@@ -79,11 +78,37 @@ impl SigningIn<'_> {
         methods::enrolment(kind.ok_or_else(expired)?, settings, ChangePermit::of_enrolment(pending.subject))
     }
 
+    /// The factor that this sign-in has registered. Fails if it was revoked, or has finished without one.
+    async fn enrolled_factor(
+        &self,
+        config: &RealmConfig,
+        pending: &PendingSignIn,
+    ) -> Result<Option<Factor>, Failure> {
+        let state = self.app.ports.current().await?;
+        if state.revocation(pending.subject).ends(pending.revocation, None) {
+            return Err(expired());
+        }
+        for factor in REGISTRABLE {
+            let id = self.claim(config, pending, &factor)?.new_credential()?;
+            if state.credentials(pending.subject).any(|credential| credential.id == id) {
+                return Ok(Some(factor));
+            }
+        }
+        if state.exchange(pending.subject, ExchangeId(pending.id)).is_some() {
+            return Err(expired());
+        }
+        Ok(None)
+    }
+
     pub(super) async fn enrolment_page(
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
     ) -> Result<FactorPage, Failure> {
+        // The page would show the key of the registered app to a copy of the cookie.
+        if self.enrolled_factor(config, pending).await?.is_some() {
+            return Err(expired());
+        }
         let factor = pending.factor(config)?;
         let form = self.dialogue(config, pending)?.form(&self.claim(config, pending, &factor)?).await?;
         let mut others = self.registrable(config, pending);
@@ -110,10 +135,11 @@ impl SigningIn<'_> {
         pending: PendingSignIn,
         form: &Form,
     ) -> Result<FactorOutcome, Failure> {
-        if self.app.ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
+        let factor = pending.factor(config)?;
+        // The same form may come again if its response was lost. It adds nothing.
+        if self.enrolled_factor(config, &pending).await?.is_some_and(|enrolled| enrolled != factor) {
             return Err(expired());
         }
-        let factor = pending.factor(config)?;
         let claim = self.claim(config, &pending, &factor)?;
         let turn = methods::submit(&*self.dialogue(config, &pending)?, &claim, form).await?;
         let position = pending.position.after(&turn);
