@@ -13,6 +13,7 @@ mod claim;
 pub mod credential_changes;
 pub mod credentials;
 pub mod exchanges;
+pub(crate) mod factor_status;
 pub mod guard;
 mod identity;
 pub mod method_mails;
@@ -27,7 +28,7 @@ pub(crate) mod revocation;
 pub(crate) mod staff_passcode;
 pub mod trial;
 
-pub use claim::{Claim, Position};
+pub use claim::{Claim, FactorOwner, Position};
 pub(crate) use provider::send_text;
 
 use crate::failure::Failure;
@@ -57,6 +58,11 @@ pub trait Dialogue: Send + Sync {
 
     /// Handles the form. Callers use [`submit`].
     async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure>;
+
+    /// Whether it can prove a user who has no credential in the realm.
+    fn is_outside_factor(&self) -> bool {
+        false
+    }
 }
 
 #[async_trait]
@@ -68,7 +74,7 @@ pub trait Method: Dialogue {
     fn preview(&self, texts: &Texts) -> StepForm;
 
     /// Whether the user has what it needs. Only a visitor who has passed a proof may learn this.
-    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure>;
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure>;
 }
 
 /// The result of a form. After any result but `Done` the caller moves the claim on with [`Position::after`].
@@ -149,6 +155,10 @@ pub async fn submit(
                 failure.log(claim.request);
             }
             Ok(MethodOutcome::wrong("", failure.what()))
+        }
+        Ok(MethodOutcome::Done) if dialogue.is_outside_factor() => {
+            claim.mark_had_factor().await;
+            Ok(MethodOutcome::Done)
         }
         other => other,
     }

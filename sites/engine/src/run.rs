@@ -43,6 +43,7 @@ use crate::app::App;
 use crate::connected_systems::SystemAccount;
 use crate::failure::Failure;
 use crate::locale::{Texts, text};
+use crate::methods::factor_status::FactorStatus;
 use crate::methods::guard::{Clearance, RunProofs};
 use crate::methods::{Claim, Position, guard};
 use crate::notify::{self, Notice, NotifiedTask};
@@ -364,13 +365,20 @@ impl<'a> Context<'a> {
         self.stage.has_proved(self.progress)
     }
 
+    /// Whether an earlier step has accepted a passcode, or a link for a first password.
+    pub(crate) fn has_passcode(&self) -> bool {
+        let before = self.stage.before(self.progress);
+        before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
+    }
+
+    pub(crate) async fn factor_status(&self, state: &State) -> Result<FactorStatus, Failure> {
+        let owner = self.claim(&"").owner();
+        FactorStatus::read(owner, state, &self.config().general.factors, self.policy()?, &[]).await
+    }
+
     /// Whether the user may change their methods now, or what they have to show first.
     pub(crate) async fn clearance(&self) -> Result<Clearance, Failure> {
-        let before = self.stage.before(self.progress);
-        self.ask_guard(
-            before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_))),
-        )
-        .await
+        self.ask_guard(self.has_passcode()).await
     }
 
     /// The same for the step that has just accepted a passcode.

@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "what a test reads must be there")]
 
+mod removals;
+
 use crate::browser::{Browser, Page, register, start};
 use crate::daily_tasks::{hire, leader};
 use crate::fakes::{Controller, Quorum, World};

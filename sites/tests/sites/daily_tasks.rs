@@ -99,7 +99,7 @@ fn told(world: &World) -> BTreeMap<(String, String), usize> {
 }
 
 /// Marks every waiting mail as sent.
-fn send_all(world: &World) -> usize {
+pub(crate) fn send_all(world: &World) -> usize {
     let state = world.consensus.state();
     let waiting: Vec<_> =
         state.outbox().filter(|mail| mail.content().is_some()).map(|mail| mail.id).collect();

@@ -20,6 +20,11 @@ pub(crate) fn with_mail(world: &World, notices: Notices) {
     if world.consensus.state().level() < FeatureLevel::CURRENT {
         world.raise();
     }
+    configure_mail(world, notices);
+}
+
+/// The same at the realm's present feature level.
+pub(crate) fn configure_mail(world: &World, notices: Notices) {
     let server = MailServer {
         host: "mail.example".into(),
         port: 25,

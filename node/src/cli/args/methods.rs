@@ -9,7 +9,7 @@ use uuid::Uuid;
 pub enum MethodsCommand {
     /// Show the apps, passkeys, phone number and recovery codes of a user.
     List(ListMethodsArgs),
-    /// Remove a lost method of a user. This works for staff too.
+    /// Remove a lost method of a user, also of staff. After the last one they need a passcode to register again.
     Remove(RemoveMethodsArgs),
     /// Assign a passcode, with which a user registers their methods again. This works for staff too.
     Passcode(PasscodeArgs),

@@ -52,7 +52,7 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
     if !args.dry_run && !args.yes {
         let alias = &args.alias;
         log(&format!(
-            "This removes the Q&A profiles and methods of {whom} in {alias}. These users have to register again."
+            "This removes the Q&A profiles and methods of {whom} in {alias}. These users have to register again, with a passcode if they had a factor."
         ));
         confirm::by_name("the domain's alias", alias, "--yes")?;
     }

@@ -4,9 +4,11 @@
 //! Invariants: a task that needs approval touches no user before a second administrator has approved it; its list never changes; a new
 //! epoch stops every task, since a backup may be older than the task's end.
 
+use crate::authentication::mail_code::SealedMail;
 use crate::state::State;
 use crate::state::audit::Actor;
 use crate::state::ticket::TicketResult;
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{BulkTaskId, ConnectionId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -26,6 +28,11 @@ pub struct Measures {
 }
 
 impl Measures {
+    #[must_use]
+    pub fn remove_credentials(self) -> bool {
+        self.end_methods || self.unregister
+    }
+
     /// Whether any changes the state. These come first, for all users: they need no domain controller.
     #[must_use]
     pub fn change_state(self) -> bool {
@@ -82,6 +89,53 @@ pub struct BulkTask {
     /// The error code that keeps the task from going on.
     pub trouble: Option<String>,
     pub changed_at: Timestamp,
+    /// The users who lost a credential and have no email about it yet, from feature level 9 on.
+    #[serde(default, skip_serializing_if = "UserIndexes::is_empty")]
+    pub unnotified: UserIndexes,
+}
+
+/// Indexes into the list of a task. It is a sparse bitmap, since each step stores the whole task.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct UserIndexes(BTreeMap<u32, u64>);
+
+impl UserIndexes {
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = u32> {
+        self.0.iter().flat_map(|(&word, &bits)| {
+            (0..u64::BITS)
+                .filter(move |&bit| bits & (1_u64 << bit) != 0)
+                .map(move |bit| word * u64::BITS + bit)
+        })
+    }
+
+    pub fn insert(&mut self, index: u32) {
+        *self.0.entry(index / u64::BITS).or_default() |= 1_u64 << (index % u64::BITS);
+    }
+
+    /// Returns whether the index was in the set.
+    pub fn remove(&mut self, index: u32) -> bool {
+        let word = index / u64::BITS;
+        let before = self.0.remove(&word).unwrap_or(0);
+        let after = before & !(1_u64 << (index % u64::BITS));
+        if after != 0 {
+            self.0.insert(word, after);
+        }
+        after != before
+    }
+}
+
+/// The email to a user whose credentials a task has removed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RemovalNotice {
+    /// The index of the user in the task's list.
+    pub index: u32,
+    pub subject: KeyedHash,
+    /// None for a user who gets no email.
+    pub email: Option<SealedMail>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -133,6 +187,22 @@ pub enum BulkStep {
         plan: BulkPlan,
         users: Sealed,
     },
+    /// Queues emails, also after the task has ended. Refused if one of the users is notified already.
+    Notify(Vec<RemovalNotice>),
+    /// Creates a task that is done but for its emails: another task has removed the credentials of these users.
+    Announce {
+        plan: BulkPlan,
+        users: Sealed,
+    },
+}
+
+impl BulkStep {
+    pub(crate) fn needs(&self) -> FeatureLevel {
+        match self {
+            Self::Notify(_) | Self::Announce { .. } => FeatureLevel::NINTH,
+            _ => FeatureLevel::SEVENTH,
+        }
+    }
 }
 
 impl BulkTask {

@@ -60,7 +60,7 @@ impl ActivityHandler for FactorAuthentication {
         let Ok(method) = method(&self.factor, &context.config().general.factors) else {
             return Ok(Some("This factor is not set up."));
         };
-        let has_it = method.is_registered(&context.claim(&self.factor)).await?;
+        let has_it = method.is_registered(context.claim(&self.factor).owner()).await?;
         Ok((!has_it).then_some("The user has not registered this factor."))
     }
 }

@@ -11,6 +11,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::methods;
+use crate::methods::factor_status::FactorStatus;
 use crate::run::{Context, StepView, Verdict, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
@@ -141,7 +142,7 @@ async fn offers<'m>(
     }
     match Remaining::after(context, methods, context.progress.within.passed).await? {
         Remaining::OneOf(offers) => Ok(offers),
-        Remaining::TooFew => Err(too_few()),
+        Remaining::TooFew => Err(explain_too_few(context).await?),
         // The user has left a privileged group since the last proof.
         Remaining::Nothing => Err(crate::run::task_changed()),
     }
@@ -173,13 +174,16 @@ async fn passed(
     let passed = context.progress.within.passed | remaining::bit(place);
     match Remaining::after(context, methods, passed).await? {
         Remaining::Nothing => Ok(Verdict::Passed),
-        Remaining::TooFew => Err(too_few()),
+        Remaining::TooFew => Err(explain_too_few(context).await?),
         Remaining::OneOf(_) => Ok(Verdict::Stays(Within { passed, ..context.progress.within.afresh() })),
     }
 }
 
-fn too_few() -> Failure {
-    Failure::new(ErrorCode::Forbidden).saying(Key("methods-too-few"))
+async fn explain_too_few(context: &Context<'_>) -> Result<Failure, Failure> {
+    let state = context.app.ports.current().await?;
+    let is_lost = context.factor_status(&state).await? == FactorStatus::Lost;
+    let reason = if is_lost { Key("confirm-no-way") } else { Key("methods-too-few") };
+    Ok(Failure::new(ErrorCode::Forbidden).saying(reason))
 }
 
 /// The choice as nodes of the first release describe it.

@@ -84,7 +84,7 @@ pub(super) async fn offered(context: &OperatorContext, user: &PersonStatus) -> R
     }
     for factor in user.policy.caller_factors() {
         let method = methods::method(factor, &user.config.general.factors)?;
-        if method.is_registered(&CallerRun::new(context, user, factor).claim(context, user)).await? {
+        if method.is_registered(CallerRun::new(context, user, factor).claim(context, user).owner()).await? {
             offered.push(Offered { method: factor.clone(), label: method.label(&context.texts) });
         }
     }

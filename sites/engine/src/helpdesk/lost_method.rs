@@ -5,9 +5,16 @@ use super::tasks::Help;
 use crate::failure::Failure;
 use crate::locale::{Key, Message};
 use crate::methods::credential_changes;
+use crate::methods::credentials::CredentialSummary;
 use crate::methods::method_mails::Owner;
 use crate::visitor::Form;
 use passquorum_domain::types::ids::CredentialId;
+
+impl PersonStatus {
+    pub fn is_last_credential(&self, credential: &CredentialSummary) -> bool {
+        credential.is_last_of(&self.credentials)
+    }
+}
 
 /// The credential that the form names. A workflow names none for a user who has none.
 pub(super) fn chosen(form: &Form, user: &PersonStatus) -> Result<Option<CredentialId>, Failure> {
@@ -28,5 +35,10 @@ pub(super) async fn remove(help: &Help<'_>, id: Option<CredentialId>) -> Result<
     let (ports, note) = (&context.app.ports, context.note(user));
     let is_removed =
         credential_changes::remove_and_notify(ports, &context.permit()?, &owner, listed, &note).await?;
-    Ok(if is_removed { Key("lost-method-removed") } else { gone }.into())
+    let removed = if user.is_last_credential(listed) {
+        Key("lost-method-removed-last")
+    } else {
+        Key("lost-method-removed")
+    };
+    Ok(if is_removed { removed } else { gone }.into())
 }

@@ -6,6 +6,7 @@ use crate::app::App;
 use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
+use crate::ports::Ports;
 use crate::visitor::origin::Origin;
 use passquorum_domain::authentication::credential::CredentialUse;
 use passquorum_domain::authentication::lockout::LockoutSettings;
@@ -16,6 +17,7 @@ use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, RequestId};
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_domain::types::time::Timestamp;
@@ -46,6 +48,15 @@ pub struct Claim<'a> {
     /// The note for the audit: name, origin and method.
     pub note: String,
     pub texts: Texts,
+}
+
+/// The user whose factors are looked up.
+#[derive(Clone, Copy)]
+pub struct FactorOwner<'a> {
+    pub ports: &'a Ports,
+    /// None for an unknown name.
+    pub user: Option<&'a UserRef>,
+    pub subject: KeyedHash,
 }
 
 /// Where a dialogue stands. The visitor carries it, sealed.
@@ -83,6 +94,22 @@ impl<'a> Claim<'a> {
     /// The id of the exchange that this form starts with these values.
     pub fn exchange(&self, purpose: &str, values: &[&str]) -> Result<ExchangeId, Failure> {
         Ok(ExchangeId(id_of(self.draw_for_form(&format!("exchange {purpose}"), values)?)))
+    }
+
+    pub fn owner(&self) -> FactorOwner<'a> {
+        FactorOwner { ports: &self.app.ports, user: self.user, subject: self.subject }
+    }
+
+    /// Remembers a passed outside factor, since the realm does not see when the user loses it.
+    pub(super) async fn mark_had_factor(&self) {
+        let ports = &self.app.ports;
+        if !ports.is_at(FeatureLevel::NINTH) || ports.consensus.local().ever_had_factor(self.subject) {
+            return;
+        }
+        // The proof is used up, so the user could not try again. Their next proof sets the mark.
+        if let Err(failure) = ports.commit(self.actor(), Action::MarkHadFactor(self.subject)).await {
+            tracing::warn!(%failure, "could not record that a user has passed an outside factor");
+        }
     }
 
     pub fn exchanges(&self) -> Exchanges<'a> {

@@ -123,6 +123,13 @@ pub fn title(kind: CredentialKind) -> Key {
 }
 
 impl CredentialSummary {
+    /// Whether none of the user's other credentials is usable.
+    pub fn is_last_of(&self, all: &[Self]) -> bool {
+        all.iter().all(|other| {
+            other.id == self.id || (other.kind == CredentialKind::RecoveryCodes && other.codes == 0)
+        })
+    }
+
     /// Its kind, and what distinguishes it from others of that kind.
     pub fn described(&self, texts: &Texts) -> String {
         let (kind, called) = (texts.text(title(self.kind).0), texts.say(&self.called()));

@@ -1,16 +1,15 @@
 //! The guard before every change of what proves a user's identity: credentials, answers, private email address and phone number.
 //!
-//! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who has a factor gets
+//! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who ever had a factor gets
 //! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts.
 
 use crate::failure::Failure;
-use crate::methods;
-use crate::methods::{Claim, credential_of, credentials};
+use crate::methods::factor_status::FactorStatus;
+use crate::methods::{Claim, credentials};
 use crate::users::standing::{self, Standing};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::planted::{self, Plant};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, Strength};
 use passquorum_domain::state::audit::Actor;
@@ -96,21 +95,14 @@ pub(crate) async fn check(
     if strength == Strength::Strong {
         return Ok(granted);
     }
-    let (settings, mut ways) = (&config.general.factors, Vec::new());
-    for factor in settings.available() {
-        let is_registered =
-            credential_of(&factor, settings).is_some_and(|kind| credentials::has(&state, subject, kind));
-        // The realm cannot know who holds a token, so an outside factor counts for everybody whom it could prove.
-        let is_accepted = policy.factors().chain(of_staff).any(|accepted| *accepted == factor)
-            && !planted::on(Plant::IgnoreOutsideFactors);
-        if is_registered || (is_accepted && methods::method(&factor, settings)?.is_registered(claim).await?) {
-            ways.push(factor);
-        }
-    }
-    // Used-up recovery codes are no way to confirm, but they show that the user had a factor.
-    let never_had_one = ways.is_empty() && state.credentials(subject).next().is_none();
+    let settings = &config.general.factors;
+    let status = FactorStatus::read(claim.owner(), &state, settings, policy, of_staff).await?;
     let needs_passcode = settings.staff.first_factor_needs_passcode && !of_staff.is_empty();
-    Ok(if never_had_one && !needs_passcode { granted } else { Clearance::Confirm(ways) })
+    Ok(if status == FactorStatus::NeverHad && !needs_passcode {
+        granted
+    } else {
+        Clearance::Confirm(status.held().to_vec())
+    })
 }
 
 /// Whether the user cannot pass some step of the policy without a passkey.

@@ -6,18 +6,21 @@
 use super::credentials;
 use crate::failure::Failure;
 use crate::locale::Locales;
-use crate::notify::{Words, about, address, written_as};
+use crate::notify::{Words, about, address, preferred_language, written_as};
 use crate::ports::Ports;
+use crate::users;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::mail_code::SealedMail;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::mail::{MailAddress, MailTemplate, Notices, Parameter, QueuedMail};
 use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::ports::{Retry, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash, MailId, RequestId};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::time::Timestamp;
 
 /// The user whose credentials change.
 pub struct Owner<'a> {
@@ -60,6 +63,36 @@ pub(super) async fn write(
         Ok(SealedMail { id, content: written_as(id, ports, settings, to, words)? })
     };
     to_user.into_iter().chain(to_administrators).map(sealed).collect()
+}
+
+/// The email to a user from whom a task removes all credentials. Administrators get none, since a task may have thousands of users.
+pub(crate) async fn write_all_removed(
+    ports: &Ports,
+    user: &UserRef,
+    removed_at: Timestamp,
+) -> Result<Option<SealedMail>, Failure> {
+    let Some(config) = ports.local_config() else { return Ok(None) };
+    let Some(settings) = &config.general.mail else { return Ok(None) };
+    let Some(matches) = users::matches_of(ports, &config, user).await? else { return Ok(None) };
+    let policy = match users::likely(&config, &matches).await {
+        // A broken scope must not hold up the emails to all later users.
+        Err(error) if error.retry == Retry::Pointless => None,
+        other => other?,
+    };
+    let record = &matches.first.record;
+    let Some(to) = address(record).filter(|_| policy.is_none_or(|policy| policy.notices.user)) else {
+        return Ok(None);
+    };
+    let language = preferred_language(&matches.first).await?;
+    let texts =
+        Locales::built_in().in_realm(&config.general).first_of(language.iter().chain([&settings.language]));
+    let values = about(ports, record, "")
+        .with(Parameter::Method, &texts.text("credentials-all"))
+        .with_time(Parameter::Time, removed_at);
+    let id = MailId::of_a_task(fresh_uuid(&*ports.entropy).into_bytes());
+    let content =
+        written_as(id, ports, settings, to, (MailTemplate::MethodRemoved, language.as_ref(), &values))?;
+    Ok(Some(SealedMail { id, content }))
 }
 
 /// Queues the mails after their change, as realms below feature level 8 must. Errors are only logged.

@@ -2,7 +2,9 @@
 
 use super::credential_changes::New;
 use super::guard::ChangePermit;
-use super::{Claim, Dialogue, KIND, Method, MethodOutcome, REGISTRATION, credential_changes, credentials};
+use super::{
+    Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome, REGISTRATION, credential_changes, credentials,
+};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::ports::Ports;
@@ -54,8 +56,8 @@ impl Method for Passkeys {
         self.page(&[0; 32], texts)
     }
 
-    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure> {
-        Ok(credentials::has(&*claim.app.ports.current().await?, claim.subject, CredentialKind::Passkey))
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+        Ok(credentials::has(&*owner.ports.current().await?, owner.subject, CredentialKind::Passkey))
     }
 }
 

@@ -11,7 +11,7 @@ pub(super) use recipient::Recipient;
 pub(super) use sending::Sent;
 pub(crate) use sending::send_text;
 
-use super::{Claim, Dialogue, KIND, Method, MethodOutcome};
+use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::visitor::Form;
@@ -50,13 +50,17 @@ impl Method for Messages<'_> {
         self.first_page(Reader::User, texts)
     }
 
-    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure> {
-        Ok(Lookup::of(claim, self.0).await?.recipient().await?.is_ok())
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+        Ok(Lookup::of(owner, self.0).await?.recipient().await?.is_ok())
     }
 }
 
 #[async_trait]
 impl Dialogue for Messages<'_> {
+    fn is_outside_factor(&self) -> bool {
+        true
+    }
+
     async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
         let Some(id) = self.open_message(claim).await? else {
             return noting_refusal(self.first_page(Reader::of(claim), &claim.texts), claim);

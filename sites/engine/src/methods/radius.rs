@@ -6,7 +6,7 @@
 mod servers;
 mod waiting;
 
-use super::{Claim, Dialogue, KIND, Method, MethodOutcome};
+use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
 use crate::attempt::Counted;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
@@ -61,13 +61,17 @@ impl Method for RadiusCode<'_> {
         self.first_page(Key("radius-lead"), texts)
     }
 
-    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure> {
-        Ok(self.user_name(claim).await?.is_some())
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+        Ok(self.user_name(owner).await?.is_some())
     }
 }
 
 #[async_trait]
 impl Dialogue for RadiusCode<'_> {
+    fn is_outside_factor(&self) -> bool {
+        true
+    }
+
     async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
         let texts = &claim.texts;
         let (lead, more) = match claim.operator {
@@ -132,10 +136,10 @@ impl RadiusCode<'_> {
             .asking([field(PASSCODE, texts.text("radius-passcode"))])
     }
 
-    async fn user_name(&self, claim: &Claim<'_>) -> Result<Option<String>, Failure> {
-        let Some(user) = claim.user else { return Ok(None) };
+    async fn user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, Failure> {
+        let Some(user) = owner.user else { return Ok(None) };
         let (directory, wanted) =
-            (claim.app.ports.directories.open(user.connection).await?, self.0.user_attribute);
+            (owner.ports.directories.open(user.connection).await?, self.0.user_attribute);
         let name = directory.attributes(user, &[wanted].into()).await?.remove(&wanted);
         Ok(name.filter(|name| (1..=253).contains(&name.len())))
     }
@@ -184,7 +188,7 @@ impl RadiusCode<'_> {
 
     /// A failure of the directory would show a stranger that the name exists.
     async fn name_for(&self, claim: &Claim<'_>) -> Result<Option<String>, Failure> {
-        match self.user_name(claim).await {
+        match self.user_name(claim.owner()).await {
             Err(failure) if claim.is_stranger => {
                 failure.log(claim.request);
                 Ok(None)

@@ -1,9 +1,8 @@
-//! Whether a user can pass their policy's *Forgot My Password*, as far as the realm knows without asking for each user.
+//! Whether a user can pass their policy's *Forgot My Password*.
 //!
-//! The realm cannot know who holds a token or a number in the directory, so these count for everybody. Counts also assume a mailbox
-//! and the needs of ordinary users.
+//! Counts do not ask the directory about each user. They assume a mailbox, the outside factors and the needs of ordinary users.
 
-use crate::methods::{credential_of, credentials};
+use crate::methods::factor_status::{self, FactorStatus};
 use crate::ports::Ports;
 use crate::users::standing;
 use passquorum_domain::config::RealmConfig;
@@ -22,6 +21,8 @@ use passquorum_domain::types::time::Timestamp;
 pub struct ResetProofs<'c> {
     config: &'c RealmConfig,
     steps: Vec<Activity>,
+    /// None in counts.
+    factors: Option<FactorStatus>,
 }
 
 /// What is known of a user apart from their credentials.
@@ -43,11 +44,17 @@ impl<'c> ResetProofs<'c> {
         let forgot = policy.workflow(WorkflowKind::ForgotPassword);
         let mut steps = forgot.map(|workflow| config.activities(policy, workflow, now)).unwrap_or_default();
         steps.retain(Activity::authenticates);
-        Self { config, steps }
+        Self { config, steps, factors: None }
     }
 
-    /// Adds what privileged users need, if this user is one.
-    pub(super) async fn for_user(mut self, ports: &Ports, user: &UserRef) -> Result<Self, DirectoryError> {
+    /// Adds one user's factors, and what they need if they are privileged.
+    pub(super) async fn for_user(
+        mut self,
+        ports: &Ports,
+        user: &UserRef,
+        factors: FactorStatus,
+    ) -> Result<Self, DirectoryError> {
+        self.factors = Some(factors);
         for step in &mut self.steps {
             if let Activity::AuthenticationMethods(choice) = step
                 && let Some(needs) = standing::privileged_needs(ports, self.config, user, choice).await?
@@ -75,15 +82,15 @@ impl<'c> ResetProofs<'c> {
         user: Registrant,
         gets_email: impl Fn(CodeAddress) -> bool,
     ) -> Option<Vec<ListedMethod>> {
-        let has = |factor: &Factor| {
-            credential_of(factor, &self.config.general.factors)
-                .map(|kind| credentials::has(state, user.subject, kind))
+        let has = |factor: &Factor| match &self.factors {
+            Some(status) => status.held().contains(factor),
+            None => {
+                factor_status::is_presumed_held(state, &self.config.general.factors, user.subject, factor)
+            }
         };
         let held = |method: &AuthenticationMethod| match method {
             AuthenticationMethod::Questions(_) => user.has_answers.then_some(ListedMethod::Questions),
-            AuthenticationMethod::Factor(factor) => {
-                has(factor).unwrap_or(true).then(|| ListedMethod::Factor(factor.clone()))
-            }
+            AuthenticationMethod::Factor(factor) => has(factor).then(|| ListedMethod::Factor(factor.clone())),
             AuthenticationMethod::MailCode(code) => gets_email(code.to).then_some(ListedMethod::EmailCode),
             AuthenticationMethod::Password(_) => None,
         };
@@ -91,8 +98,7 @@ impl<'c> ResetProofs<'c> {
         for step in &self.steps {
             match step {
                 Activity::AuthenticationMethods(choice) => {
-                    let has_faded =
-                        choice.questions_fade && step.factors().any(|factor| has(factor) == Some(true));
+                    let has_faded = choice.questions_fade && self.factors != Some(FactorStatus::NeverHad);
                     let (strengths, methods): (Vec<_>, Vec<_>) = (choice.offered.iter())
                         .filter_map(|method| Some((method.strength(), held(method)?)))
                         .filter(|(_, method)| !(has_faded && *method == ListedMethod::Questions))

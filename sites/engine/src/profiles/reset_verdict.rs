@@ -5,6 +5,8 @@ use super::reset_ability::{Registrant, ResetProofs};
 use super::user_methods;
 use crate::failure::Failure;
 use crate::locale::{Key, Message};
+use crate::methods::FactorOwner;
+use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
 use crate::users::DirectoryMatch;
 use crate::{notify, users};
@@ -94,15 +96,22 @@ impl ResetVerdict {
             (to != CodeAddress::Private && notify::address(record).is_some())
                 || (to != CodeAddress::Directory && stored.has_private_address())
         };
-        let proofs = ResetProofs::at(config, policy, now).for_user(ports, &record.user).await?;
+        let owner = FactorOwner { ports, user: Some(&record.user), subject };
+        let factors = FactorStatus::read(owner, state, &config.general.factors, policy, &[]).await?;
+        let needs_passcode = factors == FactorStatus::Lost;
+        let obstacle =
+            if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
+        let proofs = ResetProofs::at(config, policy, now).for_user(ports, &record.user, factors).await?;
         Ok(
             match proofs.usable_methods(state, Registrant { subject, is_registered, has_answers }, gets_email)
             {
                 Some(methods) => {
                     Self { can_reset: true, obstacle: None, text: can_reset_with(config, &methods) }
                 }
-                None if is_registered => ResetObstacle::TooFewMethods.into(),
-                None => ResetObstacle::NotRegistered.into(),
+                None if needs_passcode => {
+                    Self { text: Key("verdict-needs-passcode").into(), ..Self::from(obstacle) }
+                }
+                None => obstacle.into(),
             },
         )
     }

@@ -8,7 +8,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::ChangePermit;
 use crate::methods::method_mails::Owner;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
-use crate::methods::{credential_changes, credential_of, credentials, passcodes};
+use crate::methods::{credential_changes, credentials, factor_status, passcodes};
 use crate::ports::Ports;
 use crate::users::{DirectoryMatches, UserMatch, standing};
 use crate::{notify, users};
@@ -40,8 +40,9 @@ fn pass_list(list: &MethodList, state: &State, subject: KeyedHash, has_answers: 
     let holds = |method: &&ListedMethod| match method {
         ListedMethod::Questions => has_answers,
         ListedMethod::EmailCode => true,
-        ListedMethod::Factor(factor) => credential_of(factor, &config.general.factors)
-            .is_none_or(|kind| credentials::has(state, subject, kind)),
+        ListedMethod::Factor(factor) => {
+            factor_status::is_presumed_held(state, &config.general.factors, subject, factor)
+        }
     };
     let held = list.offered.iter().filter(holds).map(|method| method.with_settings().strength());
     list.needs.missing(&held.collect::<Vec<_>>()) == 0

@@ -82,3 +82,30 @@ async fn users_with_only_questions_are_invited_and_count_as_not_registered() {
         "{dashboard}"
     );
 }
+
+#[tokio::test]
+async fn answers_do_not_count_beside_an_outside_factor() {
+    for (factor, bobs_answers_count) in [("radius", false), ("provider:sms", true)] {
+        let world = moving().await;
+        crate::services::play(&world);
+        world.directory.edit("alice", |user| user.record.mail = Some(crate::services::NUMBER.into()));
+        let offered: Vec<ListedMethod> = vec![factor.parse().unwrap(), "app".parse().unwrap()];
+        edit_policy(&world, |policy| policy.methods.as_mut().unwrap().offered = offered);
+        assert_eq!(by_questions(&world, "alice").await.1.heading(), "Choose another method", "{factor}");
+        assert_eq!(by_questions(&world, "bob").await.1.heading() == METHODS, bobs_answers_count, "{factor}");
+        for (name, answers_count) in [("alice", false), ("bob", bobs_answers_count)] {
+            let page = find(&mut hilda(&world).await, name).await;
+            let verdict = between(&page, "Can reset with", "<");
+            assert_eq!(verdict.contains("questions"), answers_count, "{factor}, {name}: {verdict}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn answers_do_not_count_again_after_the_last_factor() {
+    let world = moving().await;
+    lost_factors::add_and_remove_app(&world).await;
+    let (_, page) = by_questions(&world, "alice").await;
+    assert_eq!(page.status, StatusCode::FORBIDDEN);
+    assert!(page.html.contains("Ask the helpdesk for a passcode"), "{}", page.html);
+}

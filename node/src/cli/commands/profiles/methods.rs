@@ -19,7 +19,13 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
         }
         MethodsCommand::Remove(RemoveMethodsArgs { output, user, id, all }) => {
             let body = json!({ "name": user, "id": id, "all": all });
-            of_user(&output, "/api/v1/methods/remove", &body, "removed").await
+            of_user(&output, "/api/v1/methods/remove", &body, "removed").await?;
+            if !output.json {
+                log(
+                    "A user who has lost their last factor needs a passcode: passquorum methods passcode USER",
+                );
+            }
+            Ok(())
         }
         MethodsCommand::Passcode(args) => passcode(&args).await,
         MethodsCommand::FirstPassword(args) => first_password(&args).await,

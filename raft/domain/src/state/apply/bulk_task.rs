@@ -2,13 +2,16 @@
 
 use super::Change;
 use crate::authentication::lockout::AttemptTarget;
+use crate::mail::QueuedMail;
 use crate::planted::{self, Plant};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::bulk_task::{
-    BulkPlan, BulkStatus, BulkStep, BulkTask, Decision, LockChange, Measures, UserResult,
+    BulkPlan, BulkStatus, BulkStep, BulkTask, Decision, LockChange, Measures, RemovalNotice, UserIndexes,
+    UserResult,
 };
 use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{BulkTaskId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
@@ -28,6 +31,14 @@ impl Change<'_> {
             (BulkStep::Propose { plan, users }, None) => {
                 BulkTask { needs_approval: true, ..self.request_bulk_task(id, plan, users)? }
             }
+            (BulkStep::Announce { plan, .. }, None) if plan.users as usize > BulkTask::MOST_USERS => {
+                return Err(Rejection::TooLarge);
+            }
+            (BulkStep::Announce { plan, users }, None) => {
+                let mut task = self.request_bulk_task(id, plan, users)?;
+                (0..plan.users).for_each(|index| task.unnotified.insert(index));
+                self.move_on(id, BulkTask { needs_approval: false, taken: plan.users, ..task }, plan.users)
+            }
             (_, None) => return Err(Rejection::NotFound),
             (BulkStep::Approve, Some(task))
                 if status == Some(BulkStatus::AwaitsApproval)
@@ -40,10 +51,17 @@ impl Change<'_> {
                 self.audit(AuditEvent::BulkTaskStopped(id), None);
                 BulkTask { stopped: Some(self.decision()), ..task }
             }
-            (BulkStep::Take { from, subjects }, Some(task)) if is_running && task.taken == from => {
+            (BulkStep::Take { from, subjects }, Some(mut task)) if is_running && task.taken == from => {
                 let taken =
                     after(from, &subjects).filter(|taken| *taken <= task.plan.users).ok_or(NOT_NOW)?;
-                subjects.into_iter().for_each(|subject| self.take_user(subject, task.plan.measures));
+                let notifies =
+                    task.plan.measures.remove_credentials() && self.state.level >= FeatureLevel::NINTH;
+                for (index, subject) in (from..taken).zip(subjects) {
+                    if notifies && self.state.credentials(subject).next().is_some() {
+                        task.unnotified.insert(index);
+                    }
+                    self.take_user(subject, task.plan.measures);
+                }
                 let task = BulkTask { taken, trouble: None, ..task };
                 if task.plan.measures.change_directory() { task } else { self.move_on(id, task, taken) }
             }
@@ -56,11 +74,35 @@ impl Change<'_> {
                 self.move_on(id, task, done)
             }
             (BulkStep::Hold { code }, Some(task)) if is_running => BulkTask { trouble: Some(code), ..task },
+            (BulkStep::Notify(notices), Some(task)) => self.queue_removal_notices(task, notices)?,
             _ => return Err(NOT_NOW),
         };
         self.state.bulk_tasks.insert(id, BulkTask { changed_at: self.at, ..task });
         self.touch(CellKey::BulkTask(id));
         Ok(Effect::Done)
+    }
+
+    fn queue_removal_notices(
+        &mut self,
+        mut task: BulkTask,
+        notices: Vec<RemovalNotice>,
+    ) -> Result<BulkTask, Rejection> {
+        for notice in &notices {
+            if !task.unnotified.remove(notice.index) {
+                return Err(NOT_NOW);
+            }
+            notice.email.iter().try_for_each(|email| self.may_take_mail(&email.content))?;
+        }
+        if !self.state.has_room_for_task_emails(notices.len()) {
+            return Err(Rejection::OutboxFull);
+        }
+        let not_after = self.at.plus(QueuedMail::LONGEST);
+        for RemovalNotice { subject, email, .. } in notices {
+            let Some(email) = email else { continue };
+            // Fails only for an email that is queued already.
+            let _ = self.queue_mail(email.id, Some(subject), email.content, not_after);
+        }
+        Ok(task)
     }
 
     fn decision(&self) -> Decision {
@@ -78,7 +120,9 @@ impl Change<'_> {
         let needs_approval = config.general.factors.staff.bulk_approval;
         if self.state.bulk_tasks.len() >= BulkTask::MOST_KEPT {
             let over = self.state.bulk_tasks().filter(|(_, task)| task.is_over(self.at));
-            let (oldest, _) = over.min_by_key(|(_, task)| task.changed_at).ok_or(Rejection::TooLarge)?;
+            let (oldest, _) = over
+                .min_by_key(|(_, task)| (!task.unnotified.is_empty(), task.changed_at))
+                .ok_or(Rejection::TooLarge)?;
             self.forget_bulk_task(oldest);
         }
         self.state.bulk_users.insert(id, users);
@@ -96,6 +140,7 @@ impl Change<'_> {
             problems: BTreeMap::new(),
             trouble: None,
             changed_at: self.at,
+            unnotified: UserIndexes::default(),
         })
     }
 
@@ -108,7 +153,7 @@ impl Change<'_> {
             }
             Some(LockChange::Unlock) | None => {}
         }
-        let ends_methods = measures.end_methods || measures.unregister;
+        let ends_methods = measures.remove_credentials();
         if ends_methods || matches!(measures.lock, Some(LockChange::Lock(_))) {
             self.revoke_proofs(subject, None);
         }

@@ -9,18 +9,38 @@ use crate::authentication::mail_code::SealedMail;
 use crate::authentication::session::SessionId;
 use crate::mail::QueuedMail;
 use crate::planted::{self, Plant};
-use crate::state::audit::AuditEvent;
+use crate::state::audit::{AuditEvent, AuditRecord};
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::{CellKey, State};
+use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{CredentialId, KeyedHash};
 use std::sync::Arc;
 use uuid::Uuid;
+
+fn is_removal(record: &AuditRecord) -> bool {
+    matches!(record.event, AuditEvent::CredentialRemoved(_))
+}
 
 impl State {
     /// The credentials of a user.
     pub fn credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
         let (first, last) = (CredentialId(Uuid::nil()), CredentialId(Uuid::max()));
         self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
+    }
+
+    /// Whether a user has or had a credential, or has passed an outside factor. Below feature level 9 there is no mark, so a removal
+    /// counts only while it is in the audit window.
+    #[must_use]
+    pub fn ever_had_factor(&self, subject: KeyedHash) -> bool {
+        if self.credentials(subject).next().is_some() {
+            true
+        } else if planted::on(Plant::ForgetFormerFactors) {
+            false
+        } else if self.level < FeatureLevel::NINTH {
+            self.audit_of(subject).any(is_removal)
+        } else {
+            self.had_factor(subject)
+        }
     }
 
     /// The credentials of all users, each with its user.
@@ -146,7 +166,19 @@ impl Change<'_> {
         self.touch(CellKey::Credential(subject, id));
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
         self.revoke_proofs(subject, by);
+        if self.state.credentials(subject).next().is_none() {
+            self.mark_had_factor(subject);
+        }
         Ok(Effect::Done)
+    }
+
+    /// Keeps what the audit window knows of removals before feature level 9.
+    pub(super) fn mark_audited_removals(&mut self) {
+        let removals = self.state.audit().filter(|record| is_removal(record));
+        let subjects: Vec<KeyedHash> = removals.flat_map(|record| record.subjects()).collect();
+        for subject in subjects {
+            self.mark_had_factor(subject);
+        }
     }
 
     pub(super) fn use_credential(

@@ -149,7 +149,7 @@ impl Change<'_> {
             return Err(Rejection::TooLarge);
         }
         mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
-        if self.state.outbox_count().waiting.saturating_add(mails.len()) > TaskAdvance::ROOM {
+        if !self.state.has_room_for_task_emails(mails.len()) {
             return Err(Rejection::OutboxFull);
         }
         Ok(())

@@ -3,6 +3,7 @@
 use super::Change;
 use crate::mail::{MailClaim, MailResult, MailState, MailTries, MailTrouble, OutboxCount, QueuedMail};
 use crate::state::audit::AuditEvent;
+use crate::state::daily_task::TaskAdvance;
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::state::{CellKey, State};
 use crate::types::feature_level::FeatureLevel;
@@ -19,6 +20,12 @@ impl State {
     #[must_use]
     pub fn mail(&self, id: MailId) -> Option<&QueuedMail> {
         self.outbox.get(&id)
+    }
+
+    /// Whether a task may queue this many emails, and still leave room for codes.
+    #[must_use]
+    pub fn has_room_for_task_emails(&self, count: usize) -> bool {
+        self.outbox_count().waiting.saturating_add(count) <= TaskAdvance::ROOM
     }
 
     /// How full the outbox is.

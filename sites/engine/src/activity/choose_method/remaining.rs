@@ -3,7 +3,7 @@
 
 use crate::activity::handler;
 use crate::failure::Failure;
-use crate::methods::{credential_of, credentials};
+use crate::methods::factor_status::FactorStatus;
 use crate::run::Context;
 use crate::users::standing;
 use passquorum_domain::config::factors::Channel;
@@ -40,7 +40,7 @@ impl<'m> Remaining<'m> {
                 .await?;
         let needs = privileged.unwrap_or(methods.needs);
         let mut counting = all(&methods.offered);
-        if methods.questions_fade && has_factor(context, methods).await? {
+        if methods.questions_fade && ever_had_factor(context).await? {
             counting.retain(|(_, method)| !matches!(method, AuthenticationMethod::Questions(_)));
         }
         let (passed, others): (Vec<_>, Vec<_>) =
@@ -86,9 +86,7 @@ fn strengths<'o, 'm: 'o>(
     by_phone.into_iter().take(1).chain(others).map(AuthenticationMethod::strength).collect()
 }
 
-/// Whether the user has registered a credential for one of the offered factors.
-async fn has_factor(context: &Context<'_>, methods: &AuthenticationMethods) -> Result<bool, Failure> {
-    let (state, settings) = (context.app.ports.current().await?, &context.config().general.factors);
-    let mut kinds = methods.offered.iter().filter_map(|method| credential_of(method.factor()?, settings));
-    Ok(kinds.any(|kind| credentials::has(&state, context.subject(), kind)))
+async fn ever_had_factor(context: &Context<'_>) -> Result<bool, Failure> {
+    let state = context.app.ports.current().await?;
+    Ok(context.factor_status(&state).await? != FactorStatus::NeverHad)
 }

@@ -4,6 +4,7 @@ use crate::activity::confirm;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::methods::credentials::CredentialSummary;
+use crate::methods::factor_status::FactorStatus;
 use crate::methods::{REGISTRATION, credentials, passkey};
 use crate::profiles::profile_store;
 use crate::run::Context;
@@ -19,6 +20,8 @@ pub(super) struct MethodOverview<'s> {
     credentials: Vec<CredentialSummary>,
     profile: QaProfile,
     accepted_passkeys: Option<Field>,
+    status: FactorStatus,
+    may_have_lost_device: bool,
 }
 
 pub(super) enum Pressed<'o> {
@@ -31,7 +34,14 @@ pub(super) enum Pressed<'o> {
 
 impl<'s> MethodOverview<'s> {
     pub(super) fn empty(settings: &'s RegisterMethods) -> Self {
-        Self { settings, credentials: Vec::new(), profile: QaProfile::default(), accepted_passkeys: None }
+        Self {
+            settings,
+            credentials: Vec::new(),
+            profile: QaProfile::default(),
+            accepted_passkeys: None,
+            status: FactorStatus::NeverHad,
+            may_have_lost_device: false,
+        }
     }
 
     pub(super) async fn read(context: &Context<'_>, settings: &'s RegisterMethods) -> Result<Self, Failure> {
@@ -43,7 +53,10 @@ impl<'s> MethodOverview<'s> {
             has_passkeys.then(|| passkey::accepted(ports, &state, context.subject())).flatten();
         let stored = profile_store::read(ports, &*context.directory(user).await?, user).await?;
         let profile = stored.profile().unwrap_or_default();
-        Ok(Self { settings, credentials, profile, accepted_passkeys })
+        let status = context.factor_status(&state).await?;
+        let may_have_lost_device = settings.goal == RegistrationGoal::PassListAgain
+            || (context.has_passcode() && context.progress.link.is_none());
+        Ok(Self { settings, credentials, profile, accepted_passkeys, status, may_have_lost_device })
     }
 
     /// Whether the user has as many of the offered things as the settings demand.
@@ -85,13 +98,17 @@ impl<'s> MethodOverview<'s> {
 
     /// While the user has to confirm in one of some `ways`, the page offers those and no change.
     pub(super) fn form(self, ways: Option<&[Factor]>, factors: &FactorSettings, texts: &Texts) -> StepForm {
-        let lead = match self.settings.goal {
-            RegistrationGoal::Count | RegistrationGoal::PassList => texts.text("methods-own-lead"),
-            RegistrationGoal::PassListAgain => texts.text("methods-check-lead"),
+        let lead = if self.may_have_lost_device {
+            texts.text("methods-check-lead")
+        } else {
+            texts.text("methods-own-lead")
         };
         let mut form = StepForm::new(REGISTRATION, texts.text("methods-own-title"), texts)
             .saying(Paragraph::soft([lead]))
             .ending_with([Button::new("", texts.text("methods-done"))]);
+        if ways.is_none() && self.status == FactorStatus::Lost {
+            form.text.push(texts.text("methods-none-left").into());
+        }
         form.groups.extend(ways.map(|ways| confirm::choice(ways, factors, texts)));
         form.groups.extend(self.settings.offered.iter().map(|what| self.group(*what, ways.is_none(), texts)));
         match self.accepted_passkeys {
@@ -108,7 +125,11 @@ impl<'s> MethodOverview<'s> {
             } else {
                 Field::new("", called, InputKind::Note)
             };
-            Field { hints: vec![history], ..row }
+            let mut hints = vec![history];
+            if may_change && listed.is_last_of(&self.credentials) {
+                hints.push(texts.text("methods-last"));
+            }
+            Field { hints, ..row }
         };
         let mut fields: Vec<_> = self.of(what).map(row).collect();
         if fields.is_empty() {

@@ -85,7 +85,7 @@ impl Messages<'_> {
         (id, message): (ExchangeId, Option<ExchangeId>),
         typed: MailCodeText,
     ) -> Result<Option<Recipient>, Failure> {
-        let (client, lookup) = (self.client(claim.app)?, Lookup::of(claim, self.0).await?);
+        let (client, lookup) = (self.client(claim.app)?, Lookup::of(claim.owner(), self.0).await?);
         let known = match message {
             Some(message) => Some(self.sent(claim, message).await?.recipient),
             None => None,

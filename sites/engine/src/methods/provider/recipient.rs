@@ -1,7 +1,7 @@
 //! Finds how a provider reaches a user: by the registered number, by a number of the directory, or by an account.
 
 use crate::failure::Failure;
-use crate::methods::{Claim, credentials};
+use crate::methods::{FactorOwner, credentials};
 use crate::ports::Ports;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::config::factors::{Parameter, Provider};
@@ -33,17 +33,18 @@ pub(super) struct Lookup {
 }
 
 impl Lookup {
-    pub(super) async fn of(claim: &Claim<'_>, provider: &Provider) -> Result<Self, Failure> {
-        let ports = claim.app.ports.clone();
+    pub(super) async fn of(owner: FactorOwner<'_>, provider: &Provider) -> Result<Self, Failure> {
+        let ports = owner.ports.clone();
         let state = ports.current().await?;
-        let registered = credentials::secrets::<String>(claim, &state, CredentialKind::Phone).pop();
+        let registered =
+            credentials::secrets_of::<String>(&ports, owner.subject, &state, CredentialKind::Phone).pop();
         // Another provider may have confirmed a number that this one cannot contact.
         let own = registered
             .filter(|(_, text)| {
                 provider.takes_registered_numbers() && PhoneNumber::registered(text, provider).is_ok()
             })
             .map(|(credential, text)| (Some(credential.id), text));
-        Ok(Self { ports, provider: provider.clone(), user: claim.user.cloned(), own })
+        Ok(Self { ports, provider: provider.clone(), user: owner.user.cloned(), own })
     }
 
     /// The recipient, or why there is none.

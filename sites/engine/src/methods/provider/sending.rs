@@ -52,7 +52,7 @@ impl Messages<'_> {
 
     async fn start(self, claim: &Claim<'_>, id: ExchangeId, to: Option<String>) -> Result<(), Failure> {
         let attempt = self.admit(claim, id).await?;
-        let mut lookup = Lookup::of(claim, self.0).await?;
+        let mut lookup = Lookup::of(claim.owner(), self.0).await?;
         lookup.own = to.map(|to| (None, to)).or(lookup.own);
         let (client, usual, number) =
             (self.client(claim.app)?, self.usual_message(claim), number(claim, id)?);

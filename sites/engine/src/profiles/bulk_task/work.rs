@@ -3,6 +3,7 @@
 //! The changes in the directory have no tickets. A new leader repeats those whose results were not committed: after a breach, a second
 //! forced change does less harm than none.
 
+use super::emails::{self, EmailBacklog};
 use super::{CONCURRENT_USERS, user_in, users};
 use crate::failure::Failure;
 use crate::methods::guard::ChangePermit;
@@ -17,20 +18,21 @@ use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask, UserRe
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::BulkTaskId;
 use std::sync::Arc;
 
 /// The users of one step.
 const STEP: usize = 24;
 
-/// Takes one step of one task, and returns whether it could. Changes of the state come first, then the oldest task.
-pub(crate) async fn advance(ports: &Ports, state: &State) -> bool {
+/// Takes one step of one task, and returns whether it could. Changes of the state come first, then the oldest task, then emails.
+pub(crate) async fn advance(ports: &Ports, state: &State, backlog: &mut EmailBacklog) -> bool {
     let mut running: Vec<_> =
         state.bulk_tasks().filter(|(_, task)| task.status(ports.now()) == BulkStatus::Running).collect();
     running.sort_by_key(|(_, task)| (task.taken == task.plan.users, task.requested.at));
     for (id, task) in running {
         let work = Work { ports, state, id, task };
-        match work.step().await {
+        match work.step(backlog).await {
             Ok(()) => return true,
             // Another node continues the task, or an administrator has stopped it.
             Err(failure) if failure.code == ErrorCode::ConditionFailed => {}
@@ -42,7 +44,7 @@ pub(crate) async fn advance(ports: &Ports, state: &State) -> bool {
             }
         }
     }
-    false
+    emails::advance(ports, state, backlog).await
 }
 
 struct Work<'a> {
@@ -73,7 +75,7 @@ impl Work<'_> {
         self.ports.commit_with(actor, action, detail).await.map(drop)
     }
 
-    async fn step(&self) -> Result<(), Failure> {
+    async fn step(&self, backlog: &mut EmailBacklog) -> Result<(), Failure> {
         let BulkTask { plan, taken, done, .. } = *self.task;
         let from = if taken < plan.users { taken } else { done };
         let all = users(self.ports, self.state, self.id)?;
@@ -81,8 +83,16 @@ impl Work<'_> {
         if taken < plan.users {
             let subjects =
                 next.iter().map(|guid| users::subject(self.ports, &user_in(plan.connection, *guid)));
-            let subjects = subjects.collect::<Result<_, _>>()?;
-            return self.commit(BulkStep::Take { from, subjects }).await;
+            let subjects = subjects.collect::<Result<Vec<_>, _>>()?;
+            self.commit(BulkStep::Take { from, subjects: subjects.clone() }).await?;
+            if plan.measures.remove_credentials() && self.state.level() < FeatureLevel::NINTH {
+                for (index, subject) in (from..plan.users).zip(subjects) {
+                    if self.state.credentials(subject).next().is_some() {
+                        backlog.entry(self.id).or_default().insert(index);
+                    }
+                }
+            }
+            return Ok(());
         }
         let results = stream::iter(next).map(|guid| self.change(guid)).buffered(CONCURRENT_USERS);
         self.commit(BulkStep::Finish { from, results: results.try_collect().await? }).await

@@ -34,10 +34,8 @@ async fn a_method_is_a_step_as_data_and_its_proof_lets_the_operator_remove_it() 
     assert_eq!(told["person"]["caller"].as_object().unwrap().len(), 2, "only its state and its end: {told}");
     desk.proof = told["proof"].clone();
     let told = desk.about("alice", "task", "", remove).await.turn();
-    assert_eq!(
-        (&told["text"], &told["person"]["credentials"]),
-        (&json!("The method is removed."), &json!([]))
-    );
+    assert!(told["text"].as_str().unwrap().starts_with("The method is removed."), "{told}");
+    assert_eq!(told["person"]["credentials"], json!([]));
 }
 
 #[tokio::test]

@@ -1,0 +1,69 @@
+//! Whether a user has a factor: the one answer for the guard, the registration, the move from questions and the verdicts.
+
+use super::{FactorOwner, credential_of, credentials, method};
+use crate::failure::Failure;
+use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::Factor;
+use passquorum_domain::state::State;
+use passquorum_domain::types::ids::KeyedHash;
+
+/// Only a visitor who has passed a proof may learn it.
+#[derive(PartialEq, Eq)]
+pub(crate) enum FactorStatus {
+    /// Only such a user registers without a factor or a passcode, and may answer the questions that users are moving away from.
+    NeverHad,
+    /// The user had one and can use none now. They need a passcode.
+    Lost,
+    /// Never empty.
+    Held(Vec<Factor>),
+}
+
+impl FactorStatus {
+    /// A credential always counts. An outside factor counts if the policy or `staff_factors` has it, and it could prove this user:
+    /// the realm cannot know who holds a token.
+    pub(crate) async fn read(
+        owner: FactorOwner<'_>,
+        state: &State,
+        settings: &FactorSettings,
+        policy: &ManagementPolicy,
+        staff_factors: &[Factor],
+    ) -> Result<Self, Failure> {
+        let mut held = Vec::new();
+        for factor in settings.available() {
+            let is_stored = credential_of(&factor, settings)
+                .is_some_and(|kind| credentials::has(state, owner.subject, kind));
+            let is_accepted = policy.factors().chain(staff_factors).any(|accepted| *accepted == factor);
+            let method = method(&factor, settings)?;
+            let is_outside = method.is_outside_factor() && !planted::on(Plant::IgnoreOutsideFactors);
+            if is_stored || (is_accepted && is_outside && method.is_registered(owner).await?) {
+                held.push(factor);
+            }
+        }
+        Ok(if !held.is_empty() {
+            Self::Held(held)
+        } else if state.ever_had_factor(owner.subject) {
+            Self::Lost
+        } else {
+            Self::NeverHad
+        })
+    }
+
+    pub(crate) fn held(&self) -> &[Factor] {
+        match self {
+            Self::Held(factors) => factors,
+            Self::NeverHad | Self::Lost => &[],
+        }
+    }
+}
+
+/// The estimate for counts, which cannot ask the directory about each user: everybody holds a factor that users do not register.
+pub(crate) fn is_presumed_held(
+    state: &State,
+    settings: &FactorSettings,
+    subject: KeyedHash,
+    factor: &Factor,
+) -> bool {
+    credential_of(factor, settings).is_none_or(|kind| credentials::has(state, subject, kind))
+}
