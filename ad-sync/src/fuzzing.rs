@@ -72,7 +72,7 @@ async fn ask(dialect: &dyn Dialect, task: u8, connection: &Connection) -> Result
         }
         1 => {
             let user = find::read(dialect, connection, ORIGIN, GUID).await?;
-            scope::belonging(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")])
+            scope::belonging(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")], &[])
                 .await
                 .map(drop)
         }
@@ -165,7 +165,7 @@ mod tests {
         ];
         [
             ("find", found(&[user, clock])),
-            ("belonging", found(&[user, clock, member, member, member])),
+            ("belonging", found(&[user, clock, member, member, member, member])),
             ("rules", found(&[with_pso, pso])),
             ("ages", found(&[with_pso, least, most])),
             ("profile", found(&profile)),

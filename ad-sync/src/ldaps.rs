@@ -43,6 +43,7 @@ struct Ldaps {
     base: DistinguishedName,
     attributes: ProfileAttributes,
     pool: Arc<Pool>,
+    protected: Vec<DistinguishedName>,
     push_sites: Vec<AdSite>,
     pushes: Option<Arc<Pushes>>,
 }
@@ -83,7 +84,8 @@ pub fn open(
         }
     };
     let (base, push_sites) = (settings.base.clone(), settings.push_sites.clone());
-    Ok(Arc::new(Ldaps { dialect, connection, base, attributes, pool: own, push_sites, pushes }))
+    let protected = settings.protected_groups.clone();
+    Ok(Arc::new(Ldaps { dialect, connection, base, protected, attributes, pool: own, push_sites, pushes }))
 }
 
 /// The directory on the controllers of this pool, without pushes.
@@ -94,7 +96,8 @@ pub(crate) fn over(
     pool: Arc<Pool>,
 ) -> impl Directory + use<> {
     let (dialect, base) = (kinds::of(settings.kind), settings.base.clone());
-    Ldaps { dialect, connection, base, attributes, pool, push_sites: Vec::new(), pushes: None }
+    let protected = settings.protected_groups.clone();
+    Ldaps { dialect, connection, base, protected, attributes, pool, push_sites: Vec::new(), pushes: None }
 }
 
 /// A list of users. All its pages come over the connection on which it began.
@@ -224,12 +227,10 @@ impl Directory for Ldaps {
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError> {
-        if groups.is_empty() && containers.is_empty() {
-            return Ok(Belonging::default());
-        }
         self.pool
             .run("read groups", Prefer::This(&user.user.dc), |lease| async move {
-                scope::belonging(self.dialect, &lease.connection, user, groups, containers).await
+                scope::belonging(self.dialect, &lease.connection, user, groups, containers, &self.protected)
+                    .await
             })
             .await
     }
@@ -355,7 +356,7 @@ impl Directory for Ldaps {
     async fn may_write_own(
         &self,
         user: &UserRef,
-        password: &Password,
+        password: Option<&Password>,
         attribute: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
         let ask = |lease| async move {

@@ -124,13 +124,17 @@ impl Suite<'_> {
         let gone = dn(rule, &fixture.other_group.as_str().replacen("CN=", "CN=Gone", 1))?;
         let asked = [gone.clone(), fixture.outer_group.clone()];
         let belonging = seen(rule, self.directory.belonging(&ordinary, &asked, &[]).await)?;
-        same(rule, &belonging, &Belonging { to: vec![fixture.outer_group.clone()], gone: vec![gone] })?;
+        same(
+            rule,
+            &belonging,
+            &Belonging { to: vec![fixture.outer_group.clone()], gone: vec![gone], ..Belonging::default() },
+        )?;
         let rule = "missing objects are reported, be they groups, containers or users";
         let people = dn(rule, ordinary.dn.as_str().split_once(',').unwrap_or_default().1)?;
         let names = [asked.to_vec(), vec![people, ordinary.dn.clone()]].concat();
         same(rule, &seen(rule, self.directory.missing(&names).await)?, &vec![asked[0].clone()])?;
         let none = seen(rule, self.directory.belonging(&ordinary, &[], &[]).await)?;
-        same("without groups or containers the answer is empty", &none, &Belonging::default())?;
+        same("an ordinary user is not protected", &none, &Belonging::default())?;
         passed(if fixture.primary_group.is_some() {
             "all three count"
         } else {
@@ -149,7 +153,11 @@ impl Suite<'_> {
         let mut asked = vec![parent.clone(), spelled.clone(), gone.clone()];
         asked.extend((!user.dn.is_within(&dn(rule, elsewhere)?)).then(|| dn(rule, elsewhere)).transpose()?);
         let belonging = seen(rule, self.directory.belonging(&user, &[], &asked).await)?;
-        same(rule, &belonging, &Belonging { to: vec![parent, spelled], gone: vec![gone] })?;
+        same(
+            rule,
+            &belonging,
+            &Belonging { to: vec![parent, spelled], gone: vec![gone], ..Belonging::default() },
+        )?;
         passed("it does")
     }
 

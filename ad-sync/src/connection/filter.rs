@@ -77,12 +77,6 @@ pub(crate) fn member_in_chain(group: &DistinguishedName) -> String {
     format!("(memberOf:1.2.840.113556.1.4.1941:={})", value(group.as_str()))
 }
 
-/// The groups with one of these security identifiers that have this object as a direct member.
-pub(crate) fn groups_with(groups: &[&[u8]], member: &str) -> String {
-    let groups = any_of(groups.iter().map(|sid| with_sid(sid)));
-    format!("(&{groups}(member={}))", value(member))
-}
-
 pub(crate) fn with_sid(sid: &[u8]) -> String {
     format!("(objectSid={})", value(sid))
 }
@@ -267,7 +261,7 @@ mod tests {
             let group = DistinguishedName::parse(&format!("CN={text},DC=x"));
             if let Ok(group) = group {
                 prop_assert!(ldap3::parse_filter(member_in_chain(&group)).is_ok());
-                let holding = groups_with(&[&[1, 5, 0, 42], text.as_bytes()], group.as_str());
+                let holding = any_of([with_sid(text.as_bytes()), equal("member", group.as_str())].into_iter());
                 prop_assert!(ldap3::parse_filter(&holding).is_ok(), "{}", holding);
             }
         }

@@ -2,6 +2,7 @@
 
 pub(crate) mod computers;
 pub(super) mod groups;
+pub(super) mod own_rights;
 pub(super) mod password;
 mod password_rules;
 pub(super) mod rights;
@@ -98,6 +99,16 @@ impl Dialect for ActiveDirectory {
 
     async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
         password::may_change(connection, guid).await
+    }
+
+    async fn may_write_own(
+        &self,
+        lease: &ControllerLease<'_>,
+        guid: ObjectGuid,
+        _: Option<&Password>,
+        attribute: &str,
+    ) -> Result<bool, Fault> {
+        own_rights::may_write(&lease.connection, guid, attribute).await
     }
 
     async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {

@@ -5,7 +5,7 @@
 
 use super::active_directory::rights::{RESET_PASSWORD, WRITABLE, class_of, held, names};
 use super::active_directory::security::{self, CONTROL_ACCESS, Descriptor, Grant};
-use super::active_directory::{groups, password, state, test_objects};
+use super::active_directory::{groups, own_rights, password, state, test_objects};
 use super::sampled_rights::RightsSample;
 use crate::connection::schema::Schema;
 use crate::connection::{Change, Connection, Entry, dn_of, filter};
@@ -131,6 +131,16 @@ impl Dialect for AdLds {
 
     async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
         password::may_change(connection, guid).await
+    }
+
+    async fn may_write_own(
+        &self,
+        lease: &ControllerLease<'_>,
+        guid: ObjectGuid,
+        _: Option<&Password>,
+        attribute: &str,
+    ) -> Result<bool, Fault> {
+        own_rights::may_write(&lease.connection, guid, attribute).await
     }
 
     async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {

@@ -139,9 +139,10 @@ impl Dialect for Standard {
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
-        password: &Password,
+        password: Option<&Password>,
         attribute: &str,
     ) -> Result<bool, Fault> {
+        let Some(password) = password else { return Ok(false) };
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
         // A user who must change the password is refused everything, whatever their rights.
         let (PasswordCheck::Right, Some(own)) = password::bind(lease, &user, password).await? else {

@@ -92,6 +92,7 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> Ldaps {
         base: DistinguishedName::parse("DC=corp,DC=example,DC=test").unwrap(),
         attributes: ProfileAttributes::new("comment", None),
         pool: Arc::clone(&own),
+        protected: Vec::new(),
         push_sites: Vec::new(),
         pushes: Some(Pushes::new(own, pool(targets, ReadOnly::Taken))),
     }

@@ -126,13 +126,11 @@ pub(crate) trait Dialect: TestAccounts + Send + Sync {
 
     async fn may_write_own(
         &self,
-        _: &ControllerLease<'_>,
-        _: ObjectGuid,
-        _: &Password,
-        _attribute: &str,
-    ) -> Result<bool, Fault> {
-        Ok(false)
-    }
+        lease: &ControllerLease<'_>,
+        guid: ObjectGuid,
+        password: Option<&Password>,
+        attribute: &str,
+    ) -> Result<bool, Fault>;
 
     async fn rules(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault>;
 

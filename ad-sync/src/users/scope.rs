@@ -6,7 +6,7 @@
 use super::dialect::Dialect;
 use crate::connection::{Connection, Entry, REFERRAL, filter};
 use crate::error::Fault;
-use futures::future::try_join_all;
+use futures::future::{join, try_join_all};
 
 use passquorum_domain::directory::{DistinguishedName, UserRecord};
 use passquorum_domain::policy::scope::Belonging;
@@ -22,12 +22,10 @@ pub(crate) async fn belonging(
     user: &UserRecord,
     groups: &[DistinguishedName],
     containers: &[DistinguishedName],
+    protected_groups: &[DistinguishedName],
 ) -> Result<Belonging, Fault> {
-    let mut belonging = if groups.is_empty() {
-        Belonging::default()
-    } else {
-        dialect.groups_of(connection, user.user.guid, groups).await?
-    };
+    let mut all_groups = groups.to_vec();
+    all_groups.extend(protected_groups.iter().filter(|group| !groups.contains(group)).cloned());
     let placed = containers.iter().map(|container| async move {
         if user.dn.is_within(container) {
             return Ok(Some(true));
@@ -36,7 +34,20 @@ pub(crate) async fn belonging(
         let written = object.map(|object| DistinguishedName::parse(object.dn()));
         Ok::<_, Fault>(written.map(|written| written.is_ok_and(|written| user.dn.is_within(&written))))
     });
-    for (container, lies_in) in containers.iter().zip(try_join_all(placed).await?) {
+    let (belonging, placed) =
+        join(dialect.groups_of(connection, user.user.guid, &all_groups), try_join_all(placed)).await;
+    let mut belonging = belonging?;
+    for group in protected_groups {
+        let is_gone = belonging.gone.contains(group);
+        if is_gone {
+            tracing::warn!(%group, "a protected group is missing, so every account counts as protected");
+        }
+        belonging.is_protected |= is_gone || belonging.to.contains(group);
+    }
+    for names in [&mut belonging.to, &mut belonging.gone, &mut belonging.unproven] {
+        names.retain(|name| groups.contains(name));
+    }
+    for (container, lies_in) in containers.iter().zip(placed?) {
         belonging.add(container, lies_in);
     }
     Ok(belonging)

@@ -140,7 +140,7 @@ async fn a_direct_member_is_recognised_although_member_of_is_not_readable() {
                 vec![Act::Send(result(asked.id, 0x65, 0, None))]
             }
             (SEARCH, DOMAIN) if asked.has(b"member") => {
-                assert!(asked.has(PERSON.as_bytes()) && asked.has(&[5; 28]) && asked.has(&[6; 28]));
+                assert!(asked.has(PERSON.as_bytes()) || asked.has(STAFF.as_bytes()));
                 count.fetch_add(1, Ordering::SeqCst);
                 answer(asked, STAFF, &[("objectSid", &[5; 28])])
             }
@@ -150,8 +150,34 @@ async fn a_direct_member_is_recognised_although_member_of_is_not_readable() {
     let directory = directory(&[&hides]);
     let alice = one(directory.as_ref(), "alice").await;
     let belonging = directory.belonging(&alice, &[dn(OTHERS), dn(STAFF)], &[]).await.unwrap();
-    assert_eq!(belonging, Belonging { to: vec![dn(STAFF)], gone: Vec::new() });
-    assert_eq!(looks.load(Ordering::SeqCst), 1, "one search for all groups");
+    assert_eq!(belonging, Belonging { to: vec![dn(STAFF)], ..Belonging::default() });
+    assert_eq!(looks.load(Ordering::SeqCst), 2, "one search for each level");
+}
+
+#[tokio::test]
+async fn groups_and_protection_take_one_round_trip() {
+    const BACKUP_OPERATORS: &[u8] = &[1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, 0x27, 2, 0, 0];
+    const STAFF: &str = "CN=Staff,DC=corp,DC=example,DC=test";
+    const SALES: &str = "OU=Sales,DC=corp,DC=example,DC=test";
+    let pending = Mutex::new(Vec::new());
+    let controller = FakeController::start(Vec::new(), move |request| {
+        let response = match request.base.as_str() {
+            STAFF => answer(request, STAFF, &[("objectSid", &[5; 28]), ("groupType", b"-2147483646")]),
+            SALES => answer(request, SALES, &[("objectGUID", &[6; 16])]),
+            _ if request.has(b"tokenGroups") => answer(request, PERSON, &[("tokenGroups", BACKUP_OPERATORS)]),
+            _ if request.has(b"member") => vec![Act::Send(result(request.id, 0x65, 0, None))],
+            _ => return vec![Act::Send(honest(request))],
+        };
+        // No request is answered before all four have arrived, and none after them.
+        let mut pending = pending.lock().unwrap();
+        pending.extend(response);
+        if pending.len() == 4 { pending.clone() } else { Vec::new() }
+    });
+    let controller = controller.await;
+    let directory = directory(&[&controller]);
+    let alice = one(directory.as_ref(), "alice").await;
+    let belonging = directory.belonging(&alice, &[dn(STAFF)], &[dn(SALES)]).await.unwrap();
+    assert_eq!(belonging, Belonging { is_protected: true, ..Belonging::default() });
 }
 
 /// A server with only old cipher suites answers with an alert. Windows closes the connection instead.

@@ -14,6 +14,7 @@ mod container;
 mod domain_controller;
 mod ldap_server;
 mod points;
+mod privileges;
 mod relay;
 mod results;
 mod rights;

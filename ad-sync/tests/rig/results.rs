@@ -85,8 +85,8 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     set(&samba, &person("carol"), "userAccountControl", " 514").await;
     samba.protect(&person("carol")).await;
     let carol = one(directory, "carol").await;
-    assert!(directory.is_protected(&carol.user).await.unwrap());
-    assert!(!directory.is_protected(&ivan.user).await.unwrap());
+    assert!(directory.belonging(&carol, &[], &[]).await.unwrap().is_protected);
+    assert!(!directory.belonging(&ivan, &[], &[]).await.unwrap().is_protected);
     outside(directory, &carol, "protected (adminCount)", &mut seen).await;
 
     set(&samba, &person("bob"), "userAccountControl", " 66048").await;

@@ -48,6 +48,8 @@ on_both! {
     2 the_state_of_an_account_is_read_and_kept,
     3 the_rules_are_read_and_a_refusal_names_the_rule,
     4 groups_and_lists_are_complete,
+    5 writable_and_shared_values_prove_no_membership,
+    6 the_connection_names_protected_groups,
 }
 
 async fn a_real_server_conforms(server: &LdapServer) {
@@ -246,7 +248,7 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
 
 async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn Directory) {
     let (hugo, right) = (one(directory, "hugo").await.user, password(&first_password("hugo")));
-    let may_write = async |attribute| directory.may_write_own(&hugo, &right, attribute).await.unwrap();
+    let may_write = async |attribute| directory.may_write_own(&hugo, Some(&right), attribute).await.unwrap();
     assert!(!may_write(IdentifyingAttribute::Mail).await);
     server
         .modify(&server.either(
@@ -267,7 +269,7 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
     ] {
         assert!(!may_write(other).await, "{other:?}");
     }
-    let guessed = directory.may_write_own(&hugo, &password(NEW), IdentifyingAttribute::Mail).await;
+    let guessed = directory.may_write_own(&hugo, Some(&password(NEW)), IdentifyingAttribute::Mail).await;
     assert_eq!(guessed.unwrap_err().reason, DirectoryReason::WrongPassword);
 }
 
@@ -378,4 +380,47 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
         assert_eq!(accounts(directory, &of(group("SSPR-Admins"))).await, ["hugo"]);
     }
     assert_eq!(listed, before + 1010);
+}
+
+async fn writable_and_shared_values_prove_no_membership(server: &LdapServer) {
+    let directory = server.delegate().await;
+    let groups = ["SSPR-Helpdesk", "Outer"].map(|name| dn(&format!("cn={name},ou=Groups,{BASE}")));
+    let [helpdesk, outer] = &groups;
+    server
+        .modify(&format!(
+            "dn: {outer}\nobjectClass: groupOfNames\ncn: Outer\nmember: {helpdesk}\nmember: {}\n",
+            person("bob")
+        ))
+        .await;
+    let grace = one(directory.as_ref(), "grace").await;
+    assert!(directory.belonging(&grace, &groups, &[]).await.unwrap().unproven.is_empty());
+
+    server.replace(&person("dave"), "gidNumber", "101").await;
+    server.replace(&person("bob"), "gidNumber", "101").await;
+    server.modify(&format!("dn: {helpdesk}\nchangetype: modify\nadd: memberUid\nmemberUid: left\n")).await;
+    server.modify(&format!("dn: {}\nchangetype: modify\nadd: uid\nuid: left\n", person("carol"))).await;
+    for (account, unproven) in [("dave", &groups[..]), ("carol", &groups[..]), ("bob", &groups[..1])] {
+        let user = one(directory.as_ref(), account).await;
+        let belonging = directory.belonging(&user, &groups, &[]).await.unwrap();
+        assert_eq!(belonging.to, groups, "{account}");
+        assert_eq!(belonging.unproven, unproven, "{account}");
+    }
+
+    let twin = format!("dn: uid=grace,ou=Svc,{BASE}\nobjectClass: inetOrgPerson\nuid: grace\ncn: G\nsn: G\n");
+    server.modify(&twin).await;
+    assert_eq!(directory.belonging(&grace, &groups, &[]).await.unwrap().unproven, groups);
+}
+
+async fn the_connection_names_protected_groups(server: &LdapServer) {
+    server.delegate().await;
+    for (group, account, expected) in
+        [("SSPR-Users", "carol", true), ("SSPR-Users", "hugo", false), ("Gone", "hugo", true)]
+    {
+        let protected_groups = vec![dn(&format!("cn={group},ou=Groups,{BASE}"))];
+        let directory = open(&LdapsSettings { protected_groups, ..server.settings() });
+        let user = one(directory.as_ref(), account).await;
+        let belonging = directory.belonging(&user, &[], &[]).await.unwrap();
+        assert_eq!(belonging.is_protected, expected, "{account} in {group}");
+        assert!(belonging.to.is_empty() && belonging.gone.is_empty(), "{belonging:?}");
+    }
 }

@@ -111,7 +111,7 @@ pub(super) const CONNECTION: Form = Form {
     notes: &[("endpoint.ldaps.bind_password", Notation::Kept)],
     order: &[(
         "endpoint.ldaps",
-        &["servers", "base", "bind_name", "bind_password", "push_sites", "authorities"],
+        &["servers", "base", "bind_name", "bind_password", "push_sites", "protected_groups", "authorities"],
     )],
 };
 

@@ -1,11 +1,13 @@
-//! A route of the local socket that tries each domain controller of a connection, for `doctor --check` and
+//! Routes of the local socket that try a connection's controllers and role groups, for `doctor --check` and
 //! `connection set`. Only the node can do this, because only it can decrypt the access account's password.
 
 use axum::extract::{Path, State};
 use axum::routing::post;
 use axum::{Json, Router};
+use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{CheckOutcome, ControllerCheck, Directories, DirectoryError};
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::configuration::unproven_roles;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -32,9 +34,12 @@ pub(crate) enum Reply {
     NotAsked,
 }
 
-/// The route has no guard: merge it into the router of the local socket only.
+/// The routes have no guard: merge them into the router of the local socket only.
 pub(crate) fn router(directories: Arc<dyn Directories>) -> Router {
-    Router::new().route(&format!("{PATH}/{{id}}"), post(check)).with_state(directories)
+    Router::new()
+        .route(&format!("{PATH}/{{id}}"), post(check))
+        .route(&format!("{PATH}/{{id}}/roles"), post(check_roles))
+        .with_state(directories)
 }
 
 async fn check(
@@ -44,6 +49,17 @@ async fn check(
     Json(match directories.open(id).await {
         Ok(directory) => directory.check_each().await.into_iter().map(tried).collect(),
         Err(error) => vec![Tried { reply: fails(&error), controller: error.dc }],
+    })
+}
+
+async fn check_roles(
+    State(directories): State<Arc<dyn Directories>>,
+    Path(id): Path<ConnectionId>,
+    Json(groups): Json<Vec<DistinguishedName>>,
+) -> Json<Vec<String>> {
+    Json(match directories.open(id).await {
+        Ok(directory) => unproven_roles::notices(&*directory, &groups).await,
+        Err(error) => vec![error.to_string()],
     })
 }
 

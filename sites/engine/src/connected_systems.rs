@@ -109,17 +109,8 @@ impl SystemAccount {
         (user, new): (&UserRef, &Password),
         may_have_it: bool,
     ) -> Result<(), SystemError> {
-        let (account, attribute) = (self.account?, self.system.user_attribute);
-        in_time(async {
-            if ports.directories.open(user.connection).await?.may_write_own(user, new, attribute).await? {
-                let name = attribute.ldap_name();
-                return Err(SystemError::forbidden(format!(
-                    "users may write their own {name}, so it proves nothing"
-                )));
-            }
-            Ok(())
-        })
-        .await?;
+        let account = self.account?;
+        in_time(refuse_writable(ports, &self.system, user, Some(new))).await?;
         let set = async {
             match account {
                 Account::Ldap(ldap) => ldap.set(new, may_have_it).await,
@@ -170,7 +161,10 @@ pub async fn check(
     let Some(user) = user else {
         return Ok(format!("{} answers, and has every excluded group.", system.label));
     };
-    let found = account(ports, config, system, &user.user).await;
+    let mut found = account(ports, config, system, &user.user).await;
+    if found.is_found() {
+        found.account = in_time(refuse_writable(ports, system, &user.user, None)).await.and(found.account);
+    }
     if found.is_found() {
         Ok(format!("The password of {} would go to {}.", user.account, found.described()))
     } else {
@@ -194,6 +188,22 @@ pub(crate) async fn account(
         })
     };
     SystemAccount { system: system.clone(), account: in_time(find).await }
+}
+
+async fn refuse_writable(
+    ports: &Ports,
+    system: &ConnectedSystem,
+    user: &UserRef,
+    password: Option<&Password>,
+) -> Result<(), SystemError> {
+    let directory = ports.directories.open(user.connection).await?;
+    if directory.may_write_own(user, password, system.user_attribute).await? {
+        let name = system.user_attribute.ldap_name();
+        return Err(SystemError::forbidden(format!(
+            "the user may write their own {name}, so it proves nothing; remove that right, or match by another attribute"
+        )));
+    }
+    Ok(())
 }
 
 async fn in_time<T>(reading: impl Future<Output = Result<T, SystemError>>) -> Result<T, SystemError> {

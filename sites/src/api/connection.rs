@@ -66,6 +66,9 @@ struct NewLdaps {
     /// If missing, the present value stays.
     #[serde(default)]
     passwords_only: Option<bool>,
+    /// If missing, the present groups stay.
+    #[serde(default)]
+    protected_groups: Option<Vec<String>>,
 }
 
 /// `PUT /api/v1/connections/{id}`: adds the connection, or replaces the one with this id.
@@ -210,7 +213,17 @@ fn seal(
             }])
         })?,
     };
-    let NewLdaps { servers, base, authorities, bind_name, push_sites, kind, passwords_only, .. } = new;
+    let NewLdaps {
+        servers,
+        base,
+        authorities,
+        bind_name,
+        push_sites,
+        kind,
+        passwords_only,
+        protected_groups,
+        ..
+    } = new;
     // The body contains a secret, so error messages must not quote it.
     let base = DistinguishedName::parse(&base)
         .map_err(|_| ApiProblem::bad_input("endpoint.ldaps.base", WRITE_A_BASE))?;
@@ -226,6 +239,14 @@ fn seal(
     };
     let kind = kind.or(kept.map(|kept| kept.kind)).unwrap_or_default();
     let passwords_only = passwords_only.or(kept.map(|kept| kept.passwords_only)).unwrap_or_default();
+    let parse_group = |name: &String| {
+        DistinguishedName::parse(name)
+            .map_err(|_| ApiProblem::bad_input("endpoint.ldaps.protected_groups", "use the DN of each group"))
+    };
+    let protected_groups = match protected_groups {
+        Some(groups) => groups.iter().map(parse_group).collect::<Result<_, _>>()?,
+        None => kept.map(|kept| kept.protected_groups.clone()).unwrap_or_default(),
+    };
     Ok(LdapsSettings {
         servers,
         base,
@@ -235,5 +256,6 @@ fn seal(
         push_sites,
         kind,
         passwords_only,
+        protected_groups,
     })
 }

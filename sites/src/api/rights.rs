@@ -11,7 +11,7 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::ports::{Consistency, Right, RightsAsked, RightsReport};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites_engine::configuration::directory_names;
+use passquorum_sites_engine::configuration::{directory_names, unproven_roles};
 use serde::Deserialize;
 
 /// Where to check the rights. Without any place, it is the OUs that the policies serve.
@@ -44,6 +44,10 @@ pub(super) async fn check(
             report.checks.retain(|check| !is_for_profiles(&check.right, connection));
         }
         report.warnings.extend(directory_names::missing(&ports, config, connection, None).await);
+        let groups = unproven_roles::groups_to_check(config, connection);
+        for notice in unproven_roles::notices(&*directory, &groups).await {
+            report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY));
+        }
     }
     report.map(Json).ok_or_else(|| ApiProblem::bad_input("path", "this connection has no access account"))
 }

@@ -7,6 +7,7 @@ use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName};
 use passquorum_sites_engine::configuration::delegation::ServerDelegation;
+use passquorum_sites_engine::configuration::{directory_names, unproven_roles};
 use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Adds a 389 server for passwords only on the Admin site.
@@ -17,6 +18,7 @@ async fn add_connection(world: &World) -> DomainConnection {
         ("alias", "LINUX"),
         ("kind", "389"),
         ("passwords_only", "on"),
+        ("protected_groups", "cn=wheel,dc=example,dc=com"),
         ("servers", "ldap://ds.example.com"),
         ("base", "DC=example,DC=com"),
         ("authorities", include_str!("authorities/one.pem")),
@@ -54,6 +56,28 @@ async fn a_connection_for_passwords_only_finds_no_user() {
         let found = users::find(&world.ports(), &config, &LoginName::parse(name).unwrap()).await.unwrap();
         assert_eq!(matches!(found, UserMatch::Nobody), passwords_only, "{name}");
     }
+}
+
+#[tokio::test]
+async fn a_missing_protected_group_is_reported() {
+    let world = World::raised();
+    let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
+    let config = RealmConfig { connections: vec![saved.clone()], ..config() };
+    world.directory.lose("cn=wheel,dc=example,dc=com");
+    let warnings = directory_names::missing(&world.ports(), &config, &saved, None).await.concat();
+    assert!(warnings.contains("LINUX has no group cn=wheel"), "{warnings}");
+}
+
+#[tokio::test]
+async fn unproven_members_of_a_role_are_named() {
+    let world = World::raised();
+    let saved = DomainConnection { id: CONNECTION, ..add_connection(&world).await };
+    let groups = unproven_roles::groups_to_check(world.consensus.state().config().unwrap(), &saved);
+    assert!(unproven_roles::notices(&*world.directory, &groups).await.is_empty());
+    world.directory.unproven_groups.lock().unwrap().clone_from(&groups);
+    let notices = unproven_roles::notices(&*world.directory, &groups).await.concat();
+    let administrator = world.directory.user("root").record.dn;
+    assert!(notices.contains(&format!("{administrator} gets no role")), "{notices}");
 }
 
 fn delegation(account: &str, ou: &str) -> Result<ServerDelegation, String> {

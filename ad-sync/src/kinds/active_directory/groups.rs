@@ -1,13 +1,27 @@
 //! Membership in a group is direct, through other groups, or as the primary group, which is in no `member` attribute.
 
-use crate::connection::{Connection, dn_of, filter};
+use super::security::Sid;
+use crate::connection::{Connection, Entry, MAX_PAGE, dn_of, filter};
 use crate::error::Fault;
 use crate::users::identity;
 use crate::users::scope::object;
+use futures::future::{join, join_all};
 use ldap3::Scope;
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::DirectoryReason;
+use std::collections::BTreeSet;
+
+/// The user's security groups, also nested and primary ones. It needs a right to read it, and a global catalog.
+const TOKEN_GROUPS: &str = "tokenGroups";
+/// The bit of `groupType` that a distribution group lacks.
+const SECURITY_ENABLED: i64 = 0x8000_0000;
+const MAX_FILTER_TERMS: usize = 50;
+/// Administrator, krbtgt, Domain Admins, Domain Controllers, Schema Admins, Enterprise Admins, Read-only Domain Controllers, Key Admins
+/// and Enterprise Key Admins.
+const PROTECTED_DOMAIN_RIDS: &[u32] = &[500, 502, 512, 516, 518, 519, 521, 526, 527];
+/// Administrators; Account, Server, Print and Backup Operators; Replicator.
+const PROTECTED_BUILTIN_RIDS: &[u32] = &[544, 548, 549, 550, 551, 552];
 
 /// A filter for the members of a group: direct ones, those of groups in it, and those whose primary group is one of
 /// these.
@@ -22,53 +36,116 @@ pub(crate) async fn members(connection: &Connection, group: &DistinguishedName) 
     Ok(filter::any_of(std::iter::once(chain).chain(primary)))
 }
 
+/// Takes one round trip, unless `tokenGroups` is hidden or the user is not found in a distribution group.
 pub(crate) async fn of_user(
     connection: &Connection,
     guid: ObjectGuid,
     groups: &[DistinguishedName],
 ) -> Result<Belonging, Fault> {
-    let (user, mut belonging) = (dn_of(guid), Belonging::default());
-    let entry = identity::read(connection, guid, &["objectSid", "primaryGroupID"]).await?;
-    let primary = entry.values("objectSid").first().copied().zip(entry.number("primaryGroupID"));
-    let primary = primary.and_then(|(sid, rid)| Some(sibling(sid, rid.try_into().ok()?)));
-    let mut seen = Vec::new();
-    for group in groups {
-        let Some(object) = object(connection, group, filter::ANY, &["objectSid"]).await? else {
-            seen.push(None);
-            continue;
-        };
-        let sid = object.values("objectSid").first().copied().unwrap_or_default().to_vec();
-        let chain = filter::member_in_chain(group);
-        let is_member = match &primary {
-            Some(primary) if *primary == sid => true,
-            Some(primary) => {
-                connection.read(&user, &chain, &["objectGUID"]).await?.is_some()
-                    || connection.read(&dn_of_sid(primary), &chain, &["objectGUID"]).await?.is_some()
-            }
-            None => connection.read(&user, &chain, &["objectGUID"]).await?.is_some(),
-        };
-        seen.push(Some((sid, is_member)));
+    let reads = join_all(groups.iter().map(|group| read_group(connection, guid, group)));
+    let (user, found) = join(read_user(connection, guid), reads).await;
+    let user = user?;
+    let found = found.into_iter().collect::<Result<Vec<_>, Fault>>()?;
+    let mut sids = token_of(&user);
+    let token_suffices = found.iter().flatten().all(|group| group.is_security || group.is_in_chain);
+    if !token_suffices || user.values(TOKEN_GROUPS).is_empty() {
+        sids.extend(search_groups(connection, &user).await?);
     }
-    let others = seen.iter().flatten().filter(|(sid, is_member)| !is_member && !sid.is_empty());
-    let others: Vec<&[u8]> = others.map(|(sid, _)| sid.as_slice()).collect();
-    let holding = holding(connection, entry.dn(), &others).await?;
-    for (group, seen) in groups.iter().zip(seen) {
-        belonging.add(group, seen.map(|(sid, is_member)| is_member || holding.contains(&sid)));
+    let is_marked = user.number("adminCount").is_some_and(|count| count != 0);
+    let is_protected = is_marked || sids.iter().any(|sid| is_protected_sid(sid));
+    let mut belonging = Belonging { is_protected, ..Belonging::default() };
+    for (name, group) in groups.iter().zip(found) {
+        belonging.add(name, group.map(|group| group.is_in_chain || sids.contains(&group.sid)));
     }
     Ok(belonging)
 }
 
-/// Finds the groups that list the user as a direct member. Where the access account may not read a user's `memberOf`,
-/// the controller treats it as empty (MS-ADTS 3.1.1.4.3). Without this second check, members of a denied group would
-/// get in.
-async fn holding(connection: &Connection, user: &str, groups: &[&[u8]]) -> Result<Vec<Vec<u8>>, Fault> {
-    if groups.is_empty() {
-        return Ok(Vec::new());
+/// The security identifiers of the user and of their groups.
+pub(super) async fn read_token(connection: &Connection, guid: ObjectGuid) -> Result<BTreeSet<Sid>, Fault> {
+    let user = read_user(connection, guid).await?;
+    let mut sids = token_of(&user);
+    if user.values(TOKEN_GROUPS).is_empty() {
+        sids.extend(search_groups(connection, &user).await?);
     }
-    let filter = filter::groups_with(groups, user);
-    let most = i32::try_from(groups.len()).unwrap_or(i32::MAX);
-    let found = connection.search(connection.domain(), Scope::Subtree, &filter, &["objectSid"], most).await?;
-    Ok(found.iter().flat_map(|group| group.values("objectSid")).map(<[u8]>::to_vec).collect())
+    Ok(sids)
+}
+
+struct QueriedGroup {
+    sid: Sid,
+    is_security: bool,
+    /// Whether the user's `memberOf` leads to it. Unlike the token, that follows distribution groups.
+    is_in_chain: bool,
+}
+
+async fn read_group(
+    connection: &Connection,
+    user: ObjectGuid,
+    group: &DistinguishedName,
+) -> Result<Option<QueriedGroup>, Fault> {
+    let user = dn_of(user);
+    let chain = filter::member_in_chain(group);
+    let entry = object(connection, group, filter::ANY, &["objectSid", "groupType"]);
+    let (entry, member) = join(entry, connection.read(&user, &chain, &["objectGUID"])).await;
+    // A controller may refuse a filter that names no object.
+    let Some(entry) = entry? else { return Ok(None) };
+    Ok(Some(QueriedGroup {
+        sid: entry.values("objectSid").concat(),
+        is_security: entry.number("groupType").is_some_and(|bits| bits & SECURITY_ENABLED != 0),
+        is_in_chain: member?.is_some(),
+    }))
+}
+
+async fn read_user(connection: &Connection, guid: ObjectGuid) -> Result<Entry, Fault> {
+    const STORED: &[&str] = &["objectSid", "primaryGroupID", "adminCount"];
+    let attributes = [STORED, &[TOKEN_GROUPS]].concat();
+    match identity::read(connection, guid, &attributes).await {
+        Err(Fault::Refused(_)) => identity::read(connection, guid, STORED).await,
+        result => result,
+    }
+}
+
+fn token_of(user: &Entry) -> BTreeSet<Sid> {
+    let sids = user.values("objectSid").into_iter().chain(user.values(TOKEN_GROUPS));
+    sids.map(<[u8]>::to_vec).chain(primary_sid(user)).collect()
+}
+
+fn primary_sid(user: &Entry) -> Option<Sid> {
+    Some(sibling(user.values("objectSid").pop()?, user.number("primaryGroupID")?.try_into().ok()?))
+}
+
+/// Finds the user's groups by their lists of members, level by level. `memberOf` would not do: where the access account may not read
+/// it, the controller treats it as empty (MS-ADTS 3.1.1.4.3), and members of a denied group would get in.
+async fn search_groups(connection: &Connection, user: &Entry) -> Result<BTreeSet<Sid>, Fault> {
+    let mut terms = vec![filter::equal("member", user.dn())];
+    terms.extend(primary_sid(user).as_deref().map(filter::with_sid));
+    let mut visited = BTreeSet::from([user.dn().to_owned()]);
+    let mut sids = BTreeSet::new();
+    while !terms.is_empty() {
+        let batch = terms.split_off(terms.len().saturating_sub(MAX_FILTER_TERMS));
+        let filter = filter::groups_that(&filter::any_of(batch.into_iter()));
+        let groups =
+            connection.search(connection.domain(), Scope::Subtree, &filter, &["objectSid"], MAX_PAGE).await?;
+        if i32::try_from(groups.len()) == Ok(MAX_PAGE) {
+            return Err(Fault::Because(DirectoryReason::SizeLimit));
+        }
+        for group in groups {
+            if visited.insert(group.dn().to_owned()) {
+                terms.push(filter::equal("member", group.dn()));
+                sids.extend(group.values("objectSid").pop().map(<[u8]>::to_vec));
+            }
+        }
+    }
+    Ok(sids)
+}
+
+/// Whether AdminSDHolder protects this account or group, in any domain of the forest.
+fn is_protected_sid(sid: &[u8]) -> bool {
+    let rids = match sid {
+        [1, 5, 0, 0, 0, 0, 0, 5, 21, 0, 0, 0, ..] => PROTECTED_DOMAIN_RIDS,
+        [1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, ..] => PROTECTED_BUILTIN_RIDS,
+        _ => return false,
+    };
+    relative_id(sid).is_some_and(|rid| rids.contains(&rid))
 }
 
 /// A security identifier in the same domain with another relative id, which is the last four bytes (MS-DTYP 2.4.2.2).
@@ -82,12 +159,6 @@ fn relative_id(sid: &[u8]) -> Option<u32> {
     sid.last_chunk().map(|rid| u32::from_le_bytes(*rid))
 }
 
-/// A DN that finds the object by its security identifier (MS-ADTS 3.1.1.3.1.2.4).
-fn dn_of_sid(sid: &[u8]) -> String {
-    let digits: String = sid.iter().map(|byte| format!("{byte:02x}")).collect();
-    format!("<SID={digits}>")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -98,7 +169,6 @@ mod tests {
         let group = sibling(&user, 513);
         assert_eq!(group[..16], user[..16]);
         assert_eq!(group[16..], [1, 2, 0, 0]);
-        assert_eq!(dn_of_sid(&group[14..]), "<SID=030401020000>");
         assert_eq!(relative_id(&group), Some(513));
     }
 }

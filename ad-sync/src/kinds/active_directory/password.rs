@@ -24,7 +24,7 @@ const CONTROL: &str = "userAccountControl";
 /// User-Change-Password.
 pub(crate) const CHANGE_PASSWORD: Uuid = uuid!("ab721a53-1e2f-11d0-9819-00aa0040529b");
 /// Everyone, Principal Self and Authenticated Users (MS-DTYP 2.4.2.4).
-const ANY_USER: [[u8; 12]; 3] = [
+pub(super) const ANY_USER: [[u8; 12]; 3] = [
     [1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0],
     [1, 1, 0, 0, 0, 0, 0, 5, 10, 0, 0, 0],
     [1, 1, 0, 0, 0, 0, 0, 5, 11, 0, 0, 0],

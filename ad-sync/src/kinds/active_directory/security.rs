@@ -1,5 +1,5 @@
 //! Reads security descriptors in self-relative form (MS-DTYP 2.4.6) and decides whether they grant a right to a token.
-//! It reads only the discretionary list, with object entries and the flags of inheritance.
+//! It reads only the owner and the discretionary list, with object entries and the flags of inheritance.
 
 use ldap3::controls::RawControl;
 use std::collections::BTreeSet;
@@ -14,6 +14,17 @@ pub(crate) const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2"
 pub(crate) fn list_only() -> RawControl {
     let value = vec![0x30, 0x03, 0x02, 0x01, 0x04];
     RawControl { ctype: "1.2.840.113556.1.4.801".to_owned(), crit: true, val: Some(value) }
+}
+
+/// Requests the owner too, which takes the same right.
+pub(super) fn list_and_owner() -> RawControl {
+    RawControl { val: Some(vec![0x30, 0x03, 0x02, 0x01, 0x05]), ..list_only() }
+}
+
+pub(super) fn owner(descriptor: &[u8]) -> Option<&[u8]> {
+    let offset = usize::try_from(u32_at(descriptor, 4)?).ok().filter(|offset| *offset != 0)?;
+    let sid = descriptor.get(offset..)?;
+    sid.get(..8 + 4 * usize::from(*sid.get(1)?))
 }
 
 /// A descriptor that has only the discretionary list of this one, with another entry in front (MS-DTYP 2.4.5, 2.4.6).
@@ -37,6 +48,9 @@ pub(crate) const DELETE_CHILD: u32 = 0x2;
 pub(crate) const LIST_CHILDREN: u32 = 0x4;
 pub(crate) const READ_PROPERTY: u32 = 0x10;
 pub(crate) const CONTROL_ACCESS: u32 = 0x100;
+pub(super) const WRITE_PROPERTY: u32 = 0x20;
+pub(super) const WRITE_DAC: u32 = 0x4_0000;
+pub(super) const WRITE_OWNER: u32 = 0x8_0000;
 const GENERIC_ALL: u32 = 0x1000_0000;
 
 const INHERIT_ONLY: u8 = 0x08;

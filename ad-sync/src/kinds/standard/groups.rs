@@ -7,6 +7,8 @@ use crate::error::Fault;
 use crate::users::dialect::KnownMembers;
 use crate::users::identity;
 use crate::users::scope::{self, DYNAMIC};
+use futures::future::try_join_all;
+use ldap3::Scope;
 use passquorum_domain::directory::{DistinguishedName, NormalName, ObjectGuid};
 use passquorum_domain::policy::scope::Belonging;
 use passquorum_domain::ports::DirectoryReason;
@@ -55,26 +57,58 @@ pub(super) async fn of_user(
     guid: ObjectGuid,
     groups: &[DistinguishedName],
 ) -> Result<Belonging, Fault> {
+    let mut belonging = Belonging::default();
+    if groups.is_empty() {
+        return Ok(belonging);
+    }
     let user = identity::read(connection, guid, &["uid", NUMBER]).await?;
-    let accounts = user.texts("uid").iter().map(|account| filter::equal(BY_ACCOUNT, account));
-    let primary = user.texts(NUMBER).iter().map(|number| filter::equal(NUMBER, number));
-    let mut conditions: Vec<_> = accounts.chain(primary).chain([holding(user.dn())]).collect();
-    let mut own = BTreeSet::new();
-    while !conditions.is_empty() {
-        let some = conditions.split_off(conditions.len().saturating_sub(AT_ONCE));
-        let filter = format!("(&{}{})", filter::any_of(some.into_iter()), GROUPS.0);
+    let mut proven_terms = vec![holding(user.dn())];
+    let mut unproven_terms: Vec<_> =
+        user.texts(NUMBER).iter().map(|number| filter::equal(NUMBER, number)).collect();
+    for uid in user.texts("uid") {
+        let terms =
+            if owns_uid(connection, &user, uid).await? { &mut proven_terms } else { &mut unproven_terms };
+        terms.push(filter::equal(BY_ACCOUNT, uid));
+    }
+    let proven = search_groups(connection, proven_terms, BTreeSet::new()).await?;
+    let all = search_groups(connection, unproven_terms, proven.clone()).await?;
+    let entries = try_join_all(groups.iter().map(|group| searchable(connection, group, &[]))).await?;
+    for (group, entry) in groups.iter().zip(entries) {
+        let name = entry.and_then(|entry| key(entry.dn()));
+        belonging.add(group, name.as_ref().map(|name| all.contains(name)));
+        if name.is_some_and(|name| all.contains(&name) && !proven.contains(&name)) {
+            belonging.unproven.push(group.clone());
+        }
+    }
+    Ok(belonging)
+}
+
+/// Whether the `uid` names the entry, and no other user has it. A user who may write their entry can give it any other `uid`, such as that
+/// of a deleted member. These servers do not show the access account whether a user may.
+async fn owns_uid(connection: &Connection, user: &Entry, uid: &str) -> Result<bool, Fault> {
+    if !user.dn().to_lowercase().starts_with(&format!("uid={},", uid.to_lowercase())) {
+        return Ok(false);
+    }
+    let filter = filter::users_that(connection.schema(), &[filter::equal("uid", uid)]);
+    Ok(connection.search(connection.domain(), Scope::Subtree, &filter, &["1.1"], 2).await?.len() == 1)
+}
+
+/// Adds the groups that match one of these filter terms to `known`, and the groups that hold them.
+async fn search_groups(
+    connection: &Connection,
+    mut terms: Vec<String>,
+    mut known: BTreeSet<NormalName>,
+) -> Result<BTreeSet<NormalName>, Fault> {
+    while !terms.is_empty() {
+        let batch = terms.split_off(terms.len().saturating_sub(AT_ONCE));
+        let filter = format!("(&{}{})", filter::any_of(batch.into_iter()), GROUPS.0);
         for group in connection.search_all(connection.domain(), &filter, &["1.1"]).await? {
-            if key(group.dn()).is_some_and(|key| own.insert(key)) {
-                conditions.push(holding(group.dn()));
+            if key(group.dn()).is_some_and(|key| known.insert(key)) {
+                terms.push(holding(group.dn()));
             }
         }
     }
-    let mut belonging = Belonging::default();
-    for group in groups {
-        let found = searchable(connection, group, &[]).await?;
-        belonging.add(group, found.and_then(|found| key(found.dn())).map(|key| own.contains(&key)));
-    }
-    Ok(belonging)
+    Ok(known)
 }
 
 pub(super) async fn members(

@@ -50,6 +50,10 @@ pub struct ConnectionArgs {
     /// no change]
     #[arg(long = "push-site", value_name = "SITE")]
     pub push_sites: Vec<String>,
+    /// A group whose members are protected accounts, like those of Domain Admins; can be repeated; '' for none [default: no
+    /// change]
+    #[arg(long = "protected-group", value_name = "DN")]
+    pub protected_groups: Vec<String>,
     /// The user attribute that stores the encrypted Q&A profile [default: no change; for a new connection, comment, or
     /// carLicense on OpenLDAP and 389]
     #[arg(long)]

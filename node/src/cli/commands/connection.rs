@@ -63,6 +63,11 @@ fn check(args: &ConnectionArgs) -> Result<(), Failure> {
         Server::of_connection(server, &base)
             .map_err(|why| Failure::usage(format!("--server {}: {why}", super::plain(server))))?;
     }
+    for group in args.protected_groups.iter().filter(|group| !group.is_empty()) {
+        DistinguishedName::parse(group).map_err(|_| {
+            Failure::usage(format!("--protected-group {}: use the group's DN", super::plain(group)))
+        })?;
+    }
     for site in args.push_sites.iter().filter(|site| !site.is_empty()) {
         AdSite::parse(site).map_err(|why| {
             Failure::usage(format!("--push-site {}: use the name of an AD site: {why}", super::plain(site)))
@@ -92,6 +97,8 @@ fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
     let sites: Vec<_> = args.push_sites.iter().filter(|site| !site.is_empty()).collect();
     // Without the option, the sites stay as they are.
     let sites = (!args.push_sites.is_empty()).then_some(sites);
+    let groups: Vec<_> = args.protected_groups.iter().filter(|group| !group.is_empty()).collect();
+    let groups = (!args.protected_groups.is_empty()).then_some(groups);
     let mut ldaps = json!({
         "servers": servers,
         "base": base,
@@ -101,7 +108,12 @@ fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
         "push_sites": sites,
     });
     // A node of an earlier release refuses these fields, so they are sent only if given.
-    let given = [("kind", json!(args.kind)), ("passwords_only", json!(args.passwords_only))].into_iter();
+    let given = [
+        ("kind", json!(args.kind)),
+        ("passwords_only", json!(args.passwords_only)),
+        ("protected_groups", json!(groups)),
+    ]
+    .into_iter();
     if let Some(fields) = ldaps.as_object_mut() {
         fields.extend(
             given.filter(|(_, value)| !value.is_null()).map(|(name, value)| (name.to_owned(), value)),

@@ -65,6 +65,7 @@ pub(super) fn with_systems(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
         let ldaps = json!({
             "servers": ["ldaps://ldap.example"], "base": "DC=systems", "authorities": "-----BEGIN CERTIFICATE-----",
             "bind_name": "CN=svc,DC=systems", "bind_password": sealed, "kind": kind, "passwords_only": true,
+            "protected_groups": groups,
         });
         let connection =
             json!({ "id": id, "alias": "Connected directory", "endpoint": { "Ldaps": ldaps }, "profile_attribute": "comment" });

@@ -62,6 +62,9 @@ pub struct LdapsSettings {
     /// It serves only as a connected system: no user is looked up there by a typed name.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub passwords_only: bool,
+    /// Their members are protected accounts, beside those that Active Directory protects.
+    #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
+    pub protected_groups: Vec<DistinguishedName>,
 }
 
 /// The start of an entry in [`LdapsSettings::servers`] for controllers that DNS names.
@@ -78,7 +81,9 @@ impl LdapsSettings {
             self.servers.iter().filter_map(|server| server.strip_prefix(BY_DNS)?.split_once('/'));
         let named = of_servers.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
         let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS));
-        if starts_tls || self.passwords_only || !self.kind.is_usual() {
+        if !self.protected_groups.is_empty() {
+            FeatureLevel::NINTH
+        } else if starts_tls || self.passwords_only || !self.kind.is_usual() {
             FeatureLevel::EIGHTH
         } else if !self.push_sites.iter().chain(&named.collect::<Vec<_>>()).all(AdSite::is_plain) {
             FeatureLevel::SEVENTH

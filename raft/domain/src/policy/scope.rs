@@ -32,6 +32,12 @@ pub struct Belonging {
     pub to: Vec<DistinguishedName>,
     /// Objects that were not found: renamed, moved, removed or hidden, so their members are unknown.
     pub gone: Vec<DistinguishedName>,
+    /// The groups of `to` whose membership rests on a value that the user may be able to write, or that two entries have. They
+    /// count for scopes and take rights away, but give no role.
+    pub unproven: Vec<DistinguishedName>,
+    /// Whether Active Directory protects the account, or it is in one of the connection's `protected_groups`. If one of those is
+    /// gone, every account is protected.
+    pub is_protected: bool,
 }
 
 impl Belonging {
@@ -108,7 +114,7 @@ pub enum ScopeDecision {
     /// The user would be allowed, but this denied group or OU was not found. It may have been renamed and still contain
     /// the user.
     Undecided(ScopePart),
-    /// This part would admit the user, but their account has `adminCount` 1 and the policy excludes it. No later policy
+    /// This part would admit the user, but their account is protected and the policy excludes it. No later policy
     /// serves them.
     Protected(ScopePart),
 }
@@ -158,7 +164,7 @@ mod tests {
         };
         let decide = |to: &[&DistinguishedName], gone: &[&DistinguishedName]| {
             let [to, gone] = [to, gone].map(|names| names.iter().map(|name| (*name).clone()).collect());
-            scope.decide(&Belonging { to, gone })
+            scope.decide(&Belonging { to, gone, ..Belonging::default() })
         };
         let (group, ou) = (
             |of: &DistinguishedName| ScopePart::Group(of.clone()),

@@ -184,12 +184,6 @@ pub trait Directory: Send + Sync {
         Ok(wanted.iter().filter_map(|attribute| Some((*attribute, known(attribute)?))).collect())
     }
 
-    /// Whether the domain protects the account, as it does for members of Domain Admins: `adminCount` is set.
-    async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        let wanted = Attribute::try_from("adminCount".to_owned()).into_iter().collect();
-        Ok(self.values(user, &wanted).await?.into_values().flatten().any(|count| count.trim() != "0"))
-    }
-
     /// Reads all values of any attributes, omitting those that are not set or cannot be read. The default
     /// implementation knows only the attributes of [`UserAttribute`].
     async fn values(
@@ -210,7 +204,8 @@ pub trait Directory: Send + Sync {
 
     /// Which of these groups the user is a member of (directly, through nested groups or as the primary
     /// group), and which of these containers the user is in, in any notation of the names. Missing objects
-    /// are reported: a denied group or OU that was renamed must not let its users in.
+    /// are reported: a denied group or OU that was renamed must not let its users in. Sets [`Belonging::is_protected`] also
+    /// without groups and containers.
     async fn belonging(
         &self,
         user: &UserRecord,
@@ -270,12 +265,12 @@ pub trait Directory: Send + Sync {
         Ok(true)
     }
 
-    /// Whether the user may write this attribute of their own account, as a bind with their password shows. Directories in which users
-    /// write no [`IdentifyingAttribute`] by default answer no without asking.
+    /// Whether the user may write this attribute of their own account. Active Directory and AD LDS show it without a password.
+    /// OpenLDAP and 389 show it only to a bind as the user, and answer no without the password.
     async fn may_write_own(
         &self,
         _: &UserRef,
-        _: &Password,
+        _: Option<&Password>,
         _: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
         Ok(false)

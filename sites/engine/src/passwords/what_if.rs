@@ -97,7 +97,7 @@ pub async fn what_if(
             let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
             let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
             let to = of_groups.map(|(name, _)| name).chain(of_ous).map(|name| (*name).clone()).collect();
-            let belonging = Belonging { to, gone: Vec::new() };
+            let belonging = Belonging { to, ..Belonging::default() };
             *counts
                 .entry([present, next].map(|config| policy_of(config, connection, &belonging)))
                 .or_default() += 1;

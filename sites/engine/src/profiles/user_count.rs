@@ -391,7 +391,7 @@ async fn count_in(
             let holding = members.iter().filter(|(_, members)| members.contains(&guid));
             let lies_in = ous.iter().filter(|ou| listed.dn.is_within(ou));
             let to = holding.map(|(group, _)| *group).chain(lies_in.copied()).cloned().collect();
-            let belonging = Belonging { to, gone: gone.clone() };
+            let belonging = Belonging { to, gone: gone.clone(), ..Belonging::default() };
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
             let place = config.policies.iter().position(|policy| policy.scope.iter().any(serves));
             let subject = users::subject(ports, &listed.user)?;

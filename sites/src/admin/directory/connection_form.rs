@@ -72,6 +72,7 @@ fn ldaps_sections(present: Option<&LdapsSettings>) -> [Section; 3] {
     controllers.extend(inputs(settings::CONTROLLERS));
     controllers.push(described::own("", &settings::BASE, Control::Line(base)));
     controllers.extend(inputs(settings::SITES));
+    controllers.extend(inputs(settings::PROTECTED));
     let mut trust = inputs(settings::TRUST);
     trust.push(ca_file("PEM, DER or PKCS#7. Its certificates are added to the trusted CAs."));
     let mut account = inputs(settings::ACCOUNT);
@@ -153,8 +154,15 @@ fn ldaps_of(
         kind: Default::default(),
         passwords_only: false,
     };
-    let plain =
-        [settings::KIND, settings::CONTROLLERS, settings::SITES, settings::TRUST, settings::ACCOUNT].concat();
+    let plain = [
+        settings::KIND,
+        settings::CONTROLLERS,
+        settings::SITES,
+        settings::PROTECTED,
+        settings::TRUST,
+        settings::ACCOUNT,
+    ]
+    .concat();
     Ok(described::read(fields, "", &plain, &before))
 }
 

@@ -125,7 +125,8 @@ pub(super) fn closest_preset(policy: &ManagementPolicy) -> Preset {
 /// The form of a domain, without the settings that no first day needs.
 fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<Section> {
     let is_needless = |input: &Input| {
-        ["former_profile_attribute", "push_sites", "passwords_only"].contains(&input.name.as_str())
+        ["former_profile_attribute", "push_sites", "passwords_only", "protected_groups"]
+            .contains(&input.name.as_str())
             && input.untouched().is_none_or(|value| value.is_empty())
     };
     let mut sections = connection_form::sections(connection);

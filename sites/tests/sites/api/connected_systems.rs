@@ -79,3 +79,15 @@ async fn policies_keep_a_system_until_it_is_removed() {
     assert_eq!(count(), 0);
     api.call("POST", &check, &[], "{}").await.problem(404, "PQ-NOT-FOUND");
 }
+
+#[tokio::test]
+async fn the_check_refuses_an_attribute_that_the_user_may_write() {
+    let world = crate::delivery::world().await;
+    *world.directory.is_self_written.lock().unwrap() = true;
+    let api = Api { router: world.sites("n1", 100).api(), consensus: world.consensus.clone(), world };
+    api.token(1, "all", &super::ApiScope::ALL, None);
+    let path = "/api/v1/connected-systems/other/check";
+    let response = api.call("POST", path, &[], r#"{"user": "alice"}"#).await.json();
+    assert_eq!(response["ok"], false);
+    assert!(response["text"].to_string().contains("may write their own sAMAccountName"), "{response}");
+}

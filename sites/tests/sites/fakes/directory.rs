@@ -57,6 +57,7 @@ pub(crate) struct FakeDirectory {
     pub(crate) minimum_length: Mutex<u32>,
     /// Whether users may write the attributes that identify them.
     pub(crate) is_self_written: Mutex<bool>,
+    pub(crate) unproven_groups: Mutex<Vec<DistinguishedName>>,
     /// A clock that each of these moves forward by its time limit.
     pub(crate) slow_by: Mutex<Option<Arc<FakeClock>>>,
 }
@@ -77,6 +78,7 @@ impl FakeDirectory {
             minimum_age: Mutex::default(),
             minimum_length: Mutex::new(10),
             is_self_written: Mutex::default(),
+            unproven_groups: Mutex::default(),
             slow_by: Mutex::default(),
         }
     }
@@ -184,10 +186,6 @@ impl Directory for FakeDirectory {
         Ok(self.get("read attributes", user)?.password_expires)
     }
 
-    async fn is_protected(&self, user: &UserRef) -> Result<bool, DirectoryError> {
-        Ok(self.users.lock().unwrap().get(&user.guid.0).is_some_and(|user| user.is_protected))
-    }
-
     async fn computer(
         &self,
         name: &ComputerName,
@@ -290,12 +288,15 @@ impl Directory for FakeDirectory {
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError> {
-        let own = self.get("belonging", &user.user)?.groups;
+        let account = self.get("belonging", &user.user)?;
+        let own = account.groups;
         let is_there = |name: &DistinguishedName| !lock(&self.lost).contains(name);
-        let mut belonging = Belonging::default();
+        let mut belonging = Belonging { is_protected: account.is_protected, ..Belonging::default() };
         for group in groups {
             belonging.add(group, is_there(group).then(|| own.contains(group)));
         }
+        belonging.unproven.clone_from(&belonging.to);
+        belonging.unproven.retain(|group| lock(&self.unproven_groups).contains(group));
         for container in containers {
             belonging.add(container, is_there(container).then(|| user.dn.is_within(container)));
         }
@@ -437,7 +438,7 @@ impl Directory for FakeDirectory {
     async fn may_write_own(
         &self,
         _: &UserRef,
-        _: &Password,
+        _: Option<&Password>,
         _: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
         Ok(*lock(&self.is_self_written))

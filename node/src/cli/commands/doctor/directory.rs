@@ -4,8 +4,28 @@ use super::report::{Area, Check, CheckVerdict};
 use super::unanswered::{timely, unanswered};
 use crate::cli::client::Client;
 use crate::realm::controller_check::{PATH, Reply, Tried};
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::ConnectionId;
+use passquorum_sites_engine::configuration::unproven_roles::{REMEDY, groups_to_check};
 use serde_json::json;
+
+/// Also names the members of a role's group who get no role from it.
+pub(super) async fn check(client: &Client, config: &RealmConfig, domain: &DomainConnection) -> Vec<Check> {
+    let mut checks = connection(client, domain.id, &domain.alias).await;
+    let groups = groups_to_check(config, domain);
+    if groups.is_empty() || checks.iter().all(|check| check.verdict != CheckVerdict::Ok) {
+        return checks;
+    }
+    let path = format!("{PATH}/{}/roles", domain.id);
+    let note =
+        |text: String| Area::Directory.found(CheckVerdict::Note, format!("{}: {text}", domain.alias), REMEDY);
+    let response: Result<Vec<String>, _> = timely(client.post(&path, &json!(groups))).await;
+    match response {
+        Ok(notices) => checks.extend(notices.into_iter().map(note)),
+        Err(error) => checks.push(unanswered(Area::Directory, CheckVerdict::Note, &error)),
+    }
+    checks
+}
 
 pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -> Vec<Check> {
     let tried: Vec<Tried> = match timely(client.post(&format!("{PATH}/{id}"), &json!({}))).await {

@@ -59,6 +59,13 @@ pub const SITES: &[Setting] = &[setting(
     Entry::Lines,
 )];
 
+pub const PROTECTED: &[Setting] = &[setting(
+    "protected_groups",
+    "Protected groups",
+    "DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.",
+    Entry::Lines,
+)];
+
 pub const TRUST: &[Setting] = &[setting(
     "authorities",
     "Trusted CAs",
