@@ -159,6 +159,9 @@ pub const ROUTES: &[Route] = &[
     Route::post("/admin/policies/{id}", || routing::post(policy::save)).takes(Permission::EditPolicy),
     Route::get(users::PART, || routing::get(users::start)).takes(Permission::SeeSettings),
     Route::post(users::PART, || routing::post(users::find)).takes(Permission::SeeSettings),
+    Route::post("/admin/users/forget-claim", || routing::post(users::forget_claim))
+        .takes(Permission::Administer)
+        .fresh(),
     Route::post("/admin/policies/explain", || routing::post(users::find)).takes(Permission::SeeSettings),
     Route::post("/admin/policies/{id}/earlier", || routing::post(policy_list::earlier))
         .takes(Permission::Administer),

@@ -109,6 +109,7 @@ const WITHOUT_QUORUM: [&str; 2] = ["/api/v1/status", "/api/v1/nodes"];
 pub const ROUTES: &[ApiRoute] = &[
     route(Method::GET, "/api/v1/openapi.yaml", ApiAccess::Open, SMALL, || routing::get(document::show)),
     route(Method::GET, "/api/v1/status", READ, SMALL, || routing::get(status::show)),
+    route(Method::GET, "/api/v1/notices", READ, SMALL, || routing::get(status::list_notices)),
     route(Method::GET, "/api/v1/labels/{key}", LABELS, SMALL, || routing::get(labels::get)),
     route(Method::PUT, "/api/v1/labels/{key}", LABELS, SMALL, || routing::put(labels::put)),
     route(Method::DELETE, "/api/v1/labels/{key}", LABELS, SMALL, || routing::delete(labels::remove)),
@@ -196,6 +197,9 @@ pub const ROUTES: &[ApiRoute] = &[
     route(Method::POST, "/api/v1/setup-link", CONFIGURE, SMALL, || routing::post(setup::link)),
     route(Method::POST, "/api/v1/drills", NODES, SMALL, || routing::post(drills::record)),
     route(Method::POST, "/api/v1/users/explain", PROFILES, SMALL, || routing::post(users::why)),
+    route(Method::POST, "/api/v1/users/forget-claim", CONFIGURE, SMALL, || {
+        routing::post(users::forget_claim)
+    }),
     route(Method::GET, "/api/v1/users/count", PROFILES, SMALL, || routing::get(profiles::count_users)),
     route(Method::POST, "/api/v1/methods/list", PROFILES, SMALL, || routing::post(methods::list)),
     route(Method::POST, "/api/v1/methods/remove", PROFILES, SMALL, || routing::post(methods::remove)),

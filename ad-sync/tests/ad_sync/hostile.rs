@@ -33,6 +33,7 @@ pub(crate) fn directory(controllers: &[&FakeController]) -> Arc<dyn Directory> {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     };
     open(&settings, "Svc-Passw0rd-1")
 }

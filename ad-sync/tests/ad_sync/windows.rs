@@ -204,6 +204,7 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         };
         let alone = LdapsSettings { servers: settings.servers[..1].to_vec(), ..settings.clone() };
         let error = open(&alone, "Svc-Passw0rd-1").check().await.unwrap_err();

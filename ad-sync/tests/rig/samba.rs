@@ -28,6 +28,7 @@ pub(crate) fn settings(samba: &DomainController, servers: &[&str]) -> LdapsSetti
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     }
 }
 

@@ -35,6 +35,7 @@ pub(crate) fn settings(
         push_sites: Vec::new(),
         kind,
         passwords_only: false,
+        protected_groups: Vec::new(),
     }
 }
 

@@ -115,6 +115,7 @@ fn realm() -> RealmConfig {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }),
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,

@@ -96,6 +96,7 @@ fn endpoint() -> impl Strategy<Value = DirectoryEndpoint> {
                 push_sites,
                 kind: Default::default(),
                 passwords_only: false,
+                protected_groups: Vec::new(),
             })
         },
     );

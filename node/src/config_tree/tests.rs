@@ -110,6 +110,7 @@ fn config() -> RealmConfig {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }),
         profile_attribute: "comment".into(),
         former_profile_attribute: None,

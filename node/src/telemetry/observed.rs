@@ -330,7 +330,7 @@ impl Directory for ObservedDirectory {
     async fn may_write_own(
         &self,
         user: &UserRef,
-        password: &Password,
+        password: Option<&Password>,
         attribute: IdentifyingAttribute,
     ) -> Result<bool, DirectoryError> {
         self.count("rights", self.inner.may_write_own(user, password, attribute)).await

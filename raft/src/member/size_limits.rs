@@ -107,6 +107,7 @@ mod tests {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         };
         DomainConnection {
             id: ConnectionId(Uuid::nil()),

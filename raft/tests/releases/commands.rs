@@ -255,6 +255,7 @@ fn more() -> Vec<Action> {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }),
         profile_attribute: "comment".into(),
         former_profile_attribute: Some("info".into()),

@@ -17,4 +17,5 @@ pub mod service_secrets;
 pub mod settings;
 pub mod setup;
 pub mod starter;
+pub mod unproven_roles;
 pub mod ways_in;

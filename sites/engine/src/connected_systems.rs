@@ -6,6 +6,7 @@
 mod ldap;
 pub mod results;
 mod scim;
+mod unused;
 
 use self::ldap::LdapAccount;
 use self::scim::ScimAccount;
@@ -236,7 +237,7 @@ async fn identifying_value(
         sources.into_iter().map(|id| async move { ports.directories.open(id).await?.find(wanted).await });
     let is_other = |found: &Found| match found {
         Found::Nobody => false,
-        Found::One(record) => record.user.guid != user.guid,
+        Found::One(record) => config.user_id(&record.user) != config.user_id(user),
         Found::Several => true,
     };
     if try_join_all(asked).await?.iter().any(is_other) {

@@ -34,7 +34,7 @@ use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use reminders::{ReminderCandidate, Seen};
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::watch;
+use tokio::sync::{Mutex, watch};
 use tokio::time::{Instant, sleep};
 
 /// How often the leader looks for due tasks.
@@ -57,11 +57,12 @@ pub struct DailyTasks {
     pub reads: Arc<dyn LeaderReads>,
     /// How long a task writes to users before it reads everything again and lets other tasks run.
     pub spell: Duration,
+    email_backlog: Mutex<bulk_task::EmailBacklog>,
 }
 
 impl DailyTasks {
     pub fn new(ports: Ports, leadership: watch::Receiver<Leadership>, reads: Arc<dyn LeaderReads>) -> Self {
-        Self { ports, leadership, reads, spell: Duration::from_secs(60) }
+        Self { ports, leadership, reads, spell: Duration::from_secs(60), email_backlog: Mutex::default() }
     }
 
     /// Runs until it is dropped. Tasks that remind users have a loop of their own, so they never wait for a task that reads a whole domain.
@@ -104,18 +105,15 @@ impl DailyTasks {
     /// Takes one step of a bulk task, and returns whether there was one.
     pub async fn advance_bulk_tasks(&self) -> bool {
         let now = self.ports.now();
-        if !self.is_leader()
-            || !self
-                .ports
-                .consensus
-                .local()
-                .bulk_tasks()
-                .any(|(_, task)| task.status(now) == BulkStatus::Running)
-        {
+        let mut backlog = self.email_backlog.lock().await;
+let has_work = self.ports.consensus.local().bulk_tasks().any(|(id, task)| {
+    task.status(now) == BulkStatus::Running || !task.unnotified.is_empty() || backlog.contains_key(&id)
+});
+if !self.is_leader() || !has_work {
             return false;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return false };
-        bulk_task::advance(&self.ports, &read.state).await
+        bulk_task::advance(&self.ports, &read.state, &mut backlog).await
     }
 
     /// Records which directory owns each id, if that is due. Returns false if it fails.
@@ -278,10 +276,7 @@ impl LeaderRun<'_> {
     /// Commits a step once the outbox has room for it. Returns false if the spell or the leadership ended first.
     async fn advance(&self, step: Step, begun: Instant) -> Result<bool, Failure> {
         let Step { run, from, to: Some(to), counted, mails, .. } = step else { return Ok(true) };
-        let has_room = || {
-            let waiting = self.tasks.ports.consensus.local().outbox_count().waiting;
-            waiting.saturating_add(mails.len()) <= TaskAdvance::ROOM
-        };
+        let has_room = || self.tasks.ports.consensus.local().has_room_for_task_emails(mails.len());
         while !has_room() {
             if self.is_over(begun) || !self.tasks.leads(self.term) {
                 return Ok(false);

@@ -97,6 +97,9 @@ impl<'s> NewAccount<'s> {
         {
             return Ok(Err(Key("link-has-methods")));
         }
+        if state.ever_had_factor(subject) {
+            return Ok(Err(Key("link-had-methods")));
+        }
         Ok(Ok(Self { policy, record: (*matched.record).clone(), subject, new_until }))
     }
 

@@ -2,11 +2,15 @@
 //! outside.
 
 pub mod decoy;
+mod nobody;
 pub mod identity;
 pub mod roles;
 pub mod standing;
 
 pub use identity::subject;
+
+pub(crate) use nobody::DecoyUser;
+pub use nobody::nobody;
 
 use crate::failure::Failure;
 use crate::locale::text;
@@ -296,36 +300,4 @@ pub async fn likely<'c>(
 
 pub(crate) fn once_each<'n>(names: impl Iterator<Item = &'n DistinguishedName>) -> Vec<DistinguishedName> {
     names.collect::<BTreeSet<_>>().into_iter().cloned().collect()
-}
-
-/// The key of the counter of an unknown name, so that it gets locked like a user's. Spellings that would all find the same user share a
-/// counter, and no others do: otherwise a visitor could tell an unknown name from a user's.
-pub fn nobody(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<KeyedHash, Failure> {
-    let account = match name {
-        LoginName::Account { domain: None, account }
-        | LoginName::Value { domain: None, value: account, .. } => Some(account.as_str()),
-        LoginName::Account { domain: Some(domain), account }
-        | LoginName::Value { domain: Some(domain), value: account, .. } => {
-            (!config.connections_called(domain).is_empty()).then_some(account.as_str())
-        }
-        LoginName::Address(address) => {
-            let parts = address.rsplit_once('@');
-            parts.filter(|(_, suffix)| is_of_the_realm(config, suffix)).map(|(account, _)| account)
-        }
-    };
-    let name = account.map_or_else(|| name.to_string(), str::to_owned);
-    // Longer than an objectGUID, so that no name has the key of a user.
-    let data = format!("passquorum nobody: {}", name.to_lowercase());
-    Ok(ports.vault.keyed_hash(Purpose::Subject, data.as_bytes())?)
-}
-
-/// Whether the configuration suggests that users have addresses in this domain: it is a directory domain or that of the realm's sender.
-fn is_of_the_realm(config: &RealmConfig, suffix: &str) -> bool {
-    let bases = config.user_connections().filter_map(|connection| match &connection.endpoint {
-        DirectoryEndpoint::Ldaps(ldaps) => ldaps.base.dns_domain(),
-        DirectoryEndpoint::Embedded => None,
-    });
-    let of_groups = config.administrators.iter().filter_map(|scope| scope.group.dns_domain());
-    let senders = config.general.mail.iter().map(|mail| mail.sender.domain().to_lowercase());
-    bases.chain(of_groups).chain(senders).any(|domain| domain == suffix.to_lowercase())
 }

@@ -13,10 +13,12 @@ use axum::response::Response;
 use chart::{Chart, Share};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_reports::{Calendar, Day, DayCount, Period};
+use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
 use passquorum_sites_engine::staff::permission::Permission;
@@ -35,6 +37,7 @@ struct DashboardPage {
     /// The served users and the allowance, if there are more users than it covers.
     beyond: Option<(u64, u64)>,
     advice: Vec<Advice>,
+    notices: Vec<Finding>,
     view: cluster::View,
     /// None for an administrator who may see only some policies.
     numbers: Option<Numbers>,
@@ -85,11 +88,13 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
     let served = state.statistics().map(UserStatistics::served);
     let beyond =
         served.zip(config.general.reports.allowance).filter(|(served, allowance)| served > allowance);
+    let notices = if numbers.is_some() { notices::list(ports).await } else { Vec::new() };
     render(&DashboardPage {
         page,
         part: "/admin/",
         beyond,
         advice,
+        notices,
         view: cluster::present(&context),
         numbers,
     })

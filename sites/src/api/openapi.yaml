@@ -127,6 +127,19 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/notices:
+    get:
+      operationId: listNotices
+      tags: [realm]
+      summary: Lasting warnings about a realm that works.
+      security: [{token: [read]}]
+      x-body-limit: 65536
+      responses:
+        '200': {description: The notices., content: {application/json: {schema: {type: array, items: {$ref: '#/components/schemas/RealmNotice'}}}}}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/audit:
     get:
       operationId: auditRecords
@@ -1853,6 +1866,25 @@ paths:
         '502': {$ref: '#/components/responses/Directory'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '504': {$ref: '#/components/responses/UnknownOutcome'}
+  /api/v1/users/forget-claim:
+    post:
+      operationId: forgetClaim
+      tags: [profiles]
+      summary: Stop counting a user as staff whose role an identity provider no longer claims.
+      security: [{token: [config]}]
+      x-body-limit: 65536
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Asked'}}}}
+      responses:
+        '204': {description: The claim is forgotten.}
+        '400': {$ref: '#/components/responses/BadInput'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '502': {$ref: '#/components/responses/Directory'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '504': {$ref: '#/components/responses/UnknownOutcome'}
   /api/v1/users/count:
     get:
       operationId: countUsers
@@ -2161,6 +2193,7 @@ components:
     ClusterStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
+    RealmNotice: {type: object, additionalProperties: false, required: [severity, what, remedy], properties: {severity: {const: note}, what: {type: string}, remedy: {type: string}}}
     NodeStatus:
       allOf: [{$ref: '#/components/schemas/ClusterView'}]
       unevaluatedProperties: false
@@ -2266,7 +2299,7 @@ components:
     AuditEvent:
       description: 'What happened: a word, or one field named by the word with what belongs to it.'
       oneOf:
-        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed]
+        - enum: [PeopleSearched, RealmCreated, AttemptSucceeded, AttemptFailed, LockLifted, BackupBegun, ConfigExported, PointRemoved, MirrorRebuilt, SelfTestBegun, PasscodeSpent, ProfileRewritten, MailCodeSpent, NotificationsChosen, ComputerRevoked, ComputerReinstated, ChallengeAnswered, ChallengeRefused, ReportRead, SetupLinkMade, PersonErased, HistoryMoved, PasscodeWithdrawn, EarlierPasswordTyped, FirstPasswordLinkUsed, IdOwnersRecorded, ClaimedStaffForgotten]
         - type: object
           minProperties: 1
           maxProperties: 1
@@ -2417,6 +2450,7 @@ components:
         bind_password: {$ref: '#/components/schemas/Sealed', title: 'Password'}
         push_sites: {$ref: '#/components/schemas/PushSites', title: 'AD sites to push to', description: 'Active Directory only. The service sends each change of a user to every controller in these sites at once, without waiting for replication. The access account needs a right for this (passquorum directory check).'}
         kind: {enum: [active-directory, openldap, '389', ad-lds], default: active-directory, title: 'Kind of directory'}
+        protected_groups: {$ref: '#/components/schemas/Names', title: 'Protected groups', description: 'DNs of groups whose members are protected accounts, as members of Domain Admins always are. While one of these groups is missing, every account counts as protected.'}
         passwords_only: {type: boolean, default: false, title: 'Passwords only', description: 'The directory only gets new passwords, as a connected system. No users or staff come from it.'}
     PushSites: {type: array, maxItems: 16, items: {type: string, minLength: 1, maxLength: 63}, description: AD sites to whose domain controllers a change of a user is pushed at once.}
     AdministratorGroup:
@@ -2518,7 +2552,7 @@ components:
         require_notification: {type: boolean, title: 'No reset unless the user can be notified', description: 'This requires a mail server, Notify the user, and an email address in the directory.'}
         separate_counters: {type: boolean, title: 'Strangers cannot lock users out', description: 'Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.'}
         max_failures: {type: [integer, 'null'], title: 'Turn a method off after this many failures in a row', description: '10 to 1000. It stays off until the user has used a passcode, except in their known browsers.'}
-        exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These have adminCount 1, such as members of Domain Admins.'}
+        exclude_protected: {type: boolean, title: 'Exclude accounts that the domain protects', description: 'These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.'}
     Notices:
       description: 'Who gets a mail when a workflow has ended. The setting of a workflow replaces that of its policy.'
       type: object
@@ -3558,6 +3592,7 @@ components:
         bind_password: {type: [string, 'null'], description: 'In clear; left out, the present one stays.'}
         push_sites: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/PushSites'}]}
         kind: {enum: [active-directory, openldap, '389', ad-lds, null]}
+        protected_groups: {description: 'Leave out to keep the current entries. An empty list removes them.', oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Names'}]}
         passwords_only: {type: [boolean, 'null'], description: 'It serves only as a connected system, and no user comes from it.'}
     NewAccount:
       type: object
@@ -4020,7 +4055,17 @@ components:
         - type: object
           additionalProperties: false
           required: [found, dn, domain, policies, verdict]
-          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
+          properties: {found: {const: one}, dn: {$ref: '#/components/schemas/Name'}, domain: {type: string}, standing: {$ref: '#/components/schemas/UserStanding'}, policies: {type: array, items: {$ref: '#/components/schemas/Decided'}}, verdict: {$ref: '#/components/schemas/ResetVerdict'}}
+    UserStanding:
+      type: object
+      additionalProperties: false
+      required: [staff, protected, access_account, claimed_groups, text]
+      properties:
+        staff: {type: boolean}
+        protected: {type: boolean}
+        access_account: {type: boolean}
+        claimed_groups: {type: array, items: {$ref: '#/components/schemas/Name'}, description: The groups that the realm remembers from the claim of an identity provider.}
+        text: {type: string}
     ResetVerdict:
       type: object
       additionalProperties: false

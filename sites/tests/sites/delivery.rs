@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, clippy::indexing_slicing, reason = "what a test reads must be there")]
 
+mod links;
 mod scim;
 
 use crate::browser::*;
@@ -51,6 +52,7 @@ pub(crate) async fn world() -> World {
         push_sites: Vec::new(),
         kind: DirectoryKind::Openldap,
         passwords_only: true,
+        protected_groups: Vec::new(),
     };
     let excluded_groups = vec![DistinguishedName::parse(EXCLUDED).unwrap()];
     let system = system(SystemTarget::Ldap(LdapTarget {

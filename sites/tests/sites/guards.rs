@@ -5,6 +5,7 @@
 mod changes;
 mod operators;
 mod revocation;
+mod standing;
 mod thief;
 mod ways_in;
 

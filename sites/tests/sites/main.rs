@@ -30,6 +30,7 @@ mod helpdesk_tasks;
 mod history;
 mod hostile;
 mod identifiers;
+mod identity;
 mod languages;
 mod legacy;
 mod lockout;

@@ -161,7 +161,7 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
     let mut root = administrator(&world).await;
     root.get("/admin/policies").await;
     let explained = root.submit("/admin/policies/explain", &[("name", "alice")]).await.html;
-    assert!(explained.contains("has adminCount 1") && explained.contains("no policy applies"), "{explained}");
+    assert!(explained.contains("is protected, by") && explained.contains("no policy applies"), "{explained}");
 
     let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
     edit_policy(&world, |policy| {

@@ -82,6 +82,7 @@ async fn the_access_account_is_nobody_here_whatever_the_password() {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     for password in ["wrong", "Rita-0ld-Secret"] {

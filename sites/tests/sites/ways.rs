@@ -138,6 +138,7 @@ async fn a_domain_that_is_down_stops_no_staff_of_another_and_nobody_once_no_poli
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         });
     }
     world.consensus.configure(ConfigChange::Replace(Box::new(config.clone())));
@@ -223,6 +224,7 @@ fn shared() -> World {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     let mut strict = strict(CONNECTION);

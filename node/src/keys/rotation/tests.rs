@@ -79,6 +79,7 @@ impl World {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         };
         let connection = DomainConnection {
             id,

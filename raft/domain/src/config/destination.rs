@@ -63,6 +63,7 @@ mod tests {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }
     }
 

@@ -104,6 +104,16 @@ impl RealmConfig {
         for (index, scope) in self.general.leavers.iter().enumerate() {
             add_scope(&mut found, &format!("general.leavers[{index}]"), "people who have left", scope);
         }
+        for (index, connection) in self.connections.iter().enumerate() {
+            let Some(ldaps) = connection.ldaps() else { continue };
+            found.extend(ldaps.protected_groups.iter().enumerate().map(|(position, name)| NamedObject {
+                field: format!("connections[{index}].protected_groups[{position}]"),
+                whose: "the list of protected groups".to_owned(),
+                connection: connection.id,
+                name,
+                is_group: true,
+            }));
+        }
         if let Some(connection) = self.general.offline_domain() {
             found.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
                 NamedObject {
@@ -330,6 +340,7 @@ mod tests {
                 push_sites: Vec::new(),
                 kind: Default::default(),
                 passwords_only: false,
+                protected_groups: Vec::new(),
             }),
             profile_attribute: attribute.to_owned(),
             former_profile_attribute: None,

@@ -129,6 +129,7 @@ mod tests {
                 push_sites: Vec::new(),
                 kind: Default::default(),
                 passwords_only: false,
+                protected_groups: Vec::new(),
             }),
             profile_attribute: "comment".to_owned(),
             former_profile_attribute: None,

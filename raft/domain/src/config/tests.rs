@@ -18,6 +18,7 @@ fn connection(servers: &[&str]) -> DomainConnection {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }),
         profile_attribute: "comment".to_owned(),
         former_profile_attribute: None,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct Safeguards {
-    /// Accounts with `adminCount` 1 are served only if they are in one of `protected_groups`.
+    /// Protected accounts are served only if they are in one of `protected_groups`.
     pub exclude_protected: bool,
     /// Their members count as privileged.
     #[serde(skip_serializing_if = "Vec::is_empty")]

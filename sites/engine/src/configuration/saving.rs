@@ -41,6 +41,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
             .chain(providers.filter_map(projections::factors::outdated))
             .map(|finding| format!("{} {}", finding.what, finding.remedy)),
     );
+    told.extend(super::notices::list_added(ports, present, next));
     told.extend(public_suffix(present, next));
     // A connection that this change adds cannot be opened yet.
     let open = next.connections.iter().filter(|connection| present.connection(connection.id).is_some());

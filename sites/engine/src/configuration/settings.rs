@@ -107,6 +107,7 @@ pub const ALL: &[Described] = &[
             connection::CONTROLLERS,
             &[connection::BASE],
             connection::SITES,
+            connection::PROTECTED,
             connection::TRUST,
             connection::ACCOUNT,
             &[connection::PASSWORD],

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 #[derive(Clone)]
 pub(super) struct LdapAccount {
-    directory: Arc<dyn Directory>,
+    pub(super) directory: Arc<dyn Directory>,
     pub(super) owner: PasswordOwner,
 }
 

@@ -3,7 +3,7 @@
 //! The link says nothing about the user. The code is redeemed and its owner is looked up for every name, known or not.
 
 use super::openid::{LINK, RETURNED, RealmIssuer, Refused};
-use super::{Claim, Dialogue, KIND, Method, MethodOutcome};
+use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
 use crate::users::UserMatch;
@@ -46,17 +46,21 @@ impl Method for OutsideIdentity<'_> {
         self.page_with("#".to_owned(), texts)
     }
 
-    async fn is_registered(&self, claim: &Claim<'_>) -> Result<bool, Failure> {
-        let Some(user) = claim.user else { return Ok(false) };
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+        let Some(user) = owner.user else { return Ok(false) };
         // Other attributes can only be searched, so every user may try.
         let Ok(attribute) = self.0.issuer.attribute.parse::<UserAttribute>() else { return Ok(true) };
-        let directory = claim.app.ports.directories.open(user.connection).await?;
+        let directory = owner.ports.directories.open(user.connection).await?;
         Ok(!directory.attributes(user, &[attribute].into()).await?.is_empty())
     }
 }
 
 #[async_trait]
 impl Dialogue for OutsideIdentity<'_> {
+    fn is_outside_factor(&self) -> bool {
+        true
+    }
+
     async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
         let texts = &claim.texts;
         Ok(match self.0.link(claim.app, &self.flow(claim)?).await {

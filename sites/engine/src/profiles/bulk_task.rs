@@ -1,11 +1,13 @@
 //! Bulk tasks, as after a breach: an administrator selects users in a dry run, and the leader takes the measures for exactly those.
 //!
-//! Reading order: `dry_run` finds the users; this file requests, approves and stops a task; `work` is the leader's part.
+//! Reading order: `dry_run` finds the users; this file requests, approves and stops a task; `work` and `emails` are the leader's part.
 
 mod dry_run;
+mod emails;
 mod work;
 
 pub use dry_run::{BulkSelection, DryRun, FoundUser, dry_run};
+pub(crate) use emails::{EmailBacklog, notify_later};
 pub(crate) use work::advance;
 
 use crate::failure::Failure;
@@ -23,7 +25,7 @@ use passquorum_domain::state::bulk_task::{
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{BulkTaskId, ConnectionId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::{Purpose, Sealed};
 use uuid::{Builder, Uuid};
 
 /// Users that are handled at the same time: a domain controller limits the requests of one client.
@@ -74,8 +76,7 @@ pub async fn request(
     }
     let DryRun { connection, measures, users, .. } = found;
     let count = u32::try_from(users.len()).map_err(Failure::internal)?;
-    let list: Vec<u8> = users.iter().flat_map(|user| user.guid.0).collect();
-    let users = ports.vault.seal(Purpose::BulkUsers, id.0.as_bytes(), &list)?;
+    let users = seal_users(ports, id, users.iter().map(|user| user.guid))?;
     let plan = BulkPlan { connection: *connection, measures: *measures, users: count };
     let step =
         if rights.are_full() { BulkStep::Request { plan, users } } else { BulkStep::Propose { plan, users } };
@@ -128,6 +129,11 @@ async fn decide(
 pub fn note(ports: &Ports, decision: &Decision) -> Option<String> {
     let clear = ports.vault.open(Purpose::AuditDetail, &[], decision.note.as_ref()?).ok()?;
     Some(String::from_utf8_lossy(&clear).into_owned())
+}
+
+fn seal_users(ports: &Ports, id: BulkTaskId, guids: impl Iterator<Item = ObjectGuid>) -> Result<Sealed, Failure> {
+    let list: Vec<u8> = guids.flat_map(|guid| guid.0).collect();
+    Ok(ports.vault.seal(Purpose::BulkUsers, id.0.as_bytes(), &list)?)
 }
 
 fn users(ports: &Ports, state: &State, id: BulkTaskId) -> Result<Vec<ObjectGuid>, Failure> {

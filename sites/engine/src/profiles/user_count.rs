@@ -12,9 +12,10 @@ use crate::profiles::profile_tasks::Stopped;
 use crate::profiles::reset_ability::{Registrant, ResetProofs};
 use crate::profiles::user_methods;
 use crate::users;
+use crate::users::standing;
 use futures::future::join;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
+use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserId};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::scope::{Belonging, UserScope};
@@ -281,7 +282,7 @@ async fn send_count(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Resu
 }
 
 /// The policy and status under which each user was counted. Only needed if several connections may show the same users.
-struct Tally(Option<HashMap<ObjectGuid, (Option<usize>, UserStatus)>>);
+struct Tally(Option<HashMap<UserId, (Option<usize>, UserStatus)>>);
 
 impl Tally {
     fn over(connections: &[&DomainConnection]) -> Self {
@@ -297,12 +298,12 @@ impl Tally {
     fn count(
         &mut self,
         counted: &mut UserCount,
-        guid: ObjectGuid,
+        id: UserId,
         place: Option<usize>,
         status: UserStatus,
     ) -> bool {
         if let Some(seen) = &mut self.0 {
-            let before = seen.get(&guid).copied();
+            let before = seen.get(&id).copied();
             let is_earlier = |(before, _): (Option<usize>, UserStatus)| match (place, before) {
                 (Some(place), Some(before)) => place < before,
                 (place, before) => place.is_some() && before.is_none(),
@@ -312,7 +313,7 @@ impl Tally {
                 Some((place, status)) => counted.add(place, status, |number, by| *number -= by),
                 None => {}
             }
-            seen.insert(guid, (place, status));
+            seen.insert(id, (place, status));
         }
         counted.add(place, status, |number, by| *number += by);
         true
@@ -355,7 +356,12 @@ async fn count_in(
     // A census also needs each user's password policy, if one of them ends passwords.
     let has_ages = naming == Naming::Everybody && age::possible_ends(config, ports.now()).next().is_some();
     let of_passwords = || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
-    let groups = scopes.iter().flat_map(|scope| scope.groups());
+    // Only a delegated policy treats staff differently.
+    let has_delegated = config.policies.iter().any(|policy| config.is_delegated(policy.id));
+    let staff = if has_delegated { standing::staff_groups(config) } else { Vec::new() };
+    let local_staff: Vec<_> =
+        staff.iter().filter(|role| role.connection == connection.id).map(|role| &role.group).collect();
+    let groups = scopes.iter().flat_map(|scope| scope.groups()).chain(local_staff.iter().copied());
     let groups: BTreeSet<_> = groups.chain(of_passwords().flat_map(|scope| &scope.groups)).collect();
     let ous = scopes.iter().flat_map(|scope| scope.ous());
     let ous: BTreeSet<_> = ous.chain(of_passwords().flat_map(|scope| &scope.ous)).collect();
@@ -393,8 +399,11 @@ async fn count_in(
             let to = holding.map(|(group, _)| *group).chain(lies_in.copied()).cloned().collect();
             let belonging = Belonging { to, gone: gone.clone(), ..Belonging::default() };
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
-            let place = config.policies.iter().position(|policy| policy.scope.iter().any(serves));
             let subject = users::subject(ports, &listed.user)?;
+            let is_staff = belonging.to.iter().any(|group| local_staff.contains(&group))
+                || state.claimed_groups(subject, now).iter().any(|group| standing::is_among(group, &staff));
+            let place =
+                standing::find_policy_index(config, is_staff, |policy| policy.scope.iter().any(serves));
             let policy = place.and_then(|place| config.policies.get(place));
             // A list does not show private addresses.
             let has_enough =
@@ -416,7 +425,7 @@ async fn count_in(
                     && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),
                 locked: state.any_lock(subject, now).is_some(),
             };
-            let counts = tally.count(counted, guid, place, status);
+            let counts = tally.count(counted, config.user_id(&listed.user), place, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);
             if naming == Naming::Everybody && counts {
                 counted.found.push(CountedUser {

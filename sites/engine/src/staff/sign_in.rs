@@ -72,7 +72,7 @@ pub async fn admit(
     let (member, note) = (Member { matches, claimed }, format!("{name} from {origin}, {proof}"));
     let (staff, lacks_factor) = session_of(ports, config, site, &member, proof.clone(), &note).await?;
     if lacks_factor {
-        let policy = lockout_policy(config, Some(&member.matches)).await?;
+        let policy = lockout_policy(config, &member.matches).await?;
         return Ok(Admission::Pending(Box::new(PendingSignIn::after(ports, &name, staff, proof, policy))));
     }
     record_sign_in(ports, &staff, &note).await?;
@@ -181,13 +181,10 @@ pub fn counters(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
 /// allow endless guesses.
 async fn lockout_policy(
     config: &RealmConfig,
-    matches: Option<&DirectoryMatches>,
+    matches: &DirectoryMatches,
 ) -> Result<Option<PolicyId>, Failure> {
     // A guess is enough here: only administrators can correct a scope that cannot be decided, so they must get in.
-    let own = match matches {
-        Some(matches) => users::likely(config, matches).await?,
-        None => None,
-    };
+    let own = users::likely(config, matches).await?;
     Ok(own.or(config.policies.first()).map(|policy| policy.id).filter(|policy| !config.is_delegated(*policy)))
 }
 

@@ -153,6 +153,7 @@ fn ldaps_of(
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     };
     let plain = [
         settings::KIND,

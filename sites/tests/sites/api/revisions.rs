@@ -43,6 +43,7 @@ impl Api {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         });
         self.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     }

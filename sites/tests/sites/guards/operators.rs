@@ -58,6 +58,7 @@ async fn self_service_never_tries_the_password_of_an_access_account() {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     says(&open(&world, "register", "bob").await.1, "4 attempts left");

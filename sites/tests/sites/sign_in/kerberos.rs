@@ -53,6 +53,7 @@ fn accepting() -> World {
         push_sites: Vec::new(),
         kind: Default::default(),
         passwords_only: false,
+        protected_groups: Vec::new(),
     });
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     configure(&world, |factors| factors.staff.kerberos = vec![KerberosDomain { connection: CONNECTION }]);

@@ -55,7 +55,7 @@ async fn services(client: &Client, cluster: &ClusterStatus, now: Timestamp) -> V
     let own = cluster.members.iter().find(|member| member.id == cluster.node);
     // Only a voter can become the leader, which sends the mails.
     let sender = own.filter(|own| own.joined_as.is_none_or(|role| role == Role::Voter));
-    let domains = config.connections.iter().map(|it| directory::connection(client, it.id, &it.alias));
+    let domains = config.connections.iter().map(|it| directory::check(client, &config, it));
     let (domains, mail) = tokio::join!(join_all(domains), mail::check(client, &config, sender, now));
     let unfinished = first_steps::next(&config)
         .map(|step| Area::Realm.found(CheckVerdict::Warning, step.what, step.command));

@@ -31,6 +31,7 @@ fn realm(passwords: Value) -> RealmConfig {
             push_sites: Vec::new(),
             kind: Default::default(),
             passwords_only: false,
+            protected_groups: Vec::new(),
         }),
         profile_attribute: "comment".into(),
         former_profile_attribute: None,

@@ -18,6 +18,9 @@ impl Change<'_> {
         }
         self.state.level = to;
         self.touch(CellKey::Level);
+        if to == FeatureLevel::NINTH {
+            self.mark_audited_removals();
+        }
         self.record_sole_directory();
         self.audit(AuditEvent::LevelRaised(to), None);
         Ok(Effect::Done)

@@ -21,6 +21,7 @@ impl Action {
             Self::RaiseLevel { from, .. } => *from,
             Self::SetSiteUrl { url, .. } => url.needs(),
             Self::MoveWebhook { step, .. } => step.needs(),
+            Self::BulkTask { step, .. } => step.needs(),
             Self::CreateApiToken(token) => {
                 token.scopes.iter().map(|scope| scope.needs()).fold(FeatureLevel::START, Ord::max)
             }
@@ -40,7 +41,6 @@ impl Action {
             | Self::DailyTask { task: DailyTask::PasswordAge(_) | DailyTask::Reports, .. }
             | Self::RememberPasswords { .. }
             | Self::Offline(_)
-            | Self::BulkTask { .. }
             | Self::RecordControllers { .. } => FeatureLevel::SEVENTH,
             Self::RevokeProofs { .. }
             | Self::ChangeCredential { .. }

@@ -35,7 +35,7 @@ pub const SAFEGUARDS: &[Setting] = &[
     setting(
         "exclude_protected",
         "Exclude accounts that the domain protects",
-        "These have adminCount 1, such as members of Domain Admins.",
+        "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.",
         Entry::Check,
     ),
 ];

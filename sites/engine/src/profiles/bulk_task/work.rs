@@ -134,7 +134,7 @@ impl Work<'_> {
         if held.value.is_none() {
             return Ok(false);
         }
-        if matches!(profile_store::open(self.ports, user.guid, &held), Stored::Foreign) {
+        if matches!(profile_store::open(self.ports, user, &held), Stored::Foreign) {
             let why = "they cannot be decrypted and may belong to another realm";
             return Err(DirectoryFailure::Spared(ErrorCode::ForeignValue, why));
         }

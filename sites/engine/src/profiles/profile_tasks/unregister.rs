@@ -1,15 +1,16 @@
 //! Removes the profiles and credentials of named users, of the members of a group, of all users below an object, or of users who have
-//! left. It sends no mail.
+//! left. All but these get an email if they lose a credential.
 
 use super::{
     Listener, Outcome, Plan, Stopped, TaskContext, UserProblem, Write, about, count, name_of, steps,
 };
-use crate::methods::credential_changes;
+use crate::methods::{credential_changes, method_mails};
 use crate::ports::Ports;
+use crate::profiles::bulk_task;
 use crate::profiles::profile_store::{self, Stored};
 use crate::users;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, UserRecord};
+use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{
     Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, Retry,
@@ -19,6 +20,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use tokio::sync::Mutex;
 
 /// The users whose profiles are removed.
 #[derive(Deserialize)]
@@ -73,6 +75,13 @@ impl RemovalSelection {
     }
 }
 
+struct Removal<'a> {
+    selection: &'a RemovalSelection,
+    unreadable: bool,
+    /// The users whose email could not be queued with the removal.
+    unnotified: Mutex<Vec<ObjectGuid>>,
+}
+
 /// The most users that the audit record names.
 const NAMED: usize = 20;
 
@@ -114,9 +123,11 @@ pub async fn unregister(
     }
     let note = format!("domain {}: {}", connection.alias, selection.described());
     context.begin(ProfileTask::Unregister, &note).await?;
+let removal = Removal { selection, unreadable, unnotified: Mutex::default() };
+let result = async {
     if let RemovalSelection::Users(users) = selection {
         for users in steps(users.clone()) {
-            let plan = |user| named(context, connection, &directory, user, unreadable);
+            let plan = |user| named(context, connection, &directory, user, &removal);
             context.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
         }
     }
@@ -124,16 +135,24 @@ pub async fn unregister(
         let mut pages = directory.list(listing).await?;
         while let Some(page) = pages.next().await? {
             for people in steps(page) {
-                let plan = |user| listed(context, connection, &directory, user, (selection, unreadable));
+                let plan = |user| listed(context, connection, &directory, user, &removal);
                 context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
             }
         }
     }
     for people in steps(others) {
-        let plan = |user| listed(context, connection, &directory, user, (selection, unreadable));
+        let plan = |user| listed(context, connection, &directory, user, &removal);
         context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
     }
-    listener.report().await?;
+    listener.report().await
+}.await;
+// A task that has stopped early owes its emails too.
+let unnotified = removal.unnotified.into_inner();
+let note = format!("profiles unregister, {note}");
+if let Err(failure) = bulk_task::notify_later(&context.ports, &context.actor, connection.id, &unnotified, &note).await {
+    tracing::warn!(%failure, users = unnotified.len(), "some users get no email about their removed methods");
+}
+result?;
     context.finish(ProfileTask::Unregister, listener).await
 }
 
@@ -166,17 +185,28 @@ async fn without_profile(
 }
 
 /// Removes a user's credentials, each with its own audit record. Returns whether they had any.
-async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &str) -> Result<bool, Stopped> {
+async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &str, removal: &Removal<'_>) -> Result<bool, Stopped> {
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
-    if !context.dry_run {
-        for id in &ids {
-            credential_changes::remove(&context.ports, &context.permit()?, (subject, *id), Vec::new(), name)
-                .await?;
-        }
+    if context.dry_run || ids.is_empty() {
+        return Ok(!ids.is_empty());
     }
-    Ok(!ids.is_empty())
+    let ports = &*context.ports;
+    let mut emails = Vec::new();
+    let mut owes_email = !matches!(removal.selection, RemovalSelection::Leavers { .. });
+    let has_room = ports.consensus.local().has_room_for_task_emails(1);
+    if owes_email && has_room && let Ok(email) = method_mails::write_all_removed(ports, &listed.user, ports.now()).await {
+        emails.extend(email);
+        owes_email = false;
+    }
+    for id in ids {
+        credential_changes::remove(ports, &context.permit()?, (subject, id), std::mem::take(&mut emails), name).await?;
+    }
+    if owes_email {
+        removal.unnotified.lock().await.push(listed.user.guid);
+    }
+    Ok(true)
 }
 
 /// Whether the group or OU of a list exists.
@@ -193,9 +223,9 @@ async fn listed(
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: ListedUser,
-    (selection, unreadable): (&RemovalSelection, bool),
+    removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
-    if let RemovalSelection::Leavers { scope, config } = selection {
+    if let RemovalSelection::Leavers { scope, config } = removal.selection {
         let name = name_of(connection, &listed.account);
         let has_left = async {
             let record = directory.read(&listed.user).await?;
@@ -212,7 +242,7 @@ async fn listed(
             Err(error) => return about(&name, error).map(Plan::Settled),
         }
     }
-    one(context, connection, directory, listed, unreadable).await
+    one(context, connection, directory, listed, removal).await
 }
 
 /// Whether the user has an active account in a policy's scope. Such a user has not left, and a mistake in the scope must not cost
@@ -258,8 +288,7 @@ async fn named(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    typed: String,
-    unreadable: bool,
+    typed: String, removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
     let failed = |code, why: &str| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
     let Ok(name) = LoginName::parse(&typed) else {
@@ -274,7 +303,7 @@ async fn named(
         Found::Nobody => failed(ErrorCode::NotFound, "no user has this name"),
         Found::Several => failed(ErrorCode::NotFound, "several users have this name"),
         Found::One(record) => {
-            one(context, connection, directory, ListedUser::from(*record), unreadable).await
+            one(context, connection, directory, ListedUser::from(*record), removal).await
         }
     }
 }
@@ -283,19 +312,18 @@ async fn one(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    listed: ListedUser,
-    unreadable: bool,
+    listed: ListedUser, removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
     let (user, name) = (&listed.user, name_of(connection, &listed.account));
     // Credentials belong to this realm, whatever the attribute holds.
-    let had_credentials = remove_credentials(context, &listed, &name).await?;
+    let had_credentials = remove_credentials(context, &listed, &name, removal).await?;
     let held = match directory.read_profile(user).await {
         Ok(held) if held.value.is_none() && had_credentials => return Ok(Plan::Settled(Outcome::Changed)),
         Ok(held) if held.value.is_none() => return Ok(Plan::Settled(Outcome::Unchanged)),
         Ok(held) => held,
         Err(error) => return about(&name, error).map(Plan::Settled),
     };
-    if !unreadable && matches!(profile_store::open(&context.ports, user, &held), Stored::Foreign) {
+    if !removal.unreadable && matches!(profile_store::open(&context.ports, user, &held), Stored::Foreign) {
         let why = "it cannot be decrypted and may belong to another realm; it was not changed";
         let problem = UserProblem::new(&name, ErrorCode::ForeignValue, why);
         return Ok(Plan::Settled(Outcome::Failed(problem)));

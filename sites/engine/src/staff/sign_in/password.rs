@@ -65,7 +65,7 @@ pub async fn sign_in(
         UserMatch::Nobody | UserMatch::Several => Err(Refusal::NoSuchUser),
     };
     let (subject, user) = match &matches {
-        Ok(matches) => (users::subject(ports, matches.guid())?, Some(&matches.first.record.user)),
+        Ok(matches) => (users::subject(ports, matches.user())?, Some(&matches.first.record.user)),
         Err(_) => (users::nobody(ports, &config, name)?, None),
     };
     let policy = match &matches {

@@ -192,7 +192,7 @@ impl SigningIn<'_> {
             UserMatch::One(_) | UserMatch::Nobody | UserMatch::Several => None,
         };
         let subject = match &matches {
-            Some(matches) => users::subject(ports, matches.guid())?,
+            Some(matches) => users::subject(ports, matches.user())?,
             None => users::nobody(ports, &config, name)?,
         };
         let policy = match &matches {
@@ -281,7 +281,7 @@ impl SigningIn<'_> {
         for factor in pending.accepted(config) {
             let (method, claim) =
                 (method(&factor, &config.general.factors)?, self.claim(config, pending, &factor)?);
-            if claim.is_stranger || method.is_registered(&claim).await? {
+            if claim.is_stranger || method.is_registered(claim.owner()).await? {
                 offered.push((factor, method.label(&self.texts)));
             }
         }
