@@ -17,7 +17,7 @@ use passquorum_domain::ports::{BundleError, Consistency, Fingerprint, Signer};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
 use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords};
-use passquorum_sites_engine::configuration::{bundles, scripts};
+use passquorum_sites_engine::configuration::{bundles, saving, scripts};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -76,11 +76,13 @@ pub(super) async fn plan(State(ports): State<Shared>, body: Body) -> Result<Json
     let change = ConfigChange::PutPolicy(Box::new(policy));
     let edit = Edit::new(base, change, Passwords::SealedHere);
     let judged = Draft::of(&ports, edit).await?.judge(&ports).await?;
+    let mut warnings = Vec::from_iter(scripts::not_allowed(&ports, &judged.present, &judged.next));
+    warnings.extend(saving::weaker_ways(&ports, &judged.present, &judged.next));
     Ok(Json(Plan {
         signer: bundle.signer,
         base,
         differences: differences(&judged.present, &judged.next),
-        warnings: scripts::not_allowed(&ports, &judged.present, &judged.next).into_iter().collect(),
+        warnings,
         change: judged.change,
     }))
 }

@@ -4,6 +4,7 @@
 
 mod changes;
 mod operators;
+mod policy_audit;
 mod revocation;
 mod standing;
 mod thief;

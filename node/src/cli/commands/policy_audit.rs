@@ -5,14 +5,16 @@ use crate::cli::args::PolicyAuditArgs;
 use crate::cli::client::Client;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::configuration::ways_in::PolicyAudit;
+use passquorum_domain::ports::{Clock as _, ClusterStatus};
+use passquorum_sites_engine::configuration::ways_in::{PolicyAudit, WayAnalysis};
 use serde_json::json;
 
 pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), Failure> {
-    let config: RealmConfig = Client::of(data_dir(&output.local.dir)?).get("/api/v1/config").await?;
-    let audits: Vec<_> =
-        config.policies.iter().map(|policy| PolicyAudit::of(&config, policy, SystemClock.now())).collect();
+    let client = Client::of(data_dir(&output.local.dir)?);
+    let config: RealmConfig = client.get("/api/v1/config").await?;
+    let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
+    let mut analysis = WayAnalysis::new(&config, level, SystemClock.now());
+    let audits: Vec<_> = config.policies.iter().map(|policy| analysis.audit(policy)).collect();
     if output.json {
         answer(&json!({ "policies": audits }).to_string())?;
     } else if audits.is_empty() {
@@ -35,7 +37,7 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
     fails(Exit::Warns, PolicyAudit::has_weak_way, "these policies have a weak way in; change their methods")?;
     fails(
         Exit::NotKnown,
-        |audit| !audit.unknown.is_empty(),
-        "these policies have scripts or commands; review them by hand",
+        PolicyAudit::has_unknown,
+        "these policies have scripts, commands or settings whose effect is unknown; review them by hand",
     )
 }

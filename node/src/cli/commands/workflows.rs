@@ -89,7 +89,11 @@ async fn import(args: &ImportWorkflowsArgs) -> Result<Exit, Failure> {
     } else {
         let comment = format!("workflows that the CA {} signed", signer.fingerprint);
         let request = json!({ "base": base, "change": change, "comment": comment });
-        let changed: Value = client.post("/api/v1/config/changes", &request).await?;
+        let mut changed: Value = client.post("/api/v1/config/changes", &request).await?;
+        if let Some(Value::Array(after_saving)) = changed.get_mut("warnings") {
+            after_saving
+                .retain(|warning| warnings.iter().all(|printed| warning.as_str() != Some(printed.as_str())));
+        }
         tell_warnings(&changed);
         serde_json::from_value(changed.get("revision").cloned().unwrap_or_default())?
     };

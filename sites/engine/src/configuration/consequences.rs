@@ -1,6 +1,7 @@
 //! What a change of the configuration means for users, for its review: who can no longer reset, which passwords get shorter, and which
 //! translations no longer fit.
 
+use super::ways_in::review::moves_users;
 use crate::locale::Locales;
 use crate::ports::Ports;
 use crate::profiles::reset_ability::ResetProofs;
@@ -21,9 +22,12 @@ const TRANSLATED: [&str; 5] = ["name", "description", "text", "label", "instruct
 /// The consequences, in whole sentences.
 pub async fn of(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
     let mut told = Vec::from_iter(lost_resets(ports, present, next).await);
-    told.extend(
-        present.policies.iter().filter_map(|before| shorter_passwords(before, next.policy(before.id)?)),
-    );
+    for before in &present.policies {
+        told.extend(next.policies.iter().filter_map(|after| {
+            shorter_passwords(before, after)
+                .filter(|_| before.id == after.id || moves_users(present, before, next, after))
+        }));
+    }
     if let [Ok(before), Ok(after)] = [present, next].map(serde_json::to_value) {
         outdated_translations(&before, &after, &mut told);
     }
@@ -73,7 +77,12 @@ fn shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Opt
     });
     let from = from.filter(|_| to < from)?;
     let to = to.map_or("that of the domain".to_owned(), |to| to.to_string());
-    Some(format!("The minimum length in the policy {} falls from {from} to {to}.", after.name))
+    let users = if before.id == after.id {
+        format!("in the policy {}", after.name)
+    } else {
+        format!("for users who move from the policy {} to {}", before.name, after.name)
+    };
+    Some(format!("The minimum length {users} falls from {from} to {to}."))
 }
 
 /// Walks both versions side by side. Items of a list are paired by their id, or else by their place.

@@ -10,6 +10,7 @@ use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::projections;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_factors::passkey::is_public_suffix;
@@ -28,7 +29,7 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
         ))
     }));
     told.extend(next.policies.iter().flat_map(|policy| about_methods(present, next, policy)));
-    told.extend(super::ways_in::weakened(present, next, ports.now()));
+    told.extend(weaker_ways(ports, present, next));
     told.extend(super::password_warnings::of(present, next));
     told.extend(super::connected_systems::warnings(present, next));
     told.extend(useless_passkeys(ports, present, next).await);
@@ -56,6 +57,12 @@ pub async fn warnings(ports: &Ports, present: &RealmConfig, next: &RealmConfig) 
     told
 }
 
+/// Warns when some user's weakest way in gets weaker.
+pub fn weaker_ways(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let level = ports.consensus.local().level();
+    super::ways_in::review::warnings(present, next, level, ports.now())
+}
+
 /// Warns when a policy begins to refuse resets that it allowed.
 fn about_methods(present: &RealmConfig, next: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
     let (mut told, before) = (Vec::new(), present.policy(policy.id));
@@ -66,7 +73,9 @@ fn about_methods(present: &RealmConfig, next: &RealmConfig, policy: &ManagementP
         ));
     }
     let is_blocked = |config: &RealmConfig, policy: &ManagementPolicy| {
-        policy.safeguards.require_notification && (config.general.mail.is_none() || !policy.notices.user)
+        let of_reset = policy.workflow(WorkflowKind::ForgotPassword).and_then(|workflow| workflow.notices);
+        let notifies = policy.notices.user || of_reset.is_some_and(|notices| notices.user);
+        policy.safeguards.require_notification && (config.general.mail.is_none() || !notifies)
     };
     if is_blocked(next, policy) && !before.is_some_and(|before| is_blocked(present, before)) {
         told.push(format!(

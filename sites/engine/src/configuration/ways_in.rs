@@ -1,16 +1,27 @@
 //! The ways into an account: the smallest sets of things with which an attacker can set a user's password, from the configuration alone.
+//!
+//! Invariant: where users differ or the configuration leaves something open, the analysis takes the case that is easier to attack.
 
 mod attack;
+mod classification;
+mod namesakes;
+pub mod review;
+mod routing;
+mod unknown;
+mod user_class;
+mod victim;
 
-use self::attack::{Attack, AttackStep};
+use self::attack::{Attack, AttackGoal, AttackStep};
+use self::routing::{Placement, PlacementSearch};
+use self::user_class::{ClassTraits, UserClass};
+use self::victim::Victim;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::policy::workflow::Activity;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Something of the user's, or of the organisation's, that an attacker may get hold of.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -25,10 +36,11 @@ pub enum Asset {
     /// It has every app, passkey and token of the user.
     Device,
     Operator,
+    PolicyAdministrator,
 }
 
 impl Asset {
-    const ALL: [Self; 8] = [
+    const ALL: [Self; 9] = [
         Self::Password,
         Self::Answers,
         Self::Mailbox,
@@ -37,6 +49,7 @@ impl Asset {
         Self::OutsideAccount,
         Self::Device,
         Self::Operator,
+        Self::PolicyAdministrator,
     ];
 
     /// How hard it is to get. It only orders the ways.
@@ -44,7 +57,11 @@ impl Asset {
         match self {
             Self::Password | Self::Answers => 1,
             Self::Mailbox | Self::PhoneNumber => 2,
-            Self::RecoveryCodes | Self::OutsideAccount | Self::Device | Self::Operator => 3,
+            Self::RecoveryCodes
+            | Self::OutsideAccount
+            | Self::Device
+            | Self::Operator
+            | Self::PolicyAdministrator => 3,
         }
     }
 
@@ -58,6 +75,7 @@ impl Asset {
             Self::OutsideAccount => "the account at an identity provider",
             Self::Device => "the device",
             Self::Operator => "one operator",
+            Self::PolicyAdministrator => "one policy administrator",
         }
     }
 }
@@ -65,7 +83,9 @@ impl Asset {
 /// The kind of user whose account is attacked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct AccountKind {
+    /// Protected accounts without a role count as users: no way into them is easier.
     pub staff: bool,
+    /// Whether the user has a usable credential, or the attribute that an accepted outside factor reads.
     pub has_factor: bool,
 }
 
@@ -88,6 +108,9 @@ pub struct WayIn {
     pub steps: Vec<String>,
     /// Whether a sound policy would not have it.
     pub weak: bool,
+    /// The policy of a namesake whose new password reaches the account as a connected system. `needs` and `steps` are about them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub through: Option<String>,
 }
 
 impl WayIn {
@@ -97,7 +120,8 @@ impl WayIn {
 
     fn words(&self) -> String {
         let needs: Vec<_> = self.needs.iter().map(|asset| asset.words()).collect();
-        format!("{} ({})", needs.join(" and "), self.steps.join(", then "))
+        let owner = self.through.as_ref().map(|policy| format!(" of a namesake in the policy {policy}"));
+        format!("{}{} ({})", needs.join(" and "), owner.unwrap_or_default(), self.steps.join(", then "))
     }
 }
 
@@ -116,23 +140,14 @@ pub struct PolicyAudit {
     pub accounts: Vec<AccountWays>,
     /// The workflows with scripts or commands, whose effect is not known.
     pub unknown: Vec<String>,
+    /// What else the configuration does not show, each as a clause that follows "It is unknown".
+    pub unknown_settings: Vec<String>,
 }
 
 impl PolicyAudit {
     #[must_use]
-    pub fn of(config: &RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Self {
-        let kinds = [false, true].into_iter().filter(|staff| !staff || may_serve_staff(config, policy));
-        let kinds = kinds.flat_map(|staff| [false, true].map(|has_factor| AccountKind { staff, has_factor }));
-        let accounts = kinds.map(|account| AccountWays {
-            account,
-            ways: ways(&Attack::on(config, policy, account, now), account),
-        });
-        let is_custom = |step: &Activity| matches!(step, Activity::Custom(_)) || step.around().is_some();
-        let own = policy.workflows.iter().filter(|one| one.enabled && one.activities.iter().any(is_custom));
-        let of_helpdesk = policy.helpdesk.workflows.iter().filter(|one| one.enabled && one.first.is_some());
-        let unknown =
-            own.map(|one| one.name.clone()).chain(of_helpdesk.map(|one| one.name.clone())).collect();
-        Self { id: policy.id, name: policy.name.clone(), accounts: accounts.collect(), unknown }
+    pub fn has_unknown(&self) -> bool {
+        !self.unknown.is_empty() || !self.unknown_settings.is_empty()
     }
 
     #[must_use]
@@ -140,13 +155,16 @@ impl PolicyAudit {
         self.accounts.iter().flat_map(|account| &account.ways).any(|way| way.weak)
     }
 
-    /// One sentence for each kind of account, and one about what is unknown.
+    /// One sentence for each kind of account, and then what is unknown.
     #[must_use]
     pub fn sentences(&self) -> Vec<String> {
         let sentence = |AccountWays { account, ways }: &AccountWays| {
             let marked =
                 |way: &WayIn| if way.weak { format!("{}, which is weak", way.words()) } else { way.words() };
             match ways.iter().map(marked).collect::<Vec<_>>().as_slice() {
+                [] if self.has_unknown() => {
+                    format!("For {}, it is unknown whether a way leads to a new password.", account.words())
+                }
                 [] => format!("For {}, no way leads to a new password.", account.words()),
                 ways => format!("For {}, an attacker needs {}.", account.words(), ways.join("; or ")),
             }
@@ -157,53 +175,118 @@ impl PolicyAudit {
                 self.unknown.join(", ")
             )
         });
-        self.accounts.iter().map(sentence).chain(unknown).collect()
+        let settings = self.unknown_settings.iter().map(|clause| format!("It is unknown {clause}."));
+        self.accounts.iter().map(sentence).chain(unknown).chain(settings).collect()
     }
 }
 
-/// Warns of each new way in that takes no more than the weakest one before.
-pub(super) fn weakened(present: &RealmConfig, next: &RealmConfig, now: Timestamp) -> Vec<String> {
-    let has_same_context = present.general.factors == next.general.factors
-        && present.general.mail.is_some() == next.general.mail.is_some()
-        && (&present.administrators, &present.helpdesk) == (&next.administrators, &next.helpdesk);
-    let mut warnings = Vec::new();
-    for policy in &next.policies {
-        let Some(before) = present.policy(policy.id).filter(|before| !has_same_context || *before != policy)
-        else {
-            continue;
-        };
-        let before = PolicyAudit::of(present, before, now).accounts;
-        for AccountWays { account, ways } in PolicyAudit::of(next, policy, now).accounts {
-            let known = before.iter().filter(|one| one.account == account).flat_map(|one| &one.ways);
-            let weakest = known.clone().map(WayIn::cost).min();
-            let is_new = |way: &&WayIn| !known.clone().any(|one| one.needs.is_subset(&way.needs));
-            let weaker =
-                ways.iter().filter(is_new).find(|way| weakest.map_or(way.weak, |cost| way.cost() <= cost));
-            warnings.extend(weaker.map(|way| {
-                format!(
-                    "The policy {} gets weaker. For {}, an attacker needs only {}.",
-                    policy.name,
-                    account.words(),
-                    way.words()
-                )
-            }));
+/// The analysis of one configuration. Its methods take policies of that configuration.
+pub struct WayAnalysis<'c> {
+    config: &'c RealmConfig,
+    level: FeatureLevel,
+    now: Timestamp,
+    cache: BTreeMap<WayQuery, Vec<WayIn>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct WayQuery {
+    policy: PolicyId,
+    traits: ClassTraits,
+    has_factor: bool,
+    goal: AttackGoal,
+}
+
+impl<'c> WayAnalysis<'c> {
+    #[must_use]
+    pub fn new(config: &'c RealmConfig, level: FeatureLevel, now: Timestamp) -> Self {
+        Self { config, level, now, cache: BTreeMap::new() }
+    }
+
+    /// The ways into each kind of account that the policy may serve, and what is unknown.
+    pub fn audit(&mut self, policy: &ManagementPolicy) -> PolicyAudit {
+        let serves_staff = !self.served_staff(policy).is_empty();
+        let kinds = [false, true].into_iter().filter(|staff| !staff || serves_staff);
+        let kinds = kinds.flat_map(|staff| [false, true].map(|has_factor| AccountKind { staff, has_factor }));
+        let accounts =
+            kinds.map(|account| AccountWays { account, ways: self.ways(policy, account) }).collect();
+        PolicyAudit {
+            id: policy.id,
+            name: policy.name.clone(),
+            accounts,
+            unknown: unknown::workflows(policy),
+            unknown_settings: unknown::settings(self.config, policy),
         }
     }
-    warnings
+
+    /// The ways into a user of this kind whom this policy serves, the weakest first. Each works for some such user.
+    pub fn ways(&mut self, policy: &ManagementPolicy, account: AccountKind) -> Vec<WayIn> {
+        let classes = if account.staff { self.served_staff(policy) } else { vec![ClassTraits::default()] };
+        let ways = classes.into_iter().flat_map(|traits| self.class_ways(policy, traits, account.has_factor));
+        keep_minimal(ways.collect())
+    }
+
+    /// The staff who get past the earlier policies to this one.
+    fn served_staff(&self, policy: &ManagementPolicy) -> Vec<ClassTraits> {
+        let mut served = Vec::new();
+        let mut search = PlacementSearch::default();
+        for class in UserClass::staff(self.config) {
+            let traits = class.traits(self.config);
+            let placement = Placement { config: self.config, policy: Some(policy), traits };
+            if !served.contains(&traits) && search.finds(&class, &[placement]).unwrap_or(true) {
+                served.push(traits);
+            }
+        }
+        served
+    }
+
+    fn class_ways(&mut self, policy: &ManagementPolicy, traits: ClassTraits, has_factor: bool) -> Vec<WayIn> {
+        let query = WayQuery { policy: policy.id, traits, has_factor, goal: AttackGoal::Reset };
+        let mut ways = self.direct_ways(policy, query);
+        if !traits.is_privileged {
+            for source in namesakes::source_policies(self.config, policy) {
+                ways.extend(self.namesake_ways(source));
+            }
+        }
+        keep_minimal(ways)
+    }
+
+    /// The namesake may be of any kind, whatever the owner of the account has registered.
+    fn namesake_ways(&mut self, source: &ManagementPolicy) -> Vec<WayIn> {
+        let mut ways = Vec::new();
+        for traits in std::iter::once(ClassTraits::default()).chain(self.served_staff(source)) {
+            for has_factor in [false, true] {
+                let query = WayQuery { policy: source.id, traits, has_factor, goal: AttackGoal::Deliver };
+                ways.extend(self.direct_ways(source, query));
+            }
+        }
+        for way in &mut ways {
+            way.through = Some(source.name.clone());
+            // Both accounts are meant to have one password.
+            way.weak &= way.needs.iter().ne([&Asset::Password]);
+        }
+        ways
+    }
+
+    fn direct_ways(&mut self, policy: &ManagementPolicy, query: WayQuery) -> Vec<WayIn> {
+        let Self { config, level, now, .. } = *self;
+        let compute = || {
+            let workflows = attack::plan_workflows(config, policy, level, now);
+            let victims = Victim::cases(config, policy, query.traits, query.has_factor);
+            let attacks = victims.into_iter().map(|victim| Attack {
+                config,
+                policy,
+                level,
+                goal: query.goal,
+                victim,
+                workflows: &workflows,
+            });
+            find_ways(&attacks.collect::<Vec<_>>(), query)
+        };
+        self.cache.entry(query).or_insert_with(compute).clone()
+    }
 }
 
-/// False if there is no staff, or every scope denies all their groups.
-fn may_serve_staff(config: &RealmConfig, policy: &ManagementPolicy) -> bool {
-    let administrators = config.administrators.iter().map(|group| group.members());
-    let operators = config.helpdesk.iter().chain(config.policies.iter().flat_map(|one| &one.helpdesk.groups));
-    administrators.chain(operators.cloned()).any(|RoleScope { connection, group }| {
-        let mut scopes =
-            policy.scope.iter().filter(|scope| config.is_one_domain(scope.connection, connection));
-        scopes.any(|scope| !scope.denied_groups.iter().any(|denied| denied.is_same(&group)))
-    })
-}
-
-fn ways(attack: &Attack<'_>, account: AccountKind) -> Vec<WayIn> {
+fn find_ways(attacks: &[Attack<'_>], query: WayQuery) -> Vec<WayIn> {
     let subset = |bits: u32| {
         (0..).zip(Asset::ALL).filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, asset)| asset).collect()
     };
@@ -212,19 +295,30 @@ fn ways(attack: &Attack<'_>, account: AccountKind) -> Vec<WayIn> {
     let mut ways: Vec<WayIn> = Vec::new();
     for needs in sets {
         if !ways.iter().any(|way| way.needs.is_subset(&needs))
-            && let Some(steps) = attack.with(&needs)
+            && let Some(steps) = attacks.iter().find_map(|attack| attack.with(&needs))
         {
             // A user's first factor has to rest on something, and the password is all that they have.
-            let is_first_registration = !account.staff
-                && !account.has_factor
+            let is_first_registration = !query.traits.is_privileged
+                && !query.has_factor
                 && needs.iter().eq([&Asset::Password])
                 && steps.iter().any(AttackStep::registers_factor);
             let is_guessable =
                 needs.iter().all(|asset| matches!(asset, Asset::Password | Asset::Answers | Asset::Mailbox));
             let steps = steps.iter().map(ToString::to_string).collect();
-            ways.push(WayIn { needs, steps, weak: is_guessable && !is_first_registration });
+            ways.push(WayIn { needs, steps, weak: is_guessable && !is_first_registration, through: None });
         }
     }
-    ways.sort_by_key(WayIn::cost);
     ways
+}
+
+/// Puts the weakest first, and drops each way that needs all that another one needs.
+fn keep_minimal(mut ways: Vec<WayIn>) -> Vec<WayIn> {
+    ways.sort_by_key(WayIn::cost);
+    let mut minimal: Vec<WayIn> = Vec::new();
+    for way in ways {
+        if !minimal.iter().any(|kept| kept.through == way.through && kept.needs.is_subset(&way.needs)) {
+            minimal.push(way);
+        }
+    }
+    minimal
 }

@@ -11,6 +11,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::safeguards::Safeguards;
+use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT;
@@ -18,7 +19,7 @@ use passquorum_sites_engine::configuration::settings::policy::{
     FIRST_PASSWORD, GUESSES, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
 };
 use passquorum_sites_engine::configuration::starter;
-use passquorum_sites_engine::configuration::ways_in::PolicyAudit;
+use passquorum_sites_engine::configuration::ways_in::WayAnalysis;
 use passquorum_sites_engine::ports::Ports;
 
 const AT: &str = "methods";
@@ -34,12 +35,14 @@ const REMINDERS: [u16; 3] = [14, 45, 75];
 pub struct MethodsContext {
     /// The realm's settings, with the address that passkeys would get.
     pub(crate) factors: FactorSettings,
+    level: FeatureLevel,
     now: Timestamp,
 }
 
 impl MethodsContext {
     pub(crate) fn of(ports: &Ports, config: &RealmConfig) -> Self {
-        Self { factors: starter::factors(ports, config), now: ports.now() }
+        let level = ports.consensus.local().level();
+        Self { factors: starter::factors(ports, config), level, now: ports.now() }
     }
 }
 
@@ -78,7 +81,7 @@ pub(super) fn sections(
         Input { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .saying(PROTECTED_GROUPS.hint)
     }));
-    let ways_in = PolicyAudit::of(config, policy, context.now).sentences();
+    let ways_in = WayAnalysis::new(config, context.level, context.now).audit(policy).sentences();
     vec![
         Section::new(OFFERED_METHODS.label, note(policy, context), offered),
         needs.with_rare(|input| input.name != COUNT && list.needs.is_usual()),

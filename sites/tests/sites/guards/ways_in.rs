@@ -16,7 +16,7 @@ use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::utc::Date;
 use passquorum_factors::totp;
 use passquorum_sites_engine::configuration::saving::warnings;
-use passquorum_sites_engine::configuration::ways_in::{AccountKind, Asset, PolicyAudit};
+use passquorum_sites_engine::configuration::ways_in::{AccountKind, Asset, PolicyAudit, WayAnalysis};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use std::collections::BTreeSet;
@@ -232,7 +232,8 @@ fn config(world: &World) -> RealmConfig {
 
 fn audit(world: &World) -> PolicyAudit {
     let config = config(world);
-    PolicyAudit::of(&config, &config.policies[0], world.clock.now())
+    let level = world.consensus.state().level();
+    WayAnalysis::new(&config, level, world.clock.now()).audit(&config.policies[0])
 }
 
 fn apply(world: &World, preset: Preset) {

@@ -9,15 +9,17 @@ use crate::cli::args::{ApplyArgs, Local, TreeArgs};
 use crate::cli::client::{Client, ClientError};
 use crate::cli::commands::{input_file, log};
 use crate::config_tree::{Described, Tree, folder};
+use crate::host::env::SystemClock;
 use passquorum_domain::config::{
     ConfigChange, FieldDifference, ObjectChange, ObjectDifference, RealmConfig, differences,
 };
-use passquorum_domain::ports::ClusterStatus;
+use passquorum_domain::ports::{Clock as _, ClusterStatus};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
 use passquorum_sites_engine::configuration::editing::{EditSource, entry_problems};
+use passquorum_sites_engine::configuration::ways_in::review;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
@@ -108,7 +110,13 @@ async fn check_as_the_realm_would(
             "this needs feature level {needs}, and the realm is at level {level}; finish the upgrade first"
         ));
     }
-    if problems.is_empty() { Ok(()) } else { Err(Failure::failed(problems.join("\n"))) }
+    if !problems.is_empty() {
+        return Err(Failure::failed(problems.join("\n")));
+    }
+    for warning in review::warnings(present, next, level, SystemClock.now()) {
+        log(&format!("warning: {}", plain(&warning)));
+    }
+    Ok(())
 }
 
 /// The differences as text, in whole lines.

@@ -1,22 +1,32 @@
 //! Plays an attacker with some assets through a policy's workflows and its helpdesk.
 //!
-//! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. Where users differ,
-//! it assumes the one who is easier to attack: they have every offered method, but no passkey that the guard would insist on.
+//! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. It assumes that
+//! the user has answers and an email address, and that the guard does not insist on a passkey.
 
-use super::{AccountKind, Asset};
+use super::Asset;
+use super::victim::Victim;
+use crate::methods::credential_of;
 use crate::run::after_passcode;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{Channel, StaffRole};
+use passquorum_domain::config::factors::Channel;
+use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, HelpdeskTask};
 use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, Registrable,
-    RegistrationGoal, Strength,
+    RegistrationGoal, Requirement, Strength,
 };
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 use std::fmt;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum AttackGoal {
+    Reset,
+    /// A password that goes to the user's connected systems. A change does that too, also of a temporary password.
+    Deliver,
+}
 
 /// What an attacker gets on the way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,16 +35,23 @@ pub(super) enum Gain {
     Own(Registrable),
     Passcode,
     SeenAnswers,
-    /// The user has no credential any more.
+    DemandedQuestions,
+    /// The user has no credential any more. It alone can close a way, so the attacker takes the gains above first.
     NoCredentials,
-    Password,
+    Password(AttackGoal),
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct AttackStep<'c> {
     gain: Gain,
-    /// The workflow. None at the helpdesk.
-    place: Option<&'c str>,
+    venue: Venue<'c>,
+}
+
+#[derive(Clone, Copy)]
+enum Venue<'c> {
+    Workflow(&'c str),
+    Helpdesk,
+    EditedPolicy,
 }
 
 impl AttackStep<'_> {
@@ -55,20 +72,46 @@ impl fmt::Display for AttackStep<'_> {
             Gain::Passcode => "get a passcode",
             Gain::SeenAnswers => "see the answers",
             Gain::NoCredentials => "remove all methods",
-            Gain::Password => "reset",
+            Gain::DemandedQuestions => "require new questions",
+            Gain::Password(AttackGoal::Reset) => "reset",
+            Gain::Password(AttackGoal::Deliver) => "set a password",
         })?;
-        match self.place {
-            Some(workflow) => write!(f, " in {workflow}"),
-            None => f.write_str(" at the helpdesk"),
+        match self.venue {
+            Venue::Workflow(workflow) => write!(f, " in {workflow}"),
+            Venue::Helpdesk => f.write_str(" at the helpdesk"),
+            Venue::EditedPolicy => f.write_str(" after a change of the policy"),
         }
     }
 }
 
+pub(super) struct PlannedWorkflow {
+    name: String,
+    notices: Notices,
+    steps: Vec<Activity>,
+}
+
+pub(super) fn plan_workflows(
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    level: FeatureLevel,
+    now: Timestamp,
+) -> Vec<PlannedWorkflow> {
+    let enabled = policy.workflows.iter().filter(|workflow| workflow.enabled);
+    let planned = enabled.map(|workflow| PlannedWorkflow {
+        name: workflow.name.clone(),
+        notices: workflow.notices.unwrap_or(policy.notices),
+        steps: after_passcode::steps(config, policy, workflow, level, now),
+    });
+    planned.collect()
+}
+
 pub(super) struct Attack<'c> {
-    config: &'c RealmConfig,
-    policy: &'c ManagementPolicy,
-    account: AccountKind,
-    workflows: Vec<(&'c str, Vec<Activity>)>,
+    pub(super) config: &'c RealmConfig,
+    pub(super) policy: &'c ManagementPolicy,
+    pub(super) level: FeatureLevel,
+    pub(super) goal: AttackGoal,
+    pub(super) victim: Victim,
+    pub(super) workflows: &'c [PlannedWorkflow],
 }
 
 /// An attacker in the middle of an attack.
@@ -85,27 +128,20 @@ impl Attacker<'_> {
     fn owns(&self, what: Registrable) -> bool {
         self.gains.contains(&Gain::Own(what))
     }
+
+    fn has_removed_credentials(&self) -> bool {
+        self.gains.contains(&Gain::NoCredentials)
+    }
 }
 
 impl<'c> Attack<'c> {
-    pub(super) fn on(
-        config: &'c RealmConfig,
-        policy: &'c ManagementPolicy,
-        account: AccountKind,
-        now: Timestamp,
-    ) -> Self {
-        let enabled = policy.workflows.iter().filter(|workflow| workflow.enabled);
-        let steps = |workflow| after_passcode::steps(config, policy, workflow, FeatureLevel::CURRENT, now);
-        Self {
-            config,
-            policy,
-            account,
-            workflows: enabled.map(|one| (one.name.as_str(), steps(one))).collect(),
-        }
-    }
-
     /// The steps by which these assets lead to a new password, without any that the attacker could do without.
     pub(super) fn with(&self, assets: &BTreeSet<Asset>) -> Option<Vec<AttackStep<'c>>> {
+        // They choose the proofs, the limits on guesses and the tasks of the helpdesk.
+        if assets.contains(&Asset::PolicyAdministrator) {
+            let step = AttackStep { gain: Gain::Password(self.goal), venue: Venue::EditedPolicy };
+            return self.config.is_delegated(self.policy.id).then(|| vec![step]);
+        }
         let mut steps = self.search(assets, &|_| true)?;
         for spared in steps.clone().into_iter().rev() {
             let is_allowed = |gain| gain != spared.gain && steps.iter().any(|step| step.gain == gain);
@@ -120,31 +156,45 @@ impl<'c> Attack<'c> {
         assets: &BTreeSet<Asset>,
         is_allowed: &dyn Fn(Gain) -> bool,
     ) -> Option<Vec<AttackStep<'c>>> {
-        let (mut attacker, mut steps) = (Attacker { assets, gains: BTreeSet::new() }, Vec::new());
-        while !attacker.gains.contains(&Gain::Password) {
-            let of_workflows = self.workflows.iter().flat_map(|(name, activities)| {
-                self.in_workflow(&attacker, activities)
-                    .into_iter()
-                    .map(|gain| AttackStep { gain, place: Some(*name) })
+        let password = Gain::Password(self.goal);
+        let mut attacker = Attacker { assets, gains: BTreeSet::new() };
+        let mut steps = Vec::new();
+        while !attacker.gains.contains(&password) {
+            let of_workflows = self.workflows.iter().flat_map(|workflow| {
+                let venue = Venue::Workflow(&workflow.name);
+                self.in_workflow(&attacker, workflow).into_iter().map(move |gain| AttackStep { gain, venue })
             });
-            let at_helpdesk =
-                self.at_helpdesk(&attacker).into_iter().map(|gain| AttackStep { gain, place: None });
+            let at_helpdesk = self
+                .at_helpdesk(&attacker)
+                .into_iter()
+                .map(|gain| AttackStep { gain, venue: Venue::Helpdesk });
             let possible = of_workflows
                 .chain(at_helpdesk)
                 .filter(|step| is_allowed(step.gain) && !attacker.gains.contains(&step.gain));
-            let next = possible.min_by_key(|step| (step.gain != Gain::Password, step.gain))?;
+            let next = possible.min_by_key(|step| (step.gain != password, step.gain))?;
             attacker.gains.insert(next.gain);
             steps.push(next);
         }
         Some(steps)
     }
 
-    fn in_workflow(&self, attacker: &Attacker<'_>, activities: &[Activity]) -> Vec<Gain> {
-        let (mut gains, mut has_passcode) = (Vec::new(), false);
-        for activity in activities {
-            let may_register = self.may_register(attacker, has_passcode);
+    fn in_workflow(&self, attacker: &Attacker<'_>, workflow: &PlannedWorkflow) -> Vec<Gain> {
+        let mut gains = Vec::new();
+        let mut has_passcode = false;
+        let passes_guard = self.passes_guard(attacker);
+        for activity in &workflow.steps {
+            let may_register = has_passcode || passes_guard;
+            if may_register
+                && attacker.gains.contains(&Gain::DemandedQuestions)
+                && activity.traits().follows_new_questions
+            {
+                gains.push(Gain::Own(Registrable::Questions));
+            }
             let passes = match activity {
-                Activity::AuthenticateWithPassword(_) | Activity::ChangePassword(_) => {
+                Activity::AuthenticateWithPassword(_) => attacker.holds(Asset::Password),
+                Activity::ChangePassword(_) => {
+                    let delivers = self.goal == AttackGoal::Deliver && attacker.holds(Asset::Password);
+                    gains.extend(delivers.then_some(Gain::Password(self.goal)));
                     attacker.holds(Asset::Password)
                 }
                 Activity::AuthenticateWithQuestions(_) => knows_answers(attacker),
@@ -167,15 +217,10 @@ impl<'c> Attack<'c> {
                     gains.extend(
                         settings.offered.iter().filter(|_| may_register).map(|what| Gain::Own(*what)),
                     );
-                    // A user without a factor passes only by registering one.
-                    let has_some = settings.offered.iter().any(|what| attacker.owns(*what));
-                    let needs_none = self.policy.registers_questions()
-                        || self.has_credentials(attacker)
-                        || self.has_outside_factor();
-                    settings.goal == RegistrationGoal::Count || has_some || needs_none
+                    settings.goal == RegistrationGoal::Count || self.can_pass_list(attacker)
                 }
                 Activity::ResetPassword(_) => {
-                    gains.extend(self.allows_reset().then_some(Gain::Password));
+                    gains.extend(self.allows_reset(workflow.notices).then_some(Gain::Password(self.goal)));
                     false
                 }
                 Activity::UnlockAccount(_)
@@ -196,7 +241,7 @@ impl<'c> Attack<'c> {
 
     fn at_helpdesk(&self, attacker: &Attacker<'_>) -> Vec<Gain> {
         let helpdesk = &self.policy.helpdesk;
-        if !attacker.holds(Asset::Operator) || self.account.staff {
+        if !attacker.holds(Asset::Operator) || self.victim.traits.is_privileged {
             return Vec::new();
         }
         let asked = helpdesk.verification.filter(|asked| asked.questions > 0 && self.policy.uses_questions());
@@ -211,123 +256,131 @@ impl<'c> Attack<'c> {
                 std::iter::once(None).chain(helpdesk.workflows.iter().map(|workflow| Some(workflow.id)));
             is_verified && places.any(|within| helpdesk.permits(task, within))
         };
-        let sends_link = self.policy.first_password.enabled
-            && !self.account.has_factor
-            && may(HelpdeskTask::SendFirstPasswordLink);
-        let gains = [
-            (Gain::Password, (may(HelpdeskTask::ResetPassword) || sends_link) && self.allows_reset()),
-            (Gain::Passcode, may(HelpdeskTask::AssignPasscode)),
-            (Gain::NoCredentials, may(HelpdeskTask::RemoveMethod)),
-            (Gain::SeenAnswers, seen.is_some_and(|seen| seen.from != CallerQuestions::Helpdesk)),
-        ];
-        gains.into_iter().filter_map(|(gain, is_possible)| is_possible.then_some(gain)).collect()
+        let password = self.allows_reset(self.policy.notices).then_some(Gain::Password(self.goal));
+        let has_credentials = !self.victim.registered.is_empty() && !attacker.has_removed_credentials();
+        let of_tasks =
+            HelpdeskTask::ALL.into_iter().filter(|task| may(*task)).filter_map(|task| match task {
+                HelpdeskTask::ResetPassword => password,
+                HelpdeskTask::SendFirstPasswordLink => {
+                    password.filter(|_| self.policy.first_password.enabled && !has_credentials)
+                }
+                HelpdeskTask::AssignPasscode => Some(Gain::Passcode),
+                HelpdeskTask::RemoveMethod => Some(Gain::NoCredentials),
+                HelpdeskTask::EnforceUpdate => Some(Gain::DemandedQuestions),
+                HelpdeskTask::UnlockProfile
+                | HelpdeskTask::ForceChange
+                | HelpdeskTask::UnlockAccount
+                | HelpdeskTask::EnableAccount => None,
+            });
+        let sees_answers = seen.is_some_and(|seen| seen.from != CallerQuestions::Helpdesk);
+        of_tasks.chain(sees_answers.then_some(Gain::SeenAnswers)).collect()
     }
 
-    fn is_closed_to_staff(&self) -> bool {
-        self.account.staff && self.config.is_delegated(self.policy.id)
+    fn allows_reset(&self, notices: Notices) -> bool {
+        !self.policy.safeguards.require_notification || (self.config.general.mail.is_some() && notices.user)
     }
 
-    fn allows_reset(&self) -> bool {
-        let can_notify = self.config.general.mail.is_some() && self.policy.notices.user;
-        !self.is_closed_to_staff() && (can_notify || !self.policy.safeguards.require_notification)
+    fn victim_has(&self, attacker: &Attacker<'_>, factor: &Factor) -> bool {
+        self.victim.outside.contains(factor)
+            || (self.victim.registered.contains(factor) && !attacker.has_removed_credentials())
     }
 
-    fn has_credentials(&self, attacker: &Attacker<'_>) -> bool {
-        self.account.has_factor && !attacker.gains.contains(&Gain::NoCredentials)
+    /// Whether the attacker has registered this factor themselves.
+    fn has_registered(&self, attacker: &Attacker<'_>, factor: &Factor) -> bool {
+        let Some(kind) = credential_of(factor, &self.config.general.factors) else { return false };
+        attacker.gains.iter().any(|gain| matches!(gain, Gain::Own(what) if what.credential() == Some(kind)))
     }
 
-    /// The second factors of staff, if every role needs one. Otherwise some staff are like other users.
-    fn staff_factors(&self) -> &'c [Factor] {
-        let staff = &self.config.general.factors.staff;
-        let is_for_all = StaffRole::ALL
-            .into_iter()
-            .filter(|role| self.has_members(*role))
-            .all(|role| staff.second_factor_roles.contains(&role));
-        if self.account.staff && is_for_all { &staff.second_factors } else { &[] }
+    /// As `methods/factor_status.rs` decides it. Below level 9 the realm cannot record that a user had a factor.
+    fn never_had_factor(&self, attacker: &Attacker<'_>) -> bool {
+        let is_forgotten = attacker.has_removed_credentials() && self.level < FeatureLevel::NINTH;
+        self.victim.outside.is_empty() && (self.victim.registered.is_empty() || is_forgotten)
     }
 
-    fn has_members(&self, role: StaffRole) -> bool {
-        let config = self.config;
-        let has_operators =
-            !config.helpdesk.is_empty() || config.policies.iter().any(|one| !one.helpdesk.groups.is_empty());
-        (role == StaffRole::Helpdesk && has_operators)
-            || config.administrators.iter().any(|group| StaffRole::from(&group.role) == role)
-    }
-
-    /// The realm cannot know who has these, so the guard demands them of every user.
-    fn has_outside_factor(&self) -> bool {
-        self.policy
-            .factors()
-            .chain(self.staff_factors())
-            .any(|factor| matches!(factor, Factor::Radius | Factor::Identity(_)))
-    }
-
-    fn may_register(&self, attacker: &Attacker<'_>, has_passcode: bool) -> bool {
-        let registered = [Factor::App, Factor::Passkey, Factor::RecoveryCode];
-        let mut ways = registered.iter().chain(self.policy.factors()).chain(self.staff_factors());
+    /// Whether the attacker may change the user's methods without a passcode.
+    fn passes_guard(&self, attacker: &Attacker<'_>) -> bool {
+        let Victim { traits, registered, outside } = &self.victim;
         let needs_passcode =
-            self.config.general.factors.staff.first_factor_needs_passcode && !self.staff_factors().is_empty();
-        let is_first = !self.has_credentials(attacker) && !self.has_outside_factor() && !needs_passcode;
-        !self.is_closed_to_staff()
-            && (has_passcode || is_first || ways.any(|factor| self.passes_factor(attacker, factor)))
+            traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
+        (self.never_had_factor(attacker) && !needs_passcode)
+            || attacker
+                .gains
+                .iter()
+                .any(|gain| matches!(gain, Gain::Own(what) if what.credential().is_some()))
+            || registered.iter().chain(outside).any(|factor| self.passes_factor(attacker, factor))
     }
 
     fn passes_factor(&self, attacker: &Attacker<'_>, factor: &Factor) -> bool {
-        let factors = &self.config.general.factors;
-        let either =
-            |own, stolen| attacker.owns(own) || (self.has_credentials(attacker) && attacker.holds(stolen));
-        match factor {
-            Factor::App => either(Registrable::App, Asset::Device),
-            Factor::Passkey => either(Registrable::Passkey, Asset::Device),
-            Factor::RecoveryCode => either(Registrable::RecoveryCodes, Asset::RecoveryCodes),
-            Factor::Radius => attacker.holds(Asset::Device),
-            Factor::Provider(name) => factors.provider(name).is_some_and(|provider| {
-                let stolen =
-                    if provider.channel == Channel::Push { Asset::Device } else { Asset::PhoneNumber };
-                (self.account.has_factor && attacker.holds(stolen))
-                    || (provider.takes_registered_numbers() && attacker.owns(Registrable::Phone))
-            }),
+        let is_stolen = match factor {
+            Factor::Provider(_) if self.is_by_phone(factor) => attacker.holds(Asset::PhoneNumber),
+            Factor::App | Factor::Passkey | Factor::Radius | Factor::Provider(_) => {
+                attacker.holds(Asset::Device)
+            }
+            Factor::RecoveryCode => attacker.holds(Asset::RecoveryCodes),
             Factor::Identity(name) => {
-                let takes_password = factors.issuer(name).is_some_and(|issuer| issuer.lacks_assurance());
+                let takes_password =
+                    self.config.general.factors.issuer(name).is_some_and(|issuer| issuer.lacks_assurance());
                 attacker.holds(Asset::OutsideAccount) || (takes_password && attacker.holds(Asset::Password))
             }
-        }
+        };
+        (is_stolen && self.victim_has(attacker, factor)) || self.has_registered(attacker, factor)
     }
 
-    fn passes_choice(&self, attacker: &Attacker<'_>, methods: &AuthenticationMethods) -> bool {
-        let factors = &self.config.general.factors;
-        let privileged = methods.privileged.as_ref().filter(|_| self.account.staff);
-        let needs = privileged.map_or(methods.needs, |privileged| methods.needs.and(privileged.needs));
-        let is_registered = |factor: &Factor| match factor {
-            Factor::App => self.has_credentials(attacker) || attacker.owns(Registrable::App),
-            Factor::Passkey => self.has_credentials(attacker) || attacker.owns(Registrable::Passkey),
-            Factor::RecoveryCode => {
-                self.has_credentials(attacker) || attacker.owns(Registrable::RecoveryCodes)
-            }
-            Factor::Radius | Factor::Provider(_) | Factor::Identity(_) => false,
+    fn is_by_phone(&self, factor: &Factor) -> bool {
+        let Factor::Provider(name) = factor else { return false };
+        self.config.general.factors.provider(name).is_some_and(|provider| provider.channel != Channel::Push)
+    }
+
+    fn passes_choice(&self, attacker: &Attacker<'_>, choice: &AuthenticationMethods) -> bool {
+        let passes = |method: &AuthenticationMethod| match method {
+            AuthenticationMethod::Questions(_) => knows_answers(attacker),
+            AuthenticationMethod::Password(_) => attacker.holds(Asset::Password),
+            AuthenticationMethod::MailCode(code) => gets_email(attacker, code.to),
+            AuthenticationMethod::Factor(factor) => self.passes_factor(attacker, factor),
         };
-        let has_faded = methods.questions_fade
-            && methods.offered.iter().filter_map(AuthenticationMethod::factor).any(is_registered);
-        let (mut passed, mut has_used_phone): (Vec<Strength>, _) = (Vec::new(), false);
-        for method in &methods.offered {
-            let passes = match method {
-                AuthenticationMethod::Questions(_) => !has_faded && knows_answers(attacker),
-                AuthenticationMethod::Password(_) => attacker.holds(Asset::Password),
-                AuthenticationMethod::MailCode(code) => gets_email(attacker, code.to),
-                AuthenticationMethod::Factor(factor) => self.passes_factor(attacker, factor),
-            };
-            let is_by_phone = matches!(method.factor(), Some(Factor::Provider(name))
-                if factors.provider(name).is_some_and(|provider| provider.channel != Channel::Push));
-            if passes && !(is_by_phone && std::mem::replace(&mut has_used_phone, true)) {
+        if !choice.questions_fade {
+            return self.meets(choice, passes);
+        }
+        if self
+            .meets(choice, |method| !matches!(method, AuthenticationMethod::Questions(_)) && passes(method))
+        {
+            return true;
+        }
+        // The attacker can register after the answers, so their own factor does not fade them.
+        let answers_suffice =
+            choice.questions_suffice && self.stricter_needs(choice).is_none() && knows_answers(attacker);
+        self.never_had_factor(attacker)
+            && (answers_suffice || self.meets(choice, |method| method.factor().is_none() && passes(method)))
+    }
+
+    /// Whether the account has enough methods for the policy's list, whoever holds them.
+    fn can_pass_list(&self, attacker: &Attacker<'_>) -> bool {
+        let exists =
+            |factor: &Factor| self.victim_has(attacker, factor) || self.has_registered(attacker, factor);
+        self.policy
+            .method_choice()
+            .is_none_or(|choice| self.meets(&choice, |method| method.factor().is_none_or(exists)))
+    }
+
+    fn stricter_needs(&self, choice: &AuthenticationMethods) -> Option<Requirement> {
+        let privileged = choice.privileged.as_ref()?;
+        let traits = self.victim.traits;
+        let applies =
+            traits.is_privileged || (traits.is_in_privileged_group && !privileged.groups.is_empty());
+        applies.then(|| choice.needs.and(privileged.needs))
+    }
+
+    /// Whether the methods that count are enough. Text messages and calls count once.
+    fn meets(&self, choice: &AuthenticationMethods, counts: impl Fn(&AuthenticationMethod) -> bool) -> bool {
+        let mut passed: Vec<Strength> = Vec::new();
+        let mut has_used_phone = false;
+        for method in &choice.offered {
+            let is_by_phone = method.factor().is_some_and(|factor| self.is_by_phone(factor));
+            if counts(method) && !(is_by_phone && std::mem::replace(&mut has_used_phone, true)) {
                 passed.push(method.strength());
             }
         }
-        // The attacker registers after the answers, in the same run, so their own factor does not fade them.
-        let has_answered = methods.questions_suffice
-            && privileged.is_none()
-            && !self.has_credentials(attacker)
-            && knows_answers(attacker);
-        has_answered || needs.missing(&passed) == 0
+        self.stricter_needs(choice).unwrap_or(choice.needs).missing(&passed) == 0
     }
 }
 

@@ -1,0 +1,281 @@
+//! Examples for the analysis of the ways in, and for the review of a change.
+
+use super::{by_password, by_questions, realm};
+use crate::fakes::{CONNECTION, POLICY, SECOND};
+use crate::notify::with_mail;
+use crate::sign_in::second_factor::group;
+use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
+use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
+use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::mail::Notices;
+use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::helpdesk::HelpdeskTask;
+use passquorum_domain::policy::methods::MethodList;
+use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::PolicyId;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc::Date;
+use passquorum_sites_engine::configuration::consequences;
+use passquorum_sites_engine::configuration::ways_in::{
+    AccountKind, Asset, PolicyAudit, WayAnalysis, WayIn, review,
+};
+use serde_json::{from_value, json};
+use uuid::Uuid;
+
+const NOW: Timestamp = Timestamp(1_790_000_000_000);
+const NEW_USER: AccountKind = AccountKind { staff: false, has_factor: false };
+const USER: AccountKind = AccountKind { staff: false, has_factor: true };
+const NEW_STAFF: AccountKind = AccountKind { staff: true, has_factor: false };
+const STAFF: AccountKind = AccountKind { staff: true, has_factor: true };
+const SALES: PolicyId = PolicyId(Uuid::from_u128(0xb1));
+const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For users with a factor, an attacker needs only the answers";
+
+/// One policy, Everyone, for the OU People.
+fn config_with(preset: Preset) -> RealmConfig {
+    let world = realm();
+    with_mail(&world, Notices::default());
+    let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
+    preset.apply(&mut config.policies[0], true);
+    config.policies[0].scope = scope("OU=People");
+    config
+}
+
+fn scope(ou: &str) -> Vec<UserScope> {
+    let ou = DistinguishedName::parse(&format!("{ou},DC=example,DC=com")).unwrap();
+    vec![UserScope { allowed_ous: vec![ou], ..UserScope::of(CONNECTION) }]
+}
+
+fn sales(preset: Preset) -> ManagementPolicy {
+    let policy = config_with(preset).policies.remove(0);
+    ManagementPolicy { id: SALES, name: "Sales".into(), scope: scope("OU=Sales,OU=People"), ..policy }
+}
+
+fn edited(config: &RealmConfig, edit: impl FnOnce(&mut RealmConfig)) -> RealmConfig {
+    let mut next = config.clone();
+    edit(&mut next);
+    next
+}
+
+fn list(config: &mut RealmConfig) -> &mut MethodList {
+    config.policies[0].methods.as_mut().unwrap()
+}
+
+fn forgot(config: &mut RealmConfig) -> &mut Workflow {
+    config.policies[0].workflows.iter_mut().find(|one| one.kind == WorkflowKind::ForgotPassword).unwrap()
+}
+
+fn delegate(config: &mut RealmConfig) {
+    let role = AdminRole::PolicyAdministrator([POLICY].into());
+    config.administrators.push(AdministratorGroup { role, ..AdministratorGroup::from(group("Editors")) });
+}
+
+fn add_issuer(config: &mut RealmConfig, attribute: &str) {
+    let issuer = json!({
+        "name": "idp", "label": "IdP", "url": "https://idp.example", "client": "pq",
+        "claim": "sub", "attribute": attribute, "independent": true,
+    });
+    config.general.factors.issuers = vec![from_value(issuer).unwrap()];
+    list(config).offered.push("identity:idp".parse().unwrap());
+}
+
+/// Adds a classic policy on a second connection, whose passwords go to the first.
+fn add_namesakes(config: &mut RealmConfig) {
+    let second = DomainConnection { id: SECOND, alias: "LDAP".into(), ..config.connections[0].clone() };
+    config.connections.push(second);
+    let target = json!({ "ldap": { "connection": CONNECTION, "excluded_groups": [] } });
+    let system = json!({ "name": "corp", "label": "Corp", "target": target });
+    config.general.passwords.connected_systems = vec![from_value(system).unwrap()];
+    let mut source = sales(Preset::Classic);
+    source.scope[0].connection = SECOND;
+    source.connected_systems = from_value(json!(["corp"])).unwrap();
+    config.policies.push(source);
+}
+
+fn audit(config: &RealmConfig, id: PolicyId) -> PolicyAudit {
+    WayAnalysis::new(config, FeatureLevel::CURRENT, NOW).audit(config.policy(id).unwrap())
+}
+
+/// The way into an account of Everyone that needs only this asset.
+fn way_with(config: &RealmConfig, account: AccountKind, asset: Asset) -> Option<WayIn> {
+    let ways =
+        WayAnalysis::new(config, FeatureLevel::CURRENT, NOW).ways(config.policy(POLICY).unwrap(), account);
+    ways.into_iter().find(|way| way.needs.iter().eq([&asset]))
+}
+
+fn serves_staff(config: &RealmConfig, id: PolicyId) -> bool {
+    audit(config, id).accounts.iter().any(|ways| ways.account.staff)
+}
+
+fn warnings(present: &RealmConfig, next: &RealmConfig) -> String {
+    review::warnings(present, next, FeatureLevel::CURRENT, NOW).join("\n")
+}
+
+#[track_caller]
+fn assert_contains(text: &str, expected: &str) {
+    assert!(text.contains(expected), "{expected} is not in: {text}");
+}
+
+#[test]
+fn a_workflows_own_notices_allow_its_reset() {
+    let mut config = config_with(Preset::Classic);
+    config.policies[0].safeguards.require_notification = true;
+    config.policies[0].notices.user = false;
+    assert!(way_with(&config, USER, Asset::Answers).is_none());
+    forgot(&mut config).notices = Some(Notices { user: true, administrators: false });
+    assert!(way_with(&config, USER, Asset::Answers).unwrap().weak);
+}
+
+#[test]
+fn staff_may_lack_the_attribute_of_an_outside_factor() {
+    let standard = config_with(Preset::Standard);
+    let by_name = edited(&standard, |config| add_issuer(config, "sAMAccountName"));
+    assert!(way_with(&by_name, NEW_STAFF, Asset::Password).is_none());
+    let by_id = edited(&standard, |config| add_issuer(config, "employeeID"));
+    assert!(way_with(&by_id, NEW_STAFF, Asset::Password).unwrap().weak);
+    planted::set(Some(Plant::AssumeOutsideFactors));
+    let with_bug = way_with(&by_id, NEW_STAFF, Asset::Password);
+    planted::set(None);
+    assert!(with_bug.is_none());
+}
+
+#[test]
+fn a_namesakes_answers_open_a_connected_account() {
+    let strict = config_with(Preset::Strict);
+    let connected = edited(&strict, add_namesakes);
+    let way = way_with(&connected, USER, Asset::Answers).unwrap();
+    assert_eq!((way.through.as_deref(), way.weak), (Some("Sales"), true));
+    assert!(way_with(&connected, STAFF, Asset::Answers).is_none());
+    assert_contains(&warnings(&strict, &connected), "of a namesake in the policy Sales");
+}
+
+#[test]
+fn answers_remain_for_users_who_lack_the_listed_outside_factor() {
+    let mut config = config_with(Preset::Standard);
+    let radius =
+        json!({ "label": "Token", "user_attribute": "employeeID", "nas_identifier": "pq", "servers": [] });
+    config.general.factors.radius = from_value(radius).unwrap();
+    list(&mut config).offered = from_value(json!(["app", "radius"])).unwrap();
+    list(&mut config).questions_until = Some(Date::of(NOW.plus(Span::days(9))));
+    assert!(way_with(&config, NEW_USER, Asset::Answers).is_some());
+    assert!(way_with(&config, USER, Asset::Answers).is_none());
+}
+
+#[test]
+fn removed_methods_reopen_registration_only_below_level_9() {
+    let mut config = config_with(Preset::Standard);
+    config.policies[0].helpdesk.tasks = [HelpdeskTask::RemoveMethod].into();
+    let is_open = |level| {
+        let ways = WayAnalysis::new(&config, level, NOW).ways(&config.policies[0], USER);
+        ways.iter().any(|way| way.needs.iter().eq(&[Asset::Password, Asset::Operator]))
+    };
+    assert!(is_open(FeatureLevel::EIGHTH));
+    assert!(!is_open(FeatureLevel::NINTH));
+}
+
+#[test]
+fn a_policy_administrator_reaches_users_but_not_staff() {
+    let standard = config_with(Preset::Standard);
+    assert!(way_with(&standard, USER, Asset::PolicyAdministrator).is_none());
+    let delegated = edited(&standard, delegate);
+    assert!(way_with(&delegated, USER, Asset::PolicyAdministrator).is_some());
+    assert!(!serves_staff(&delegated, POLICY));
+    assert_contains(&warnings(&standard, &delegated), "needs only one policy administrator");
+}
+
+#[test]
+fn staff_fall_through_only_to_a_policy_that_requires_a_factor() {
+    for preset in [Preset::Classic, Preset::Standard] {
+        let mut config = config_with(Preset::Standard);
+        config.policies.push(sales(preset));
+        assert!(!serves_staff(&config, SALES));
+        delegate(&mut config);
+        assert_eq!(serves_staff(&config, SALES), preset == Preset::Standard);
+    }
+}
+
+#[test]
+fn a_denied_group_does_not_keep_out_staff_by_claim() {
+    let mut config = config_with(Preset::Standard);
+    let admins = group("PQ Admins").group;
+    config.policies[0].scope[0].denied_groups = vec![admins.clone(), group("PQ Helpdesk").group];
+    assert!(!serves_staff(&config, POLICY));
+    add_issuer(&mut config, "mail");
+    let factors = &mut config.general.factors;
+    factors.staff.issuers = vec![factors.issuers[0].name.clone()];
+    factors.issuers[0].groups_claim = Some("groups".into());
+    factors.issuers[0].groups =
+        vec![ClaimedGroup { value: "admins".into(), connection: CONNECTION, group: admins }];
+    assert!(serves_staff(&config, POLICY));
+    assert_contains(
+        &audit(&config, POLICY).sentences().concat(),
+        "It is unknown who is staff by a claim of IdP",
+    );
+}
+
+#[test]
+fn a_script_turns_no_way_into_unknown() {
+    let mut config = config_with(Preset::Standard);
+    let staff = &mut config.general.factors.staff;
+    staff.second_factor_roles = StaffRole::ALL.into();
+    staff.second_factors = vec![Factor::App];
+    staff.first_factor_needs_passcode = true;
+    assert_contains(&audit(&config, POLICY).sentences()[2], "no way");
+    forgot(&mut config).activities = vec![by_password(), Activity::Custom(Box::default())];
+    assert_contains(&audit(&config, POLICY).sentences()[2], "it is unknown whether");
+}
+
+#[test]
+fn a_script_of_a_namesakes_policy_is_unknown() {
+    let mut config = edited(&config_with(Preset::Strict), add_namesakes);
+    assert!(!audit(&config, POLICY).has_unknown());
+    config.policies[1].workflows[0].activities = vec![by_questions(), Activity::Custom(Box::default())];
+    assert!(audit(&config, POLICY).has_unknown());
+}
+
+#[test]
+fn the_review_warns_of_each_move_to_a_weaker_policy() {
+    let alone = config_with(Preset::Standard);
+    let behind = edited(&alone, |config| config.policies.push(sales(Preset::Classic)));
+    let ahead = edited(&behind, |config| config.policies.reverse());
+    let removed = edited(&behind, |config| config.policies.retain(|policy| policy.id == SALES));
+    let narrowed =
+        edited(&behind, |config| config.policies[0].scope[0].denied_groups = vec![group("Guests").group]);
+    assert_contains(&warnings(&alone, &ahead), MOVED);
+    for next in [ahead, removed, narrowed] {
+        assert_contains(&warnings(&behind, &next), MOVED);
+    }
+}
+
+#[test]
+fn the_review_ignores_moves_that_no_user_can_make() {
+    let alone = config_with(Preset::Standard);
+    let behind = edited(&alone, |config| config.policies.push(sales(Preset::Classic)));
+    let ahead = edited(&behind, |config| config.policies.reverse());
+    assert_eq!(warnings(&alone, &behind), "");
+    assert_eq!(warnings(&ahead, &ahead), "");
+    let apart = warnings(&alone, &edited(&ahead, |config| config.policies[0].scope = scope("OU=Shops")));
+    assert!(apart.contains("begins to serve") && !apart.contains("who move"), "{apart}");
+}
+
+#[test]
+fn the_review_warns_when_privileged_users_lose_a_safeguard() {
+    let standard = config_with(Preset::Standard);
+    let open = edited(&standard, |config| config.policies[0].safeguards.exclude_protected = false);
+    assert_contains(&warnings(&standard, &open), "For protected accounts without a factor");
+    let stricter =
+        edited(&standard, |config| list(config).privileged.as_mut().unwrap().groups = vec![group("Board")]);
+    assert_contains(&warnings(&stricter, &standard), "For members of CN=Board");
+}
+
+#[tokio::test]
+async fn the_review_names_the_shorter_passwords_of_moved_users() {
+    let strict = config_with(Preset::Strict);
+    let next = edited(&strict, |config| config.policies.insert(0, sales(Preset::Standard)));
+    let sentences = consequences::of(&realm().ports(), &strict, &next).await;
+    assert_contains(&sentences.concat(), "from the policy Everyone to Sales falls from 15 to 12");
+}
