@@ -106,10 +106,12 @@ impl DailyTasks {
     pub async fn advance_bulk_tasks(&self) -> bool {
         let now = self.ports.now();
         let mut backlog = self.email_backlog.lock().await;
-let has_work = self.ports.consensus.local().bulk_tasks().any(|(id, task)| {
-    task.status(now) == BulkStatus::Running || !task.unnotified.is_empty() || backlog.contains_key(&id)
-});
-if !self.is_leader() || !has_work {
+        let has_work = self.ports.consensus.local().bulk_tasks().any(|(id, task)| {
+            task.status(now) == BulkStatus::Running
+                || !task.unnotified.is_empty()
+                || backlog.contains_key(&id)
+        });
+        if !self.is_leader() || !has_work {
             return false;
         }
         let Ok(read) = self.reads.read_as_leader().await else { return false };

@@ -2,8 +2,8 @@
 //! outside.
 
 pub mod decoy;
-mod nobody;
 pub mod identity;
+mod nobody;
 pub mod roles;
 pub mod standing;
 

@@ -92,7 +92,10 @@ pub async fn what_if(
             memberships
                 .push((name, members.iter().map(|user| user.user.guid).collect::<BTreeSet<ObjectGuid>>()));
         }
-        for user in members(&*directory, group).await?.into_iter().filter(|user| seen.insert(present.user_id(&user.user)))
+        for user in members(&*directory, group)
+            .await?
+            .into_iter()
+            .filter(|user| seen.insert(present.user_id(&user.user)))
         {
             let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
             let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));

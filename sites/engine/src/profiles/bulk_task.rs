@@ -131,7 +131,11 @@ pub fn note(ports: &Ports, decision: &Decision) -> Option<String> {
     Some(String::from_utf8_lossy(&clear).into_owned())
 }
 
-fn seal_users(ports: &Ports, id: BulkTaskId, guids: impl Iterator<Item = ObjectGuid>) -> Result<Sealed, Failure> {
+fn seal_users(
+    ports: &Ports,
+    id: BulkTaskId,
+    guids: impl Iterator<Item = ObjectGuid>,
+) -> Result<Sealed, Failure> {
     let list: Vec<u8> = guids.flat_map(|guid| guid.0).collect();
     Ok(ports.vault.seal(Purpose::BulkUsers, id.0.as_bytes(), &list)?)
 }

@@ -123,36 +123,39 @@ pub async fn unregister(
     }
     let note = format!("domain {}: {}", connection.alias, selection.described());
     context.begin(ProfileTask::Unregister, &note).await?;
-let removal = Removal { selection, unreadable, unnotified: Mutex::default() };
-let result = async {
-    if let RemovalSelection::Users(users) = selection {
-        for users in steps(users.clone()) {
-            let plan = |user| named(context, connection, &directory, user, &removal);
-            context.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
-        }
-    }
-    for listing in &listings {
-        let mut pages = directory.list(listing).await?;
-        while let Some(page) = pages.next().await? {
-            for people in steps(page) {
-                let plan = |user| listed(context, connection, &directory, user, &removal);
-                context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+    let removal = Removal { selection, unreadable, unnotified: Mutex::default() };
+    let result = async {
+        if let RemovalSelection::Users(users) = selection {
+            for users in steps(users.clone()) {
+                let plan = |user| named(context, connection, &directory, user, &removal);
+                context.step(ProfileTask::Unregister, users, &mut listener, plan).await?;
             }
         }
+        for listing in &listings {
+            let mut pages = directory.list(listing).await?;
+            while let Some(page) = pages.next().await? {
+                for people in steps(page) {
+                    let plan = |user| listed(context, connection, &directory, user, &removal);
+                    context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+                }
+            }
+        }
+        for people in steps(others) {
+            let plan = |user| listed(context, connection, &directory, user, &removal);
+            context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+        }
+        listener.report().await
     }
-    for people in steps(others) {
-        let plan = |user| listed(context, connection, &directory, user, &removal);
-        context.step(ProfileTask::Unregister, people, &mut listener, plan).await?;
+    .await;
+    // A task that has stopped early owes its emails too.
+    let unnotified = removal.unnotified.into_inner();
+    let note = format!("profiles unregister, {note}");
+    if let Err(failure) =
+        bulk_task::notify_later(&context.ports, &context.actor, connection.id, &unnotified, &note).await
+    {
+        tracing::warn!(%failure, users = unnotified.len(), "some users get no email about their removed methods");
     }
-    listener.report().await
-}.await;
-// A task that has stopped early owes its emails too.
-let unnotified = removal.unnotified.into_inner();
-let note = format!("profiles unregister, {note}");
-if let Err(failure) = bulk_task::notify_later(&context.ports, &context.actor, connection.id, &unnotified, &note).await {
-    tracing::warn!(%failure, users = unnotified.len(), "some users get no email about their removed methods");
-}
-result?;
+    result?;
     context.finish(ProfileTask::Unregister, listener).await
 }
 
@@ -185,7 +188,12 @@ async fn without_profile(
 }
 
 /// Removes a user's credentials, each with its own audit record. Returns whether they had any.
-async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &str, removal: &Removal<'_>) -> Result<bool, Stopped> {
+async fn remove_credentials(
+    context: &TaskContext,
+    listed: &ListedUser,
+    name: &str,
+    removal: &Removal<'_>,
+) -> Result<bool, Stopped> {
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
@@ -196,12 +204,22 @@ async fn remove_credentials(context: &TaskContext, listed: &ListedUser, name: &s
     let mut emails = Vec::new();
     let mut owes_email = !matches!(removal.selection, RemovalSelection::Leavers { .. });
     let has_room = ports.consensus.local().has_room_for_task_emails(1);
-    if owes_email && has_room && let Ok(email) = method_mails::write_all_removed(ports, &listed.user, ports.now()).await {
+    if owes_email
+        && has_room
+        && let Ok(email) = method_mails::write_all_removed(ports, &listed.user, ports.now()).await
+    {
         emails.extend(email);
         owes_email = false;
     }
     for id in ids {
-        credential_changes::remove(ports, &context.permit()?, (subject, id), std::mem::take(&mut emails), name).await?;
+        credential_changes::remove(
+            ports,
+            &context.permit()?,
+            (subject, id),
+            std::mem::take(&mut emails),
+            name,
+        )
+        .await?;
     }
     if owes_email {
         removal.unnotified.lock().await.push(listed.user.guid);
@@ -288,7 +306,8 @@ async fn named(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    typed: String, removal: &Removal<'_>,
+    typed: String,
+    removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
     let failed = |code, why: &str| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
     let Ok(name) = LoginName::parse(&typed) else {
@@ -302,9 +321,7 @@ async fn named(
     match directory.find(&name).await? {
         Found::Nobody => failed(ErrorCode::NotFound, "no user has this name"),
         Found::Several => failed(ErrorCode::NotFound, "several users have this name"),
-        Found::One(record) => {
-            one(context, connection, directory, ListedUser::from(*record), removal).await
-        }
+        Found::One(record) => one(context, connection, directory, ListedUser::from(*record), removal).await,
     }
 }
 
@@ -312,7 +329,8 @@ async fn one(
     context: &TaskContext,
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
-    listed: ListedUser, removal: &Removal<'_>,
+    listed: ListedUser,
+    removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
     let (user, name) = (&listed.user, name_of(connection, &listed.account));
     // Credentials belong to this realm, whatever the attribute holds.
