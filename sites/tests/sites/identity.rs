@@ -35,13 +35,13 @@ fn raise(world: &World, level: u32) {
     }
 }
 
-fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
+pub(crate) fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
     change(&mut config);
     world.consensus.configure(ConfigChange::Replace(Box::new(config)));
 }
 
-fn connect(world: &World, id: ConnectionId, alias: &str, base: &str) {
+pub(crate) fn connect(world: &World, id: ConnectionId, alias: &str, base: &str) {
     let ldaps = json!({
         "servers": [format!("ldaps://{}.example.com", alias.to_lowercase())],
         "base": base,

@@ -48,7 +48,7 @@ fn after(page: &Page, start: &str) -> String {
     value.unwrap().0.replace("&#38;", "&").replace("&amp;", "&")
 }
 
-fn link(page: &Page) -> String {
+pub(crate) fn link(page: &Page) -> String {
     after(page, "id=\"issuer\" href=\"")
 }
 
@@ -57,7 +57,7 @@ async fn get_at(browser: &mut Browser, host: &str, path: &str) -> Page {
 }
 
 /// Opens a URL as a browser does that comes from another site, and sends the form of that page.
-async fn come_back(browser: &mut Browser, url: &str) -> Page {
+pub(crate) async fn come_back(browser: &mut Browser, url: &str) -> Page {
     let (host, path) = url.strip_prefix("https://").unwrap().split_once('/').unwrap();
     let mut crossing = browser.clone();
     crossing.cookies.retain(|name, _| name == "__Host-pq-browser");

@@ -4,7 +4,7 @@
 
 mod callers;
 mod messages;
-mod played;
+pub(crate) mod played;
 mod push;
 mod radius;
 mod trial;

@@ -44,6 +44,25 @@ impl Played {
         self.state.lock().unwrap()
     }
 
+    pub(crate) fn approve_all(&self) {
+        self.script().approval = "approved";
+    }
+
+    /// Lets enough simulated time pass for the requests that nodes send in the background.
+    pub(crate) async fn wait_for_requests(&self) {
+        pass(Span::seconds(30)).await;
+    }
+
+    /// The code in the newest text message to one of these numbers. It forgets all requests.
+    pub(crate) async fn take_code(&self, numbers: &[&str]) -> Option<String> {
+        self.wait_for_requests().await;
+        let requests = std::mem::take(&mut self.script().requests);
+        let message = requests.iter().map(|(_, body)| &body["messages"][0]).rfind(|message| {
+            numbers.iter().any(|number| message["destinations"][0]["to"] == number.trim_start_matches('+'))
+        })?;
+        Some(message["content"]["text"].as_str()?[..6].to_owned())
+    }
+
     /// Waits for the HTTP request with this index, and returns its body.
     pub(super) async fn body(&self, index: usize) -> Value {
         loop {

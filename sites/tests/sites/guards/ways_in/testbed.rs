@@ -1,0 +1,242 @@
+//! The realm of a scenario: two directories, the outside services, and what its two users have registered.
+
+use super::configuration::{self, ADMINISTRATORS, POLICY_OPERATORS, build_registration};
+use super::scenario::{CredentialHistory, Person, ProofPlan, RegistrationPlan, Scenario, VictimStanding};
+use crate::browser::{Browser, Page, STEP, register};
+use crate::factors::{add_app, add_codes, add_passkey, between, overview, press};
+use crate::fakes::{FakeUser, SECOND, World};
+use crate::guards::set_steps;
+use crate::identity::{configure, connect};
+use crate::notify::with_mail;
+use crate::openid::issuer;
+use crate::services::{play, played};
+use crate::sign_in::second_factor::group;
+use async_trait::async_trait;
+use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid};
+use passquorum_domain::mail::Notices;
+use passquorum_domain::policy::workflow::{Registrable, WorkflowKind};
+use passquorum_domain::ports::{Clock as _, Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::types::address::HostPort;
+use passquorum_domain::types::ids::CredentialId;
+use passquorum_domain::types::time::Span;
+use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::totp;
+use passquorum_sites_engine::staff::sign_in::{Identified, admit};
+use passquorum_sites_engine::users::{self, DirectoryMatches, UserMatch};
+use passquorum_sites_engine::visitor::session::SignInMethod;
+use std::net::IpAddr;
+use std::sync::Arc;
+
+/// The victim's account name, and their name at every outside service.
+pub(super) const VICTIM: &str = "alice";
+
+pub(super) fn phone_number(person: Person) -> &'static str {
+    match person {
+        Person::Victim => "+491713920012",
+        Person::Neighbour => "+491713920013",
+    }
+}
+
+#[derive(Default)]
+pub(super) struct CredentialSecrets {
+    pub(super) app: Option<totp::Key>,
+    pub(super) codes: Vec<String>,
+    pub(super) passkey: Option<Authenticator>,
+}
+
+pub(super) struct OutsideServices {
+    pub(super) issuer: Arc<issuer::Played>,
+    pub(super) providers: Arc<played::Played>,
+}
+
+#[async_trait]
+impl Services for OutsideServices {
+    async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
+        if request.url.as_str().starts_with(issuer::URL) {
+            self.issuer.http(request).await
+        } else {
+            self.providers.http(request).await
+        }
+    }
+
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
+        self.providers.udp(server).await
+    }
+}
+
+pub(super) struct Testbed {
+    pub(super) world: World,
+    pub(super) services: Arc<OutsideServices>,
+    neighbour: &'static str,
+}
+
+impl Testbed {
+    /// Also returns the credentials of the person whose assets the attacker has.
+    pub(super) async fn build(scenario: &Scenario) -> (Self, CredentialSecrets) {
+        let world = World::raised();
+        with_mail(&world, Notices::default());
+        connect(&world, SECOND, "OTHER", "DC=other");
+        let services = add_services(&world);
+        let testbed =
+            Self { world, services, neighbour: if scenario.has_equal_names { VICTIM } else { "dora" } };
+        testbed.fill_directories(scenario);
+        let secrets = testbed.register_users(scenario).await;
+        let world = &testbed.world;
+        configure(world, |config| configuration::apply(scenario, config, world.clock.now()));
+        testbed.promote_victim(scenario.standing).await;
+        world.clock.forward(Span::hours(1));
+        (testbed, secrets)
+    }
+
+    pub(super) fn login_name(&self, person: Person) -> String {
+        match person {
+            Person::Victim => format!("EXAMPLE\\{VICTIM}"),
+            Person::Neighbour => format!("OTHER\\{}", self.neighbour),
+        }
+    }
+
+    pub(super) fn user(&self, person: Person) -> FakeUser {
+        match person {
+            Person::Victim => self.world.directory.user(VICTIM),
+            Person::Neighbour => self.world.second.user(self.neighbour),
+        }
+    }
+
+    pub(super) async fn find(&self, person: Person) -> DirectoryMatches {
+        let ports = self.world.ports();
+        let name = LoginName::parse(&self.login_name(person)).unwrap();
+        let found = users::find(&ports, &ports.local_config().unwrap(), &name).await.unwrap();
+        let UserMatch::One(matches) = found else { unreachable!("{name} is not one user") };
+        matches
+    }
+
+    pub(super) fn credential_ids(&self, person: Person) -> Vec<CredentialId> {
+        let subject = users::subject(&self.world.ports(), &self.user(person).record.user).unwrap();
+        self.world.consensus.state().credentials(subject).map(|credential| credential.id).collect()
+    }
+
+    /// Registers a number from the overview of methods.
+    pub(super) async fn add_phone(&self, browser: &mut Browser, number: &str) -> Option<Page> {
+        press(browser, "add-phone").await;
+        browser.post(STEP, &[("number", number)]).await;
+        let code = self.services.providers.take_code(&[number]).await?;
+        Some(browser.post(STEP, &[("code", &code)]).await)
+    }
+
+    fn fill_directories(&self, scenario: &Scenario) {
+        let mut neighbour = FakeUser { password: "Another-0ld-Secret".into(), ..self.user(Person::Victim) };
+        let record = &mut neighbour.record;
+        record.user.connection = SECOND;
+        if !scenario.has_equal_ids {
+            record.user.guid = ObjectGuid([40; 16]);
+        }
+        record.account = self.neighbour.into();
+        record.upn = None;
+        record.mail = Some("neighbour@other.example".into());
+        record.dn = DistinguishedName::parse("CN=Neighbour,DC=other").unwrap();
+        self.world.second.add(neighbour);
+
+        let directory = &self.world.directory;
+        directory.edit("hilda", |user| user.groups.push(group(POLICY_OPERATORS).group));
+        if scenario.has_attributes {
+            directory.edit(VICTIM, |user| user.employee = Some(VICTIM.into()));
+            for (attribute, value) in [("employeeID", VICTIM), ("mobile", phone_number(Person::Victim))] {
+                directory.details.lock().unwrap().insert((VICTIM.into(), attribute.into()), value.into());
+            }
+        }
+    }
+
+    async fn register_users(&self, scenario: &Scenario) -> CredentialSecrets {
+        let node = self.world.node("n1");
+        let neighbour = (scenario.owner == Person::Neighbour).then_some(Person::Neighbour);
+        for person in std::iter::once(Person::Victim).chain(neighbour) {
+            register(&node, &self.login_name(person), &self.user(person).password).await;
+        }
+        let offered =
+            vec![Registrable::Passkey, Registrable::App, Registrable::Phone, Registrable::RecoveryCodes];
+        let plan = RegistrationPlan { proof: ProofPlan::Single("password"), offered };
+        set_steps(&self.world, WorkflowKind::Register, build_registration(&plan));
+        let of_victim = match scenario.credentials {
+            CredentialHistory::NeverHad => CredentialSecrets::default(),
+            CredentialHistory::Registered => self.add_credentials(Person::Victim).await,
+            CredentialHistory::Removed => self.add_and_remove_app().await,
+        };
+        match neighbour {
+            Some(person) => self.add_credentials(person).await,
+            None => of_victim,
+        }
+    }
+
+    async fn open_overview(&self, person: Person) -> Browser {
+        overview(&self.world, &self.login_name(person), &self.user(person).password).await.0
+    }
+
+    async fn add_credentials(&self, person: Person) -> CredentialSecrets {
+        let mut browser = self.open_overview(person).await;
+        self.add_phone(&mut browser, phone_number(person)).await.unwrap();
+        CredentialSecrets {
+            app: Some(add_app(&self.world, &mut browser, 0).await),
+            codes: add_codes(&mut browser).await,
+            passkey: Some(add_passkey(&mut browser, 1 + person as u8).await),
+        }
+    }
+
+    async fn add_and_remove_app(&self) -> CredentialSecrets {
+        let mut browser = self.open_overview(Person::Victim).await;
+        let app = Some(add_app(&self.world, &mut browser, 0).await);
+        let page = browser.get(STEP).await;
+        press(&mut browser, &format!("remove-{}", between(&page, "name=\"remove-", "\""))).await;
+        assert!(self.credential_ids(Person::Victim).is_empty());
+        CredentialSecrets { app, ..CredentialSecrets::default() }
+    }
+
+    async fn promote_victim(&self, standing: VictimStanding) {
+        let directory = &self.world.directory;
+        let join = |name: &str| directory.edit(VICTIM, |user| user.groups.push(group(name).group));
+        match standing {
+            VictimStanding::Ordinary => {}
+            VictimStanding::Administrator => join(ADMINISTRATORS),
+            VictimStanding::RealmOperator => join("PQ Helpdesk"),
+            VictimStanding::PolicyOperator => join(POLICY_OPERATORS),
+            VictimStanding::Protected => directory.edit(VICTIM, |user| user.is_protected = true),
+            VictimStanding::ClaimedAdministrator => {
+                let identified = Identified {
+                    name: VICTIM.into(),
+                    matches: self.find(Person::Victim).await,
+                    way: SignInMethod::Issuer("corp".parse().unwrap()),
+                    claimed: Some(vec![group(ADMINISTRATORS)]),
+                };
+                let ports = self.world.ports();
+                let config = ports.local_config().unwrap();
+                let origin = IpAddr::from([192, 0, 2, 9]).into();
+                assert!(admit(&ports, &config, Site::Admin, identified, origin).await.is_ok());
+            }
+        }
+    }
+}
+
+/// Each outside factor reads an attribute that a user may lack. RADIUS and providers have their method's name as their label.
+fn add_services(world: &World) -> Arc<OutsideServices> {
+    let services =
+        Arc::new(OutsideServices { issuer: issuer::Played::serving(world), providers: play(world) });
+    services.providers.approve_all();
+    *world.services.0.lock().unwrap() = Some(services.clone());
+    issuer::configure(world, |factors| {
+        // Passkeys need all sites in one domain.
+        factors.sites.truncate(1);
+        let radius = factors.radius.as_mut().unwrap();
+        radius.label = "radius".into();
+        radius.user_attribute = "employeeID".parse().unwrap();
+        for provider in &mut factors.providers {
+            provider.label = format!("provider:{}", provider.name);
+            provider.user_attribute = "employeeID".parse().unwrap();
+            provider.phone_attributes = vec!["mobile".parse().unwrap()];
+        }
+        let issuer = &mut factors.issuers[0];
+        issuer.claim = "sub".into();
+        issuer.attribute = "employeeID".into();
+        issuer.independent = true;
+    });
+    services
+}
