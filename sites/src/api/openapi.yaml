@@ -3142,7 +3142,7 @@ components:
         offered: {type: array, items: {$ref: '#/components/schemas/AuthenticationMethod'}}
         needs: {$ref: '#/components/schemas/Requirement'}
         privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
-        questions_fade: {type: boolean, title: 'Questions count only for users without a factor', description: 'A user who has registered one of the offered factors cannot pass with questions any more.'}
+        questions_fade: {type: boolean, title: 'Questions count only for users without a factor', description: 'A user who has or had a factor cannot pass with questions any more.'}
     Requirement:
       type: object
       additionalProperties: false

@@ -1,7 +1,8 @@
-//! Whether a user has a factor: the one answer for the guard, the registration, the move from questions and the verdicts.
+//! Whether a user has a factor: the one answer for the guard, the registration, the move from questions, verdicts and reports.
 
 use super::{FactorOwner, credential_of, credentials, method};
 use crate::failure::Failure;
+use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::planted::{self, Plant};
 use passquorum_domain::policy::ManagementPolicy;
@@ -66,4 +67,15 @@ pub(crate) fn is_presumed_held(
     factor: &Factor,
 ) -> bool {
     credential_of(factor, settings).is_none_or(|kind| credentials::has(state, subject, kind))
+}
+
+/// The estimate of [`FactorStatus::Held`] for counts.
+pub(crate) fn is_any_presumed_held(
+    state: &State,
+    settings: &FactorSettings,
+    subject: KeyedHash,
+    policy: &ManagementPolicy,
+) -> bool {
+    state.credentials(subject).any(Credential::is_usable)
+        || policy.factors().any(|factor| is_presumed_held(state, settings, subject, factor))
 }

@@ -20,6 +20,7 @@ use passquorum_domain::types::time::Timestamp;
 /// The proofs of a policy's reset.
 pub struct ResetProofs<'c> {
     config: &'c RealmConfig,
+    policy: &'c ManagementPolicy,
     steps: Vec<Activity>,
     /// None in counts.
     factors: Option<FactorStatus>,
@@ -36,15 +37,15 @@ pub struct Registrant {
 
 impl<'c> ResetProofs<'c> {
     /// For counts, in which questions that users are moving away from do not count.
-    pub fn of(config: &'c RealmConfig, policy: &ManagementPolicy) -> Self {
+    pub fn of(config: &'c RealmConfig, policy: &'c ManagementPolicy) -> Self {
         Self::at(config, policy, Timestamp(u64::MAX))
     }
 
-    pub(super) fn at(config: &'c RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Self {
+    pub(super) fn at(config: &'c RealmConfig, policy: &'c ManagementPolicy, now: Timestamp) -> Self {
         let forgot = policy.workflow(WorkflowKind::ForgotPassword);
         let mut steps = forgot.map(|workflow| config.activities(policy, workflow, now)).unwrap_or_default();
         steps.retain(Activity::authenticates);
-        Self { config, steps, factors: None }
+        Self { config, policy, steps, factors: None }
     }
 
     /// Adds one user's factors, and what they need if they are privileged.
@@ -69,9 +70,20 @@ impl<'c> ResetProofs<'c> {
         self.steps == other.steps
     }
 
-    /// A user who has registered nothing never counts, although a code by email might reach them.
+    pub(super) fn presumes_factor(&self, state: &State, subject: KeyedHash) -> bool {
+        factor_status::is_any_presumed_held(state, &self.config.general.factors, subject, self.policy)
+    }
+
+    fn ever_had_factor(&self, state: &State, subject: KeyedHash) -> bool {
+        match &self.factors {
+            Some(status) => *status != FactorStatus::NeverHad,
+            None => self.presumes_factor(state, subject) || state.ever_had_factor(subject),
+        }
+    }
+
+    /// A user with neither a registration nor a factor never counts, although a code by email might reach them.
     pub fn are_passed_by(&self, state: &State, user: Registrant) -> bool {
-        (user.is_registered || super::user_methods::has_any(state, user.subject))
+        (user.is_registered || self.presumes_factor(state, user.subject))
             && self.usable_methods(state, user, |_| true).is_some()
     }
 
@@ -98,7 +110,7 @@ impl<'c> ResetProofs<'c> {
         for step in &self.steps {
             match step {
                 Activity::AuthenticationMethods(choice) => {
-                    let has_faded = choice.questions_fade && self.factors != Some(FactorStatus::NeverHad);
+                    let has_faded = choice.questions_fade && self.ever_had_factor(state, user.subject);
                     let (strengths, methods): (Vec<_>, Vec<_>) = (choice.offered.iter())
                         .filter_map(|method| Some((method.strength(), held(method)?)))
                         .filter(|(_, method)| !(has_faded && *method == ListedMethod::Questions))

@@ -60,7 +60,7 @@ pub struct PolicyCount {
     pub registered: u64,
     /// Those of them who can pass the policy's reset. Pages and reports call only these registered.
     pub can_reset: u64,
-    /// Those of them with a profile and no usable credential. Only the Admin site shows it.
+    /// Those of them with a profile and no factor. Only the Admin site shows it.
     #[serde(skip)]
     pub profile_only: u64,
     /// Those of them with a profile.
@@ -413,13 +413,13 @@ async fn count_in(
                 policy.is_none_or(|policy| user_methods::answers_count(policy, &state, subject));
             let is_registered = (has_profile && answers_count) || has_enough;
             let user = Registrant { subject, is_registered, has_answers: has_profile };
+            let reset = place.and_then(|index| proofs.get(index));
             let status = UserStatus {
                 registered: is_registered,
-                can_reset: place
-                    .and_then(|place| proofs.get(place))
-                    .map_or(is_registered, |proofs| proofs.are_passed_by(&state, user)),
+                can_reset: reset.map_or(is_registered, |proofs| proofs.are_passed_by(&state, user)),
                 has_profile,
-                profile_only: has_profile && !user_methods::has_any(&state, subject),
+                profile_only: has_profile
+                    && reset.is_some_and(|proofs| !proofs.presumes_factor(&state, subject)),
                 must_update: !has_enough
                     && answers_count
                     && place.and_then(outdated_for).is_some_and(|outdated| outdated.contains(&guid)),

@@ -2,11 +2,16 @@
 
 use super::{Answer, Api};
 use crate::browser::{Browser, STEP, register, start};
+use crate::factors::reset;
 use crate::fakes::Controller;
 use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
 use crate::notify::{mails, with_mail};
+use crate::services::{NUMBER, play, proof};
 use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::workflow::{Activity, PasscodeAuthentication, RegisterMethods};
+use passquorum_domain::policy::methods::ListedMethod;
+use passquorum_domain::policy::workflow::{
+    Activity, AuthenticationMethod, AuthenticationMethods, Factor, PasscodeAuthentication, RegisterMethods,
+};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use serde_json::{Value, json};
 
@@ -131,4 +136,38 @@ async fn removing_profiles_removes_credentials_also_of_users_without_a_profile()
             assert_eq!((credentials(&api, "alice"), credentials(&api, "root")), (left, left), "{who}");
         }
     }
+}
+
+async fn count(api: &Api, field: &str) -> Value {
+    let last = lines(&api.call("GET", "/api/v1/users/count", &[], "").await).pop().unwrap();
+    last["policies"][0][field].clone()
+}
+
+#[tokio::test]
+async fn the_report_leaves_out_users_with_an_outside_factor() {
+    let api = realm().await;
+    play(&api.world);
+    api.world.set_steps(vec![proof("provider:sms"), reset()]);
+    assert_eq!(report(&api).await.0, ["EXAMPLE\\bob"]);
+    api.world.directory.edit("bob", |user| user.record.mail = Some(NUMBER.into()));
+    assert_eq!(report(&api).await.1, json!({ "seen": 2, "found": 0, "failed": 0, "done": true }));
+}
+
+#[tokio::test]
+async fn the_count_presumes_an_accepted_outside_factor() {
+    let api = realm().await;
+    play(&api.world);
+    api.world.set_steps(vec![proof("radius"), reset()]);
+    assert_eq!(count(&api, "can_reset").await, count(&api, "users").await);
+}
+
+#[tokio::test]
+async fn the_count_fades_answers_only_for_users_who_had_a_factor() {
+    let api = realm().await;
+    let offered = vec![ListedMethod::Questions.with_settings(), AuthenticationMethod::Factor(Factor::App)];
+    let choice = AuthenticationMethods { questions_fade: true, ..AuthenticationMethods::any_of(offered) };
+    api.world.set_steps(vec![Activity::AuthenticationMethods(choice), reset()]);
+    assert_eq!(count(&api, "can_reset").await, 3);
+    post(&api, "methods/remove", json!({ "name": "alice", "all": true })).await.turn();
+    assert_eq!(count(&api, "can_reset").await, 2);
 }

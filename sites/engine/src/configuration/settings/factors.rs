@@ -367,7 +367,7 @@ pub const REQUIREMENT: &[Setting] = &[
 pub const QUESTIONS_FADE: Setting = setting(
     "questions_fade",
     "Questions count only for users without a factor",
-    "A user who has registered one of the offered factors cannot pass with questions any more.",
+    "A user who has or had a factor cannot pass with questions any more.",
     Entry::Check,
 );
 

@@ -1,15 +1,20 @@
-//! The report of users who have security questions and nothing else: no usable credential and no private mail address. They lose
+//! The report of users who have security questions and nothing else: no factor and no private mail address. They lose
 //! self-service when a policy stops accepting questions.
 //!
 //! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.
 
 use super::{CONCURRENT_USERS, LISTENER_TIMEOUT, Outcome, Stopped, UserProblem, about, name_of, steps};
+use crate::failure::Failure;
+use crate::methods::FactorOwner;
+use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
 use crate::profiles::{profile_store, user_methods};
 use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{ListedUser, UserId};
+use passquorum_domain::directory::{ListedUser, UserId, UserRef};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::{HavingProfile, Listing};
 use serde::Serialize;
 use std::collections::HashSet;
@@ -75,11 +80,8 @@ pub async fn questions_only(
 ) -> Result<(), Stopped> {
     let mut report = Report { line: QuestionsOnly::default(), lines, known: HashSet::new() };
     for connection in config.user_connections() {
-        match of_domain(ports, connection, &mut report).await {
-            Err(Stopped::Failed(failure)) => {
-                let why = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
-                report.fail(UserProblem::new(&connection.alias, failure.code, why));
-            }
+        match of_domain(ports, config, connection, &mut report).await {
+            Err(Stopped::Failed(failure)) => report.fail(to_problem(&connection.alias, &failure)),
             other => other?,
         }
     }
@@ -89,6 +91,7 @@ pub async fn questions_only(
 
 async fn of_domain(
     ports: &Ports,
+    config: &RealmConfig,
     connection: &DomainConnection,
     report: &mut Report<'_>,
 ) -> Result<(), Stopped> {
@@ -100,25 +103,30 @@ async fn of_domain(
         for people in steps(page) {
             let mut unsure = Vec::new();
             for listed in people {
-                if report
-                    .known
-                    .insert(UserId { directory: connection.directory_id(), guid: listed.user.guid })
-                {
+                if report.known.insert(config.user_id(&listed.user)) {
                     report.line.seen += 1;
                     if !user_methods::has_any(&state, users::subject(ports, &listed.user)?) {
                         unsure.push(listed);
                     }
                 }
             }
-            let read =
-                |listed: ListedUser| async move { (directory.read_profile(&listed.user).await, listed) };
+            let read = |listed: ListedUser| async move {
+                let has_factor = has_outside_factor(ports, config, &listed.user).await;
+                (directory.read_profile(&listed.user).await, has_factor, listed)
+            };
             let mut profiles = stream::iter(unsure).map(read).buffered(CONCURRENT_USERS);
-            while let Some((held, listed)) = profiles.next().await {
+            while let Some((held, has_factor, listed)) = profiles.next().await {
                 let user = name_of(connection, &listed.account);
                 match held.map(|held| profile_store::open(ports, &listed.user, &held).profile()) {
                     Ok(Some(profile)) if !profile.entries.is_empty() && profile.private_address.is_none() => {
-                        report.line.found += 1;
-                        report.line.users.push(FoundUser { user, dn: listed.dn.to_string() });
+                        match has_factor {
+                            Ok(true) => {}
+                            Ok(false) => {
+                                report.line.found += 1;
+                                report.line.users.push(FoundUser { user, dn: listed.dn.to_string() });
+                            }
+                            Err(failure) => report.fail(to_problem(&user, &failure)),
+                        }
                     }
                     Ok(_) => {}
                     Err(error) => {
@@ -132,4 +140,27 @@ async fn of_domain(
         }
     }
     Ok(())
+}
+
+/// Unlike a count, the report presumes nothing: that would hide the users without a number, whom it is meant to find.
+async fn has_outside_factor(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, Failure> {
+    if !accepts_outside_factor(config) {
+        return Ok(false);
+    }
+    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(false) };
+    let Some(policy) = users::likely(config, &matches).await? else { return Ok(false) };
+    let owner = FactorOwner { ports, user: Some(user), subject: users::subject(ports, user)? };
+    let state = ports.consensus.local();
+    let status = FactorStatus::read(owner, &state, &config.general.factors, policy, &[]).await?;
+    Ok(!status.held().is_empty())
+}
+
+fn accepts_outside_factor(config: &RealmConfig) -> bool {
+    let mut factors = config.policies.iter().flat_map(ManagementPolicy::factors);
+    factors.any(|factor| !matches!(factor, Factor::App | Factor::Passkey | Factor::RecoveryCode))
+}
+
+fn to_problem(name: &str, failure: &Failure) -> UserProblem {
+    let cause = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
+    UserProblem::new(name, failure.code, cause)
 }
