@@ -141,6 +141,11 @@ pub(crate) async fn is_needless(
             let may_have_lost_device = used_recovery_code && context.clearance().await.is_ok();
             !may_have_lost_device && choose_method::can_pass_list(context).await.unwrap_or(false)
         }
+        // The exception: an outage must not open this step for a user who has a factor.
+        Activity::RegisterMethods(RegisterMethods { goal: RegistrationGoal::MissingFactor, .. }) => {
+            let Ok(state) = context.app.ports.current().await else { return true };
+            !context.factor_status(&state).await.is_ok_and(|status| status.held().is_empty())
+        }
         _ => false,
     }
 }

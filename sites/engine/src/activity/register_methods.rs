@@ -67,7 +67,7 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn part(&self) -> Option<Key> {
-        (self.goal != RegistrationGoal::PassListAgain).then_some(Key("part-register-methods"))
+        self.goal.is_for_everybody().then_some(Key("part-register-methods"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {

@@ -1,14 +1,17 @@
-//! Adds a step to workflows that take a passcode. A user with a passcode of the helpdesk has usually forgotten their password. So
+//! Adds steps to workflows that take a passcode. A user with a passcode of the helpdesk has usually forgotten their password. So
 //! after they have registered they can set a new password, without starting *Forgot My Password* and proving themselves again.
 //!
-//! Invariant: the added step is one that the user could reach with their new answers alone, or with the policy's list of methods.
+//! Invariant: the added password step is one that the user could reach with their new answers alone, or with the policy's list of methods.
 
 use super::plan;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Activity, EditProfile, Workflow, WorkflowKind};
+use passquorum_domain::policy::workflow::{
+    Activity, EditProfile, RegisterMethods, Registrable, RegistrationGoal, Workflow, WorkflowKind,
+};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeSet;
 
 /// The steps of a workflow, in a realm at this feature level.
 pub(crate) fn steps(
@@ -23,7 +26,35 @@ pub(crate) fn steps(
     if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::SEVENTH {
         steps.extend(new_password(policy, &workflow.activities));
     }
+    // It comes last, so that a run keeps its position when the level rises.
+    if workflow.kind == WorkflowKind::UsePasscode && level >= FeatureLevel::NINTH {
+        steps.extend(missing_factor(policy, workflow));
+    }
     steps
+}
+
+/// The step that registers a factor, if the workflow has none. A user who has lost their factors can register nowhere else.
+fn missing_factor(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Activity> {
+    let takes_passcode =
+        workflow.activities.iter().any(|step| matches!(step, Activity::AuthenticateWithPasscode(_)));
+    if policy.methods.is_some() || !takes_passcode || !registrable_factors(workflow).is_empty() {
+        return None;
+    }
+    let offered: BTreeSet<_> = [WorkflowKind::Register, WorkflowKind::ManageProfile]
+        .into_iter()
+        .filter_map(|kind| policy.workflow(kind))
+        .flat_map(registrable_factors)
+        .collect();
+    let goal = RegistrationGoal::MissingFactor;
+    (!offered.is_empty()).then_some(Activity::RegisterMethods(RegisterMethods { offered, least: 0, goal }))
+}
+
+fn registrable_factors(workflow: &Workflow) -> Vec<Registrable> {
+    let offers = workflow.activities.iter().filter_map(|step| match step {
+        Activity::RegisterMethods(settings) => Some(&settings.offered),
+        _ => None,
+    });
+    offers.flatten().copied().filter(|method| method.credential().is_some()).collect()
 }
 
 /// The step that sets a new password, if what the user has just registered would allow it, and the workflow has no such step itself.

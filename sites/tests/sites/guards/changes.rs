@@ -131,3 +131,36 @@ async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then()
     let (_, page) = use_passcode(&world, "alice", &passcode_for(&world, "alice").await).await;
     assert!(page.heading() == "Your methods" && !page.html.contains("t***@"), "{}", page.html);
 }
+
+/// The policy has no list, resets by an app, and registers only questions after a passcode. Returns the page after those.
+async fn answer_after_passcode(world: &World) -> (Browser, Page) {
+    world.set_steps(vec![proof("app"), reset()]);
+    set_steps(
+        world,
+        WorkflowKind::UsePasscode,
+        vec![BY_PASSCODE, Activity::EditProfile(EditProfile::default())],
+    );
+    let (mut browser, _) = use_passcode(world, "alice", &passcode_for(world, "alice").await).await;
+    let page = browser.post(STEP, &answers()).await;
+    (browser, page)
+}
+
+#[tokio::test]
+async fn a_passcode_replaces_a_lost_factor_without_a_list() {
+    let world = realm();
+    let (mut alice, _) = open(&world, "register", "alice").await;
+    add_app(&world, &mut alice, 0).await;
+    let page = alice.get(STEP).await;
+    press(&mut alice, &format!("remove-{}", between(&page, "name=\"remove-", "\""))).await;
+    assert_eq!(credentials(&world), []);
+    let (mut browser, _) = answer_after_passcode(&world).await;
+    add_app(&world, &mut browser, 0).await;
+    assert_eq!(credentials(&world).len(), 1);
+}
+
+#[tokio::test]
+async fn a_passcode_adds_no_step_for_a_user_with_a_factor() {
+    let world = realm();
+    add_app(&world, &mut open(&world, "register", "alice").await.0, 0).await;
+    assert_eq!(answer_after_passcode(&world).await.1.heading(), "Your security questions have been saved");
+}

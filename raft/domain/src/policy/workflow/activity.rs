@@ -11,7 +11,7 @@ use super::captcha::Captcha;
 use super::custom::CustomActivity;
 use super::factor::{
     Factor, FactorAuthentication, PolicyMethodsAuthentication, RegisterMethods, RegisterPolicyMethods,
-    Registrable, RegistrationGoal,
+    Registrable,
 };
 use super::hooks::Hooks;
 use super::notification::SubscribeToNotifications;
@@ -207,7 +207,7 @@ impl Activity {
             Self::EditProfile(_) => with_answers(Change, Long),
             Self::RegisterMethods(settings) => ActivityTraits {
                 needs_mail: settings.offered.contains(&Registrable::PrivateAddress),
-                follows_new_questions: settings.goal != RegistrationGoal::PassListAgain,
+                follows_new_questions: settings.goal.is_for_everybody(),
                 ..of(Change, Long)
             },
             Self::RegisterPrivateAddress(_) => {

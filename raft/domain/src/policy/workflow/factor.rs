@@ -213,7 +213,7 @@ pub struct RegisterMethods {
     pub goal: RegistrationGoal,
 }
 
-/// When a user has registered enough. It is not stored: only a policy's list of methods sets it.
+/// When a user has registered enough. It is not stored: only steps that the realm adds have another than the default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum RegistrationGoal {
     /// They have [`RegisterMethods::least`] of the offered things.
@@ -223,6 +223,16 @@ pub enum RegistrationGoal {
     PassList,
     /// The same after a proof by the list. Users skip the step if they could pass again and used no recovery code.
     PassListAgain,
+    /// Nothing is demanded. The step follows a passcode, and users who have a factor skip it.
+    MissingFactor,
+}
+
+impl RegistrationGoal {
+    /// Whether every user of the workflow takes the step.
+    #[must_use]
+    pub fn is_for_everybody(self) -> bool {
+        matches!(self, Self::Count | Self::PassList)
+    }
 }
 
 /// Settings of *Authenticate with the policy's methods*.

@@ -213,6 +213,11 @@ impl<'c> Attack<'c> {
                     gains.extend(may_register.then_some(Gain::Own(Registrable::PrivateAddress)));
                     true
                 }
+                Activity::RegisterMethods(settings)
+                    if settings.goal == RegistrationGoal::MissingFactor && self.victim_has_any(attacker) =>
+                {
+                    true
+                }
                 Activity::RegisterMethods(settings) => {
                     gains.extend(
                         settings.offered.iter().filter(|_| may_register).map(|what| Gain::Own(*what)),
@@ -283,6 +288,14 @@ impl<'c> Attack<'c> {
     fn victim_has(&self, attacker: &Attacker<'_>, factor: &Factor) -> bool {
         self.victim.outside.contains(factor)
             || (self.victim.registered.contains(factor) && !attacker.has_removed_credentials())
+    }
+
+    fn victim_has_any(&self, attacker: &Attacker<'_>) -> bool {
+        self.victim
+            .registered
+            .iter()
+            .chain(&self.victim.outside)
+            .any(|factor| self.victim_has(attacker, factor))
     }
 
     /// Whether the attacker has registered this factor themselves.
