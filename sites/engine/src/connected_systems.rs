@@ -94,6 +94,12 @@ impl SystemAccount {
         }
     }
 
+    /// The account, if the realm serves the users of its directory too.
+    pub(crate) fn served_record(&self) -> Option<UserRecord> {
+        let Ok(Account::Ldap(ldap)) = &self.account else { return None };
+        Some(UserRecord { user: ldap.served_as.clone()?, ..ldap.owner.record.clone() })
+    }
+
     /// The account's name there, or why there is none.
     pub(crate) fn described(&self) -> String {
         match &self.account {

@@ -1,13 +1,13 @@
 //! Notifies users and administrators by mail: writes the mails, seals them and puts them into the realm's outbox.
 //!
-//! Invariants: a mail is only about a user who proved who they are, whom the helpdesk served, or whom a daily task selected, so that
-//! neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
+//! Invariants: a mail is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
+//! so that neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
 
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::locale::mail::words;
 use crate::ports::Ports;
-use crate::users::DirectoryMatch;
+use crate::users::{self, DirectoryMatch};
 use passquorum_domain::authentication::mail_code::{MailCodeText, SealedMail};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
@@ -263,6 +263,17 @@ pub async fn helped(
     if let Some(notice) = Notice::by_helpdesk(&config, policy, (&record.user, subject), actor, what) {
         Letter { notice, record: record.clone() }.queue(ports, Ok(())).await;
     }
+}
+
+/// Tells the owner of a connected account that another account's task has reset it. No setting turns this off, since the policy of
+/// that task is not the owner's.
+pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &UserRecord, task: &str) {
+    let Some(config) = ports.local_config() else { return };
+    let Some(settings) = &config.general.mail else { return };
+    let Some(to) = address(owner) else { return };
+    let subject = users::subject(ports, &owner.user).ok();
+    let values = about(ports, owner, task);
+    queue_or_log(ports, settings, actor, to, subject, (MailTemplate::PasswordReset, None, &values)).await;
 }
 
 /// Whether a user gets this kind of notification: they have not turned it off, or cannot.

@@ -16,6 +16,7 @@ use passquorum_domain::config::{
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, ObjectGuid};
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::helpdesk::{HelpdeskPolicy, MustChange};
+use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::ports::Vault;
 use passquorum_domain::types::sealed::Purpose;
@@ -313,5 +314,34 @@ async fn an_email_names_a_system_that_failed_and_none_that_took_the_password() {
         let subjects: Vec<_> = mails(&world).into_iter().map(|(_, _, subject)| subject).collect();
         let about_it = subjects.iter().filter(|subject| *subject == "Not done: New password in Build <farm>");
         assert_eq!((about_it.count(), subjects.len()), (emails, emails + 1), "{subjects:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_owner_of_a_served_account_gets_an_email_at_another_address() {
+    for (is_served, address, expected) in
+        [(true, "owner@other.example", 1), (true, "Alice@corp.example", 0), (false, "owner@other.example", 0)]
+    {
+        let world = world().await;
+        with_mail(&world, Notices { user: false, administrators: false });
+        world.directory.edit("alice", |user| user.record.mail = Some("alice@corp.example".into()));
+        world.second.edit("alice", |user| user.record.mail = Some(address.into()));
+        if is_served {
+            reconfigure(&world, |config| {
+                let DirectoryEndpoint::Ldaps(ldaps) = &mut config.connections[1].endpoint else {
+                    unreachable!()
+                };
+                ldaps.passwords_only = false;
+                let scope = UserScope { connection: SECOND, ..config.policies[0].scope[0].clone() };
+                config.policies[0].scope.push(scope);
+            });
+        }
+        let mut browser = Browser::new(world.node("n1"));
+        start(&mut browser, "forgot-password", "EXAMPLE\\alice").await;
+        browser.post(STEP, &ANSWERS).await;
+        says(&choose(&mut browser, NEW).await, SET);
+        let sent: Vec<_> =
+            mails(&world).into_iter().map(|(to, _, subject)| format!("{to}: {subject}")).collect();
+        assert_eq!(sent, vec![format!("{address}: Your password was reset"); expected]);
     }
 }

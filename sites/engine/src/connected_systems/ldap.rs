@@ -18,6 +18,8 @@ use std::sync::Arc;
 pub(super) struct LdapAccount {
     pub(super) directory: Arc<dyn Directory>,
     pub(super) owner: PasswordOwner,
+    /// The same account through a connection whose users the realm serves.
+    pub(super) served_as: Option<UserRef>,
 }
 
 pub(super) async fn check(ports: &Ports, target: &LdapTarget) -> Result<(), SystemError> {
@@ -45,11 +47,11 @@ pub(super) async fn find(
         Found::Nobody => return Err(SystemError::no_account(attribute.ldap_name(), value)),
         Found::Several => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
     };
-    let (held, owner, belonging, standings) = tokio::try_join!(
+    let (held, owner, belonging, AccountViews { standings, served_as }) = tokio::try_join!(
         values(&*directory, &record.user, attribute),
         directory.password_owner(&record.user),
         directory.belonging(&record, &target.excluded_groups, &[]),
-        read_standings(ports, config, &record, &directory),
+        read_views(ports, config, &record, &directory),
     )?;
     if !held.iter().any(|held| is_same(held, value)) {
         return Err(SystemError::no_account(attribute.ldap_name(), value));
@@ -66,17 +68,23 @@ pub(super) async fn find(
     ];
     match obstacles.into_iter().find(|(holds, _)| *holds) {
         Some((_, why)) => Err(SystemError::forbidden(format!("{} {why}", record.dn))),
-        None => Ok(LdapAccount { directory, owner }),
+        None => Ok(LdapAccount { directory, owner, served_as }),
     }
 }
 
+/// An account as all connections show it.
+struct AccountViews {
+    standings: Vec<Standing>,
+    served_as: Option<UserRef>,
+}
+
 /// A connection for passwords only gives no role, but another connection to the same directory may.
-async fn read_standings(
+async fn read_views(
     ports: &Ports,
     config: &RealmConfig,
     account: &UserRecord,
     directory: &Arc<dyn Directory>,
-) -> Result<Vec<Standing>, DirectoryError> {
+) -> Result<AccountViews, DirectoryError> {
     let own = DirectoryMatch { record: Box::new(account.clone()), directory: Arc::clone(directory) };
     let mut views = Vec::from_iter(DirectoryMatches::new(ports, std::iter::once(own)));
     for connection in config.user_connections() {
@@ -91,7 +99,10 @@ async fn read_standings(
     for matches in &views {
         standings.push(standing::assess(config, matches).await?.standing);
     }
-    Ok(standings)
+    let served_as = views.iter().map(DirectoryMatches::user).find(|user| {
+        config.connection(user.connection).is_some_and(|connection| config.may_serve_users_of(connection))
+    });
+    Ok(AccountViews { standings, served_as: served_as.cloned() })
 }
 
 impl LdapAccount {

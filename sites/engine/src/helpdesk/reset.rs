@@ -144,11 +144,8 @@ pub(crate) async fn reset(
     }
     let reuse = accepted.reuse();
     let made = is_made.then(|| Zeroizing::new(new.expose().to_owned()));
-    let known = Known {
-        kind: TicketKind::Reset,
-        task: "Helpdesk: reset password",
-        mail: MailTemplate::HelpdeskReset,
-    };
+    let task = "Helpdesk: reset password";
+    let known = Known { kind: TicketKind::Reset, task, mail: MailTemplate::HelpdeskReset };
     let (ports, password) = (help.context.app.ports.clone(), new.clone());
     let work = async move {
         accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await?;
@@ -158,6 +155,8 @@ pub(crate) async fn reset(
     let delivery = Delivery {
         ports: context.app.ports.clone(),
         user: user.record.user.clone(),
+        email: user.record.mail.clone(),
+        task: task.to_owned(),
         password,
         accounts: if is_temporary { Vec::new() } else { user.connected.clone() },
         main,

@@ -8,7 +8,7 @@ use crate::connected_systems::results::{SystemResult, SystemTries};
 use crate::connected_systems::{self, SystemAccount, SystemError};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::notify::Notice;
+use crate::notify::{self, Notice};
 use crate::ports::Ports;
 use crate::users::standing::Standing;
 use crate::visitor::Form;
@@ -27,6 +27,10 @@ use passquorum_domain::types::time::Span;
 pub(crate) struct Delivery {
     pub(crate) ports: Ports,
     pub(crate) user: UserRef,
+    /// The user's own email address.
+    pub(crate) email: Option<String>,
+    /// The task's name, for emails.
+    pub(crate) task: String,
     pub(crate) password: Password,
     pub(crate) accounts: Vec<SystemAccount>,
     /// The ticket of the password in the user's own directory.
@@ -99,7 +103,21 @@ impl Delivery {
             run: None,
         };
         let (account, user, password) = (account.clone(), self.user.clone(), self.password.clone());
-        let work = async move { account.set(&ports, (&user, &password), tries.may_have_it).await };
+        let own_email = self.email.as_deref().map(str::to_lowercase);
+        let other_owner =
+            account.served_record().filter(|owner| owner.mail.as_deref().map(str::to_lowercase) != own_email);
+        let actor = self.actor.clone();
+        let task = self.task.clone();
+        let work = async move {
+            let result = account.set(&ports, (&user, &password), tries.may_have_it).await;
+            // Within the ticket's task, so that closing the browser does not prevent the email.
+            if result.is_ok()
+                && let Some(owner) = other_owner
+            {
+                notify::report_connected_reset(&ports, actor, &owner, &task).await;
+            }
+            result
+        };
         carry_out(&self.ports, change, work).await
     }
 }
@@ -180,6 +198,8 @@ impl Context<'_> {
         Ok(Delivery {
             ports: self.app.ports.clone(),
             user: self.known_user()?.clone(),
+            email: self.account().await?.mail,
+            task: self.task_name(None).to_owned(),
             password: password.clone(),
             accounts: accounts.to_vec(),
             main: self.password_ticket()?,
