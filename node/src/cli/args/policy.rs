@@ -23,7 +23,7 @@ pub struct PolicyAuditArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
     pub output: Output,
-    /// Exit with 1 if a policy has a weak way in, or with 3 if it has none but something unknown could add one.
+    /// Exit with 1 if a policy has a weak way in, or with 3 if it has none but scripts or commands could add one.
     #[arg(long)]
     pub check: bool,
 }

@@ -25,9 +25,14 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
             audit.sentences().iter().try_for_each(|sentence| answer(&format!("  {}", plain(sentence))))?;
         }
     }
+    if *check { check_audits(&audits) } else { Ok(()) }
+}
+
+/// Unknown settings are notices, which change no exit code.
+fn check_audits(audits: &[PolicyAudit]) -> Result<(), Failure> {
     let fails = |exit, is_it: fn(&PolicyAudit) -> bool, why: &str| {
         let names: Vec<_> =
-            audits.iter().filter(|audit| *check && is_it(audit)).map(|audit| plain(&audit.name)).collect();
+            audits.iter().filter(|audit| is_it(audit)).map(|audit| plain(&audit.name)).collect();
         if names.is_empty() {
             Ok(())
         } else {
@@ -37,7 +42,26 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
     fails(Exit::Warns, PolicyAudit::has_weak_way, "these policies have a weak way in; change their methods")?;
     fails(
         Exit::NotKnown,
-        PolicyAudit::has_unknown,
-        "these policies have scripts, commands or settings whose effect is unknown; review them by hand",
+        |audit| !audit.unknown.is_empty(),
+        "these policies have scripts or commands; review them by hand",
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use passquorum_domain::types::ids::PolicyId;
+
+    #[test]
+    fn unknown_settings_change_no_exit_code() {
+        let audit = |unknown| PolicyAudit {
+            id: PolicyId(uuid::Uuid::nil()),
+            name: "Everyone".into(),
+            accounts: Vec::new(),
+            unknown,
+            unknown_settings: vec!["who is staff".into()],
+        };
+        assert!(check_audits(&[audit(Vec::new())]).is_ok());
+        assert_eq!(check_audits(&[audit(vec!["Register".into()])]).unwrap_err().exit, Exit::NotKnown);
+    }
 }

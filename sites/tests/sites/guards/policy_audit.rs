@@ -6,7 +6,7 @@ use crate::notify::with_mail;
 use crate::sign_in::second_factor::group;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
-use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::mail::Notices;
 use passquorum_domain::planted::{self, Plant};
@@ -278,4 +278,16 @@ async fn the_review_names_the_shorter_passwords_of_moved_users() {
     let next = edited(&strict, |config| config.policies.insert(0, sales(Preset::Standard)));
     let sentences = consequences::of(&realm().ports(), &strict, &next).await;
     assert_contains(&sentences.concat(), "from the policy Everyone to Sales falls from 15 to 12");
+}
+
+#[tokio::test]
+async fn the_review_warns_of_a_removed_protected_group() {
+    let world = crate::delivery::world().await;
+    let open = RealmConfig::clone(world.consensus.state().config().unwrap());
+    let protected = edited(&open, |config| {
+        let DirectoryEndpoint::Ldaps(ldaps) = &mut config.connections[1].endpoint else { unreachable!() };
+        ldaps.protected_groups = vec![group("Wheel").group];
+    });
+    assert_contains(&warnings(&protected, &open), "OTHER no longer protects the members of CN=Wheel");
+    assert_eq!(warnings(&open, &protected), "");
 }

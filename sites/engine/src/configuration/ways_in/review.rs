@@ -3,7 +3,7 @@
 use super::routing::{Placement, PlacementSearch};
 use super::user_class::{ClassTraits, UserClass};
 use super::{WayAnalysis, WayIn};
-use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
@@ -23,7 +23,7 @@ pub fn warnings(
     let mut new_analysis = WayAnalysis::new(next, level, now);
     let mut search = PlacementSearch::default();
     let mut warned = BTreeSet::new();
-    let mut warnings = Vec::new();
+    let mut warnings = removed_protected_groups(present, next);
     let mut is_complete = true;
     for class in &distinct_classes(present, next) {
         for transition in Transition::candidates(present, next, class) {
@@ -47,6 +47,28 @@ pub fn warnings(
         }
     }
     warnings.extend((!is_complete).then(|| TOO_COMPLEX.to_owned()));
+    warnings
+}
+
+/// The analysis cannot see these: the members leave the class of protected accounts.
+fn removed_protected_groups(present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for connection in &next.connections {
+        let Some(before) = present.connection(connection.id).and_then(DomainConnection::ldaps) else {
+            continue;
+        };
+        let Some(after) = connection.ldaps() else { continue };
+        let removed = before
+            .protected_groups
+            .iter()
+            .filter(|group| !after.protected_groups.iter().any(|kept| kept.is_same(group)));
+        warnings.extend(removed.map(|group| {
+            format!(
+                "The connection {} no longer protects the members of {group}. Policies, operators and connected systems may treat them as ordinary users.",
+                connection.alias
+            )
+        }));
+    }
     warnings
 }
 
