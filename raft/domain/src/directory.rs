@@ -12,7 +12,7 @@ mod spelling;
 
 pub use ad_site::AdSite;
 pub use computer::{Computer, ComputerName};
-pub use identity::{DirectoryId, UserId};
+pub use identity::{DirectoryId, NamingRoot, UserId};
 pub use kind::{DirectoryKind, UnknownDirectoryKind};
 pub use login_name::{LoginName, implicit_upn};
 pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};

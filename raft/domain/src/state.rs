@@ -36,7 +36,7 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
-use crate::directory::{DirectoryId, ObjectGuid};
+use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{AuditRecord, ChainHash};
@@ -163,6 +163,8 @@ pub struct State {
     pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
     /// By source.
     pub(crate) right_attempts: OrdMap<KeyedHash, RightAttempts>,
+    /// The directory of each naming root that can be nested, in the order of their first use.
+    pub(crate) naming_roots: Arc<Vec<(NamingRoot, DirectoryId)>>,
     /// The directory that owns every id without a record of its own.
     pub(crate) default_owner: Option<DirectoryId>,
     /// By bare key.

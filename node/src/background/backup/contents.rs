@@ -78,7 +78,9 @@ fn section(key: &CellKey) -> &'static str {
         CellKey::Revocation(_) => "revocations",
         CellKey::Streak(_) | CellKey::RightAttempts(_) => "counts of attempts",
         CellKey::KnownBrowsers(_) => "known browsers",
-        CellKey::DefaultOwner | CellKey::IdOwner(_) | CellKey::SharedId(_) => "owners of ids",
+        CellKey::DefaultOwner | CellKey::NamingRoots | CellKey::IdOwner(_) | CellKey::SharedId(_) => {
+            "owners of ids"
+        }
         CellKey::ClaimedStaff(_) => "staff by claim",
         CellKey::HadFactor(_) => "former factors",
         CellKey::Cookie(_) => "stored cookies",

@@ -358,4 +358,8 @@ pub enum Fault {
     RepeatedSystem,
     #[error("use the service's base URL without a query, such as https://scim.example.com/v2")]
     ScimAddress,
+    #[error(
+        "this base joins two directories whose users the realm keeps apart; use a base within one of them"
+    )]
+    SpansDirectories,
 }

@@ -3,7 +3,7 @@
 
 use super::{ConfigChange, DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
 use crate::config::factors::FactorSettings;
-use crate::directory::{DirectoryId, UserId, UserRef};
+use crate::directory::{DirectoryId, NamingRoot, UserId, UserRef};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::Activity;
 use crate::types::ids::{ConnectionId, PolicyId};
@@ -34,15 +34,33 @@ impl RealmConfig {
     #[must_use]
     pub fn user_id(&self, user: &UserRef) -> UserId {
         let unknown = DirectoryId(user.connection.0.into_bytes());
-        let directory = self.connection(user.connection).map_or(unknown, DomainConnection::directory_id);
+        let directory = self.connection(user.connection).map_or(unknown, |own| self.directory_of(own));
         UserId { directory, guid: user.guid }
+    }
+
+    /// Equal for the connections to one directory. It may change with the configuration, so stored keys take theirs from the state.
+    #[must_use]
+    pub fn directory_of(&self, connection: &DomainConnection) -> DirectoryId {
+        self.outermost_root(connection).map_or(DirectoryId::EMBEDDED, |root| root.id())
+    }
+
+    pub(crate) fn outermost_root(&self, connection: &DomainConnection) -> Option<NamingRoot> {
+        let roots = self.user_connections().filter_map(DomainConnection::naming_root);
+        Some(
+            roots.fold(
+                connection.naming_root()?,
+                |inner, root| if root.contains(&inner) { root } else { inner },
+            ),
+        )
     }
 
     /// Whether users come from more than one directory.
     #[must_use]
     pub fn has_several_directories(&self) -> bool {
         let next = self.user_connections().skip(1);
-        self.user_connections().zip(next).any(|(one, other)| one.directory_id() != other.directory_id())
+        self.user_connections()
+            .zip(next)
+            .any(|(one, other)| self.directory_of(one) != self.directory_of(other))
     }
 
     /// Where a connection is used.
@@ -113,8 +131,8 @@ impl RealmConfig {
 
 impl DomainConnection {
     #[must_use]
-    pub fn directory_id(&self) -> DirectoryId {
-        self.ldaps().map_or(DirectoryId::EMBEDDED, |ldaps| DirectoryId::new(ldaps.kind, &ldaps.base))
+    pub fn naming_root(&self) -> Option<NamingRoot> {
+        self.ldaps().map(|ldaps| NamingRoot::new(ldaps.kind, &ldaps.base))
     }
 
     /// Whether both connections can find the same user object.
@@ -122,7 +140,7 @@ impl DomainConnection {
     pub fn may_share_users(&self, other: &Self) -> bool {
         match (&self.endpoint, &other.endpoint) {
             (DirectoryEndpoint::Ldaps(one), DirectoryEndpoint::Ldaps(other)) => {
-                DirectoryId::new(one.kind, &one.base) == DirectoryId::new(other.kind, &other.base)
+                NamingRoot::new(one.kind, &one.base).overlaps(&NamingRoot::new(other.kind, &other.base))
                     && !one.passwords_only
                     && !other.passwords_only
                     && (one.base.is_within(&other.base) || other.base.is_within(&one.base))

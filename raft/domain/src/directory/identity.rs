@@ -11,9 +11,16 @@ pub struct DirectoryId(pub [u8; 16]);
 impl DirectoryId {
     /// The demonstration directory.
     pub const EMBEDDED: Self = Self([0; 16]);
+}
 
-    /// Hashes the kind and the naming root: the trailing `dc` parts, or else the name from its last `o` part on, or else the name
-    /// without leading `ou` and `cn` parts.
+/// The trailing `dc` parts of a name, or else the name from its last `o` part on, or else the name without leading `ou` and `cn` parts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NamingRoot {
+    kind: DirectoryKind,
+    parts: Vec<Vec<(String, String)>>,
+}
+
+impl NamingRoot {
     #[must_use]
     pub fn new(kind: DirectoryKind, name: &DistinguishedName) -> Self {
         let parts = normal(name.as_str());
@@ -25,13 +32,32 @@ impl DirectoryId {
             .or_else(|| parts.iter().rposition(|part| has_type(part, "o")))
             .or_else(|| parts.iter().position(|part| !has_type(part, "ou") && !has_type(part, "cn")))
             .unwrap_or(parts.len().saturating_sub(1));
+        Self { kind, parts: parts.into_iter().skip(root).collect() }
+    }
+
+    /// Whether a search from this root reaches the other one. A Windows domain does not hold the users of its child domains.
+    #[must_use]
+    pub fn contains(&self, other: &Self) -> bool {
+        self == other
+            || (self.kind == other.kind
+                && !self.kind.is_windows_domain()
+                && other.parts.ends_with(&self.parts))
+    }
+
+    #[must_use]
+    pub fn overlaps(&self, other: &Self) -> bool {
+        self.contains(other) || other.contains(self)
+    }
+
+    #[must_use]
+    pub fn id(&self) -> DirectoryId {
         let mut hasher = Sha256::new();
-        hasher.update(kind.name());
-        for (attribute, value) in parts.iter().skip(root).flatten() {
+        hasher.update(self.kind.name());
+        for (attribute, value) in self.parts.iter().flatten() {
             hasher.update(format!(",{attribute}={}:{value}", value.len()));
         }
         let digest: [u8; 32] = hasher.finalize().into();
-        Self(digest.first_chunk().copied().unwrap_or_default())
+        DirectoryId(digest.first_chunk().copied().unwrap_or_default())
     }
 }
 
@@ -54,7 +80,7 @@ mod tests {
     use super::*;
 
     fn id(name: &str) -> DirectoryId {
-        DirectoryId::new(DirectoryKind::Openldap, &DistinguishedName::parse(name).unwrap())
+        NamingRoot::new(DirectoryKind::Openldap, &DistinguishedName::parse(name).unwrap()).id()
     }
 
     #[test]

@@ -11,7 +11,7 @@ use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
-use crate::directory::{DirectoryId, ObjectGuid};
+use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
 use crate::mail::QueuedMail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
@@ -116,6 +116,7 @@ pub enum CellKey {
     /// The right attempts of a source.
     RightAttempts(KeyedHash),
     DefaultOwner,
+    NamingRoots,
     /// The owner of the id with this bare key.
     IdOwner(KeyedHash),
     SharedId(KeyedHash),
@@ -199,6 +200,7 @@ pub enum Cell {
     SharedId(ObjectGuid),
     ClaimedStaff(Document<ClaimedStaff>),
     HadFactor,
+    NamingRoots(Vec<(NamingRoot, DirectoryId)>),
 }
 
 /// A cell's content does not belong to its key: stored data is damaged.
@@ -225,6 +227,7 @@ impl State {
             self.statistics.as_ref().map(|_| CellKey::Statistics),
             self.offline.keys.as_ref().map(|_| CellKey::OfflineKeys),
             self.default_owner.map(|_| CellKey::DefaultOwner),
+            self.naming_roots.first().map(|_| CellKey::NamingRoots),
         ];
         single
             .into_iter()
@@ -326,6 +329,9 @@ impl State {
             CellKey::Streak(key) => self.streaks.get(key).copied().map(Cell::Streak),
             CellKey::KnownBrowsers(user) => self.known_browsers.get(user).cloned().map(Cell::KnownBrowsers),
             CellKey::RightAttempts(from) => self.right_attempts.get(from).copied().map(Cell::RightAttempts),
+            CellKey::NamingRoots => {
+                (!self.naming_roots.is_empty()).then(|| Cell::NamingRoots(self.naming_roots.to_vec()))
+            }
             CellKey::DefaultOwner => self.default_owner.map(Cell::IdOwner),
             CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(Cell::IdOwner),
             CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(Cell::SharedId),
@@ -431,6 +437,7 @@ impl State {
             (CellKey::RightAttempts(source), Cell::RightAttempts(right)) => {
                 self.right_attempts.insert(source, right);
             }
+            (CellKey::NamingRoots, Cell::NamingRoots(roots)) => self.naming_roots = Arc::new(roots),
             (CellKey::DefaultOwner, Cell::IdOwner(owner)) => self.default_owner = Some(owner),
             (CellKey::IdOwner(key), Cell::IdOwner(owner)) => drop(self.id_owners.insert(key, owner)),
             (CellKey::SharedId(key), Cell::SharedId(guid)) => drop(self.shared_ids.insert(key, guid)),

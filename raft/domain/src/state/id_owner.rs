@@ -1,9 +1,10 @@
 //! Which directory owns an id. The owner's user has the *bare key*, the keyed hash of the id alone, which all users have below feature
 //! level 9. The key of any other user includes their directory.
 //!
-//! Invariant: an owner never changes once it is recorded.
+//! Invariant: neither an owner nor a naming root's directory changes once it is recorded.
 
 use super::State;
+use crate::config::{DomainConnection, RealmConfig};
 use crate::directory::{DirectoryId, ObjectGuid};
 use crate::types::ids::{KeyedHash, Revision};
 use serde::{Deserialize, Serialize};
@@ -45,6 +46,36 @@ pub struct SharedId {
 }
 
 impl State {
+    /// The directory in the stored keys of a connection's users. A new naming root joins the directory of one that it is nested with, so
+    /// that no key changes when a connection comes or goes.
+    #[must_use]
+    pub fn directory_of(&self, config: &RealmConfig, connection: &DomainConnection) -> DirectoryId {
+        let Some(outermost) = config.outermost_root(connection) else { return DirectoryId::EMBEDDED };
+        let nested = config
+            .user_connections()
+            .filter(|other| other.naming_root().is_some_and(|root| outermost.contains(&root)));
+        let present = std::iter::once(connection).chain(nested).find_map(|one| self.recorded_directory(one));
+        let former = self.naming_roots.iter().rfind(|(root, _)| root.overlaps(&outermost));
+        present.or(former.map(|(_, directory)| *directory)).unwrap_or_else(|| outermost.id())
+    }
+
+    pub(super) fn recorded_directory(&self, connection: &DomainConnection) -> Option<DirectoryId> {
+        let own = connection.naming_root()?;
+        self.naming_roots.iter().find(|(root, _)| *root == own).map(|(_, directory)| *directory)
+    }
+
+    /// The index of a connection whose base spans two recorded directories. Some of its users would have two keys.
+    pub(super) fn find_spanning_connection(&self, config: &RealmConfig) -> Option<usize> {
+        let spans = |outer: &DomainConnection, inner: &DomainConnection| {
+            config.outermost_root(inner) == outer.naming_root()
+                && self.directory_of(config, outer) != self.directory_of(config, inner)
+        };
+        let found = config
+            .user_connections()
+            .find(|outer| config.user_connections().any(|inner| spans(outer, inner)))?;
+        config.connections.iter().position(|connection| connection.id == found.id)
+    }
+
     #[must_use]
     pub fn id_owner(&self, bare_key: KeyedHash) -> IdOwner {
         if self.shared_ids.contains_key(&bare_key) {

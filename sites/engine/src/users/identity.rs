@@ -8,7 +8,7 @@ use crate::failure::Failure;
 use crate::ports::Ports;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId, UserRecord, UserRef};
+use passquorum_domain::directory::{NamingRoot, ObjectGuid, UserId, UserRecord, UserRef};
 use passquorum_domain::planted::{self, Plant};
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, VaultError};
 use passquorum_domain::projections::findings::{Finding, Severity};
@@ -59,7 +59,10 @@ fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
 }
 
 pub(crate) fn user_id(state: &State, user: &UserRef) -> UserId {
-    config_of(state, user).map_or_else(|| RealmConfig::empty().user_id(user), |config| config.user_id(user))
+    let directory = config_of(state, user)
+        .and_then(|config| Some(state.directory_of(config, config.connection(user.connection)?)));
+    directory
+        .map_or_else(|| RealmConfig::empty().user_id(user), |directory| UserId { directory, guid: user.guid })
 }
 
 /// The newest configuration with the user's connection. A bulk task may outlive its connection.
@@ -85,7 +88,7 @@ fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) 
     let own = config.user_id(user).directory;
     config
         .user_connections()
-        .filter(|other| other.directory_id() != own && is_in_use(config, other))
+        .filter(|other| config.directory_of(other) != own && is_in_use(config, other))
         .collect()
 }
 
@@ -102,14 +105,19 @@ async fn read_name(
     };
     let is_held = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
         // A global catalog also shows the users of other domains.
-        Some(ldaps) => DirectoryId::new(ldaps.kind, &record.dn) == connection.directory_id(),
+        Some(ldaps) => Some(NamingRoot::new(ldaps.kind, &record.dn)) == connection.naming_root(),
         None => is_looked_for(&record, connection),
     };
     Ok(is_held.then(|| format!("{}\\{}", connection.alias, record.account)))
 }
 
 /// One name for each directory that holds the id. A directory that is down must not stop the others, so it is passed over.
-async fn find_holders(ports: &Ports, connections: &[&DomainConnection], guid: ObjectGuid) -> Vec<String> {
+async fn find_holders(
+    ports: &Ports,
+    config: &RealmConfig,
+    connections: &[&DomainConnection],
+    guid: ObjectGuid,
+) -> Vec<String> {
     let mut requests = Vec::new();
     for connection in connections {
         requests.push(timeout(TWIN_TIMEOUT, read_name(ports, connection, guid)));
@@ -118,7 +126,7 @@ async fn find_holders(ports: &Ports, connections: &[&DomainConnection], guid: Ob
     let mut names = BTreeMap::new();
     for (connection, response) in connections.iter().zip(responses) {
         if let Ok(Ok(Some(name))) = response {
-            names.insert(connection.directory_id(), name);
+            names.insert(config.directory_of(connection), name);
         }
     }
     names.into_values().collect()
@@ -127,7 +135,7 @@ async fn find_holders(ports: &Ports, connections: &[&DomainConnection], guid: Ob
 /// Whether an account in another directory has this user's key. Neither is served then.
 pub(super) async fn has_twin(ports: &Ports, config: &RealmConfig, record: &UserRecord) -> bool {
     let user = &record.user;
-    let twins = find_holders(ports, &twin_connections(ports, config, user), user.guid).await;
+    let twins = find_holders(ports, config, &twin_connections(ports, config, user), user.guid).await;
     if twins.is_empty() {
         return false;
     }
@@ -153,7 +161,7 @@ async fn audit_twin(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), F
 /// Makes an unknown name take as long as [`has_twin`] takes for a user of this connection.
 pub(super) async fn search_decoy_twin(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) {
     let decoy = UserRef { connection: connection.id, guid: ObjectGuid([0xff; 16]), dc: String::new() };
-    find_holders(ports, &twin_connections(ports, config, &decoy), decoy.guid).await;
+    find_holders(ports, config, &twin_connections(ports, config, &decoy), decoy.guid).await;
 }
 
 /// Makes sure that `key` is this user's alone, before a credential is stored under it. Here every other directory has to answer.
@@ -173,7 +181,7 @@ pub(crate) async fn reserve_key(
     }
     if owners::are_due(&ports.consensus.local()) {
         // The leader may have listed this directory before the account existed.
-        let directory = config.user_id(user).directory;
+        let directory = user_id(&ports.consensus.local(), user).directory;
         let record = OwnerRecord::Owned { directory, keys: vec![bare_key(ports, user.guid)?] };
         ports.commit(Actor::User(key), Action::RecordIdOwners(record)).await?;
         // Brings the local state, from which the key comes, up to date.
@@ -203,7 +211,7 @@ async fn shared_ids_notice(ports: &Ports, state: &State) -> Option<Finding> {
     let connections: Vec<_> = config.user_connections().collect();
     let mut requests = Vec::new();
     for guid in state.shared_ids().take(MAX_IDS_IN_NOTICE) {
-        requests.push(find_holders(ports, &connections, guid));
+        requests.push(find_holders(ports, config, &connections, guid));
     }
     let holders = join_all(requests).await;
     let mut pairs: Vec<_> =

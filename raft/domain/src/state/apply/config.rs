@@ -1,7 +1,7 @@
 //! Configuration changes: compare-and-set on the revision that the editor saw. Each revision is kept for a while.
 
 use super::Change;
-use crate::config::{ConfigChange, RealmConfig};
+use crate::config::{ConfigChange, Fault, InvalidField, RealmConfig};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::config_history::{KeptRevision, Origin, surplus};
@@ -21,6 +21,10 @@ impl Change<'_> {
         let unopenable = self.state.keys.as_ref().map(|keys| unopenable(keys, &next)).unwrap_or_default();
         if !unopenable.is_empty() {
             return Err(self.invalid(unopenable));
+        }
+        if let Some(index) = self.state.find_spanning_connection(&next) {
+            let field = format!("connections[{index}].base");
+            return Err(self.invalid(vec![InvalidField { field, fault: Fault::SpansDirectories }]));
         }
         let revision = next.revision;
         self.put_in_force(next);
@@ -43,7 +47,7 @@ impl Change<'_> {
         self.keep(KeptRevision::new(Arc::clone(&config), Some(origin)));
         self.state.config = Some(config);
         self.touch(CellKey::Config);
-        self.record_sole_directory();
+        self.record_directories();
         for revision in surplus(&self.state.revisions) {
             self.state.revisions.remove(&revision);
             self.touch(CellKey::Revision(revision));

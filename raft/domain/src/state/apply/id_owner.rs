@@ -7,6 +7,7 @@ use crate::state::audit::AuditEvent;
 use crate::state::id_owner::{IdOwner, OwnerRecord, SharedId};
 use crate::state::outcome::{Effect, Outcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
+use std::sync::Arc;
 
 impl Change<'_> {
     /// Skips the ids that have an owner, so that any leader can start again.
@@ -51,15 +52,24 @@ impl Change<'_> {
         }
     }
 
-    /// The only directory of a realm owns all ids.
-    pub(super) fn record_sole_directory(&mut self) {
-        if self.state.level < FeatureLevel::NINTH || self.state.default_owner.is_some() {
+    /// Records the directory of each new naming root. The only directory of a realm owns all ids.
+    pub(super) fn record_directories(&mut self) {
+        let Some(config) = self.state.config().cloned().filter(|_| self.state.level >= FeatureLevel::NINTH)
+        else {
             return;
-        }
-        let config = self.state.config().filter(|config| !config.has_several_directories());
-        let sole = config.and_then(|config| Some(config.user_connections().next()?.directory_id()));
-        if let Some(directory) = sole {
-            self.set_default_owner(directory);
+        };
+        for connection in config.user_connections() {
+            let directory = self.state.directory_of(&config, connection);
+            if !connection.kind().is_windows_domain()
+                && self.state.recorded_directory(connection).is_none()
+                && let Some(root) = connection.naming_root()
+            {
+                Arc::make_mut(&mut self.state.naming_roots).push((root, directory));
+                self.touch(CellKey::NamingRoots);
+            }
+            if self.state.default_owner.is_none() && !config.has_several_directories() {
+                self.set_default_owner(directory);
+            }
         }
     }
 

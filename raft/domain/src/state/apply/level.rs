@@ -21,7 +21,7 @@ impl Change<'_> {
         if to == FeatureLevel::NINTH {
             self.mark_audited_removals();
         }
-        self.record_sole_directory();
+        self.record_directories();
         self.audit(AuditEvent::LevelRaised(to), None);
         Ok(Effect::Done)
     }

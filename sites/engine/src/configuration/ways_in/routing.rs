@@ -4,7 +4,7 @@
 //! share members; two OUs do only if one contains the other. It mirrors `users/standing.rs`.
 
 use super::user_class::{ClassTraits, UserClass};
-use passquorum_domain::config::{DomainConnection, RealmConfig};
+use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::UserScope;
@@ -161,8 +161,11 @@ fn are_compatible(placements: &[Placement<'_>], first: Membership<'_>, second: M
 }
 
 pub(super) fn is_one_directory(config: &RealmConfig, first: ConnectionId, second: ConnectionId) -> bool {
-    let directory = |id| config.connection(id).map(DomainConnection::directory_id);
-    directory(first).is_some_and(|own| Some(own) == directory(second))
+    let Some((first, second)) = config.connection(first).zip(config.connection(second)) else { return false };
+    // A connection for passwords only may lie above the directory that users come from.
+    let roots = first.naming_root().zip(second.naming_root());
+    config.directory_of(first) == config.directory_of(second)
+        || roots.is_some_and(|(one, other)| one.overlaps(&other))
 }
 
 fn search_base(config: &RealmConfig, connection: ConnectionId) -> Option<&DistinguishedName> {

@@ -99,7 +99,7 @@ pub async fn dry_run(
             }
         }
     }
-    if config.user_id(&staff.user).directory == connection.directory_id() {
+    if config.user_id(&staff.user).directory == config.directory_of(connection) {
         left_out
             .extend(listed.remove(&staff.user.guid).map(|own| (own.account, "This is your own account.")));
     }

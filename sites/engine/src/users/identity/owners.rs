@@ -31,7 +31,7 @@ pub(crate) fn are_due(state: &State) -> bool {
 pub(crate) async fn record(ports: &Ports) -> Result<(), Failure> {
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let listings = list_all(ports, config).await?;
+    let listings = list_all(ports, &state, config).await?;
     let largest = listings.iter().max_by_key(|(_, listing)| (listing.is_in_use, listing.ids.len()));
     let Some((&default, _)) = largest else { return Ok(()) };
     for record in plan_exceptions(ports, &state, &listings, default)? {
@@ -43,7 +43,7 @@ pub(crate) async fn record(ports: &Ports) -> Result<(), Failure> {
     ports.commit_with(Actor::Realm, Action::RecordIdOwners(record), Some(detail)).await.map(drop)
 }
 
-async fn list_all(ports: &Ports, config: &RealmConfig) -> Result<Listings, Failure> {
+async fn list_all(ports: &Ports, state: &State, config: &RealmConfig) -> Result<Listings, Failure> {
     let connections: Vec<_> = config.user_connections().collect();
     // While one directory is down, the others are not listed again and again.
     for connection in &connections {
@@ -51,7 +51,7 @@ async fn list_all(ports: &Ports, config: &RealmConfig) -> Result<Listings, Failu
     }
     let mut listings = Listings::new();
     for connection in connections {
-        let listing = listings.entry(connection.directory_id()).or_default();
+        let listing = listings.entry(state.directory_of(config, connection)).or_default();
         listing.is_in_use |= is_in_use(config, connection);
         let directory = ports.directories.open(connection.id).await?;
         let mut pages = directory.list(&Listing::default()).await?;
