@@ -2208,6 +2208,7 @@ components:
         authority_begins: {$ref: '#/components/schemas/Time', description: 'The same of the certificate of the realm''s authority.'}
         authority: {$ref: '#/components/schemas/Fingerprint'}
         lenders: {type: array, items: {$ref: '#/components/schemas/NodeId'}}
+        idle_policies: {type: array, items: {type: string}, description: 'The names of the policies that served no users at the last count.'}
         controllers: {type: array, items: {$ref: '#/components/schemas/DomainControllers'}}
         factors: {type: array, description: 'RADIUS servers and identity providers that prove less than they should.', items: {type: object, additionalProperties: false, required: [severity, what, remedy], properties: {severity: {enum: [bad, warning, note]}, what: {type: string}, remedy: {type: string}}}}
         breached_passwords: {type: object, additionalProperties: false, minProperties: 1, maxProperties: 1, properties: {known: {type: integer}, not-needed: {type: string}, missing: {type: string}}, description: 'How many the node knows, or why it knows none; missing when a policy refuses them.'}

@@ -34,8 +34,7 @@ impl MockNode {
         schemas["UpgradeStatus"]["properties"]["supported"] = json!({ "const": 2 });
         // After this line of a stream, a command prints no JSON.
         schemas["LastProblem"] = json!({ "oneOf": [] });
-        // Nodes differ from the document here: they send `idle_policies`, and never `knows_no_levels`.
-        schemas["NodeStatus"]["properties"]["idle_policies"] = json!({ "items": { "type": "string" } });
+        // Nodes differ from the document here: they never send `knows_no_levels`.
         let support = &mut schemas["UpgradeStatus"]["properties"]["nodes"]["items"]["properties"]["supports"];
         support["oneOf"][1]["properties"]["answer"] = json!({ "const": "silent" });
 
