@@ -22,6 +22,8 @@ const NO_SUCH_OBJECT: u8 = 32;
 const INSUFFICIENT_RIGHTS: u8 = 50;
 const PAGED_RESULTS: &[u8] = b"1.2.840.113556.1.4.319";
 const PAGE: usize = 1000;
+/// S-1-5-32-545. Without a group in `tokenGroups` a node would search for the user's groups, which a real controller spares it.
+const BUILTIN_USERS_SID: [u8; 16] = [1, 2, 0, 0, 0, 0, 0, 5, 32, 0, 0, 0, 0x21, 2, 0, 0];
 
 type Attributes = Vec<(&'static str, Vec<u8>)>;
 
@@ -130,6 +132,7 @@ fn user(number: usize) -> (String, Attributes) {
         ("whenCreated", "20200101000000.0Z"),
     ]);
     attributes.push(("objectGUID", (number as u128).to_be_bytes().into()));
+    attributes.push(("tokenGroups", BUILTIN_USERS_SID.into()));
     (dn(number), attributes)
 }
 
