@@ -7,7 +7,7 @@ use crate::daily_tasks::leader;
 use crate::factors::{add_codes, forgot, overview, press, reset};
 use crate::fakes::{Controller, SECOND, World};
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
-use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid, UserRef};
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName, ObjectGuid, UserRef};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::ports::Vault as _;
@@ -42,11 +42,16 @@ pub(crate) fn configure(world: &World, change: impl FnOnce(&mut RealmConfig)) {
 }
 
 pub(crate) fn connect(world: &World, id: ConnectionId, alias: &str, base: &str) {
+    connect_kind(world, id, alias, base, DirectoryKind::ActiveDirectory);
+}
+
+fn connect_kind(world: &World, id: ConnectionId, alias: &str, base: &str, kind: DirectoryKind) {
     let ldaps = json!({
+        "kind": kind,
         "servers": [format!("ldaps://{}.example.com", alias.to_lowercase())],
         "base": base,
         "authorities": include_str!("authorities/other.pem"),
-        "bind_name": "svc",
+        "bind_name": format!("cn=svc,{base}"),
         "bind_password": world.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), b"secret").unwrap(),
     });
     let endpoint = DirectoryEndpoint::Ldaps(serde_json::from_value(ldaps).unwrap());
@@ -184,8 +189,10 @@ async fn a_registration_that_the_listing_missed_is_kept() {
     raise(&world, 9);
     let codes = register_codes(&world, DORA).await;
     let config = world.ports().local_config().unwrap();
-    let record =
-        OwnerRecord::Default { directory: config.connections[0].directory_id(), revision: config.revision };
+    let record = OwnerRecord::Default {
+        directory: config.directory_of(&config.connections[0]),
+        revision: config.revision,
+    };
     world.consensus.apply(Action::RecordIdOwners(record)).unwrap();
     assert!(accepts(&world, DORA, &codes[0]).await);
 }
@@ -244,4 +251,65 @@ async fn a_profile_copied_to_a_twin_is_not_used() {
     let ports = world.ports();
     assert!(matches!(profile_store::read(&ports, &*world.second, &twin).await, Ok(Stored::Rewritten(_))));
     assert!(matches!(profile_store::read(&ports, &*world.second, &dora).await, Ok(Stored::Profile(_))));
+}
+
+const OUTER: &str = "dc=example,dc=org";
+const INNER: &str = "dc=eu,dc=example,dc=org";
+
+fn user_of(connection: ConnectionId) -> UserRef {
+    UserRef { connection, guid: ObjectGuid([40; 16]), dc: String::new() }
+}
+
+#[test]
+fn nested_bases_share_users_except_in_active_directory() {
+    for kind in [DirectoryKind::Openldap, DirectoryKind::ActiveDirectory] {
+        for [first, second] in [[OUTER, INNER], [INNER, OUTER]] {
+            let world = World::raised();
+            connect_kind(&world, SECOND, "FIRST", first, kind);
+            let original = key(&world, &user_of(SECOND));
+            connect_kind(&world, THIRD, "LATER", second, kind);
+            assert_eq!(key(&world, &user_of(SECOND)), original);
+            let config = world.ports().local_config().unwrap();
+            let is_shared = kind == DirectoryKind::Openldap;
+            assert_eq!(config.connections[1].may_share_users(&config.connections[2]), is_shared);
+            assert_eq!(config.user_id(&user_of(SECOND)) == config.user_id(&user_of(THIRD)), is_shared);
+            configure(&world, |config| {
+                config.connections.remove(1);
+                config.policies[0].scope.remove(1);
+            });
+            assert_eq!(key(&world, &user_of(THIRD)) == original, is_shared, "{first}");
+        }
+    }
+}
+
+#[test]
+fn an_upgrade_gives_nested_bases_one_directory() {
+    let world = World::new();
+    raise(&world, 8);
+    connect_kind(&world, SECOND, "EU", INNER, DirectoryKind::Openldap);
+    connect_kind(&world, THIRD, "ALL", OUTER, DirectoryKind::Openldap);
+    raise(&world, 9);
+    let state = world.consensus.state();
+    let config = state.config().unwrap();
+    assert_eq!(
+        state.directory_of(config, &config.connections[1]),
+        state.directory_of(config, &config.connections[2])
+    );
+}
+
+#[test]
+fn a_base_above_two_directories_is_refused() {
+    let world = World::raised();
+    connect_kind(&world, SECOND, "EU", INNER, DirectoryKind::Openldap);
+    connect_kind(&world, THIRD, "US", "dc=us,dc=example,dc=org", DirectoryKind::Openldap);
+    assert_ne!(key(&world, &user_of(SECOND)), key(&world, &user_of(THIRD)));
+    let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
+    let id = ConnectionId(Uuid::from_u128(0xc4));
+    let mut outer = DomainConnection { id, alias: "ALL".into(), ..config.connections[1].clone() };
+    let DirectoryEndpoint::Ldaps(ldaps) = &mut outer.endpoint else { unreachable!() };
+    ldaps.base = DistinguishedName::parse(OUTER).unwrap();
+    config.connections.push(outer);
+    let change = Action::change_config(config.revision, ConfigChange::Replace(Box::new(config)));
+    let rejection = format!("{:?}", world.consensus.apply(change));
+    assert!(rejection.contains("SpansDirectories"), "{rejection}");
 }
