@@ -165,7 +165,7 @@ async fn choose(
     let profile = Present::read(context).await?;
     let has_one = profile.registered.profile.private_address.is_some();
     if form.text(REMOVE).is_some() && has_one && !settings.required {
-        return profile.written_with(context, permit, None);
+        return profile.written_with(context, permit, None).await;
     }
     let record = profile.directory.read(&profile.user).await?;
     let mut problems = Problems::default();
@@ -253,7 +253,7 @@ async fn take_code(
         Verdict::Passed if profile.registered.profile.private_address.as_ref() == Some(address) => {
             Ok(nothing())
         }
-        Verdict::Passed => profile.written_with(context, permit, Some(address.clone())),
+        Verdict::Passed => profile.written_with(context, permit, Some(address.clone())).await,
         other => Ok(SubmitOutcome::Aside(other)),
     }
 }
@@ -289,7 +289,7 @@ impl Present {
     }
 
     /// The step that replaces the profile's address with this one, or removes it.
-    fn written_with(
+    async fn written_with(
         self,
         context: &Context<'_>,
         permit: ChangePermit,

@@ -58,7 +58,7 @@ pub(super) async fn find(
     }
     none_missing(&belonging.gone)?;
     let obstacles = [
-        (record.user.guid == user.guid, "is the user's own account"),
+        (config.user_id(&record.user) == config.user_id(user), "is the user's own account"),
         (owner.record.status.disabled, "is disabled"),
         (!belonging.to.is_empty(), "is in an excluded group"),
         (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),

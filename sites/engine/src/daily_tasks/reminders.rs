@@ -140,6 +140,7 @@ impl From<DirectoryError> for Stopped {
             | DirectoryReason::ForeignValue
             | DirectoryReason::NotFound
             | DirectoryReason::Refused
+            | DirectoryReason::SizeLimit
             | DirectoryReason::TooLarge => Self::ThisUser(error),
             _ => Self::Everyone(error.into()),
         }

@@ -73,7 +73,11 @@ pub(crate) async fn write_all_removed(
 ) -> Result<Option<SealedMail>, Failure> {
     let Some(config) = ports.local_config() else { return Ok(None) };
     let Some(settings) = &config.general.mail else { return Ok(None) };
-    let Some(matches) = users::matches_of(ports, &config, user).await? else { return Ok(None) };
+    let matches = match users::matches_of(ports, &config, user).await {
+        Ok(Some(matches)) => matches,
+        Err(error) if error.retry != Retry::Pointless => return Err(error.into()),
+        Ok(None) | Err(_) => return Ok(None),
+    };
     let policy = match users::likely(&config, &matches).await {
         // A broken scope must not hold up the emails to all later users.
         Err(error) if error.retry == Retry::Pointless => None,

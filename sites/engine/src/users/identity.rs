@@ -217,7 +217,7 @@ async fn shared_ids_notice(ports: &Ports, state: &State) -> Option<Finding> {
     let mut pairs: Vec<_> =
         holders.iter().filter(|names| names.len() > 1).map(|names| names.join(" and ")).collect();
     let more = state.shared_ids().count() - holders.len();
-    pairs.extend((more > 0).then(|| format!("the accounts of {more} more ids")));
+    pairs.extend((more > 0 && !pairs.is_empty()).then(|| format!("the accounts of up to {more} more ids")));
     let remedy = "Find out why the ids are equal, and delete any account that is a copy. Give the others a passcode to register again.";
     (!pairs.is_empty()).then(|| Finding {
         severity: Severity::Note,

@@ -9,7 +9,7 @@ use crate::failure::Failure;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store::{self, Stored};
-use crate::users::{self, DirectoryMatch, DirectoryMatches, standing};
+use crate::users::{self, DirectoryMatch, DirectoryMatches};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::{ObjectGuid, UserRef};
 use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
@@ -114,10 +114,11 @@ impl Work<'_> {
     async fn force_change(&self, user: &UserRef) -> Result<bool, DirectoryFailure> {
         let directory = self.ports.directories.open(user.connection).await?;
         let record = directory.read(user).await?;
+        // The rest of the standing spares nobody here, and unreadable groups must not prevent the change.
         let matched = DirectoryMatch { record: Box::new(record.clone()), directory: Arc::clone(&directory) };
         if let Some(config) = self.state.config()
             && let Some(matches) = DirectoryMatches::new(self.ports, std::iter::once(matched))
-            && standing::assess(config, &matches).await?.standing.is_access_account()
+            && matches.is_access_account(config)
         {
             let why =
                 "this is an access account, without which the service stops; change its password by hand";

@@ -70,7 +70,6 @@ impl Situation {
             Self::ConnectedNamesake(_) => {
                 // With an equal id the account counts as their own, and gets no password.
                 scenario.has_equal_names
-                    && !scenario.has_equal_ids
                     && scenario.first_policy(Person::Neighbour).delivers
                     && has_only(Asset::Password)
             }
