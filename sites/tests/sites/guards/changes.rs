@@ -56,7 +56,7 @@ async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
         world.set_steps(vec![by_questions(), activity]);
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", "root").await;
-        says(&browser.post(STEP, &ANSWERS).await, "attempts left");
+        says(&browser.post(STEP, &ANSWERS).await, "We could not verify you");
         browser.post(STEP, &form).await;
     }
     assert_eq!((credentials(&world), world.directory.user("root").profile), (vec![], profile));

@@ -48,6 +48,9 @@ fn longest_address() -> MailAddress {
     address.parse().unwrap()
 }
 
+/// Later than any time that a directory can store, in milliseconds.
+const MAX_TIME: u64 = 999_999_999_999_999;
+
 fn longest() -> Progress {
     Progress {
         run: Uuid::max(),
@@ -65,8 +68,8 @@ fn longest() -> Progress {
             hash: KeyedHash([255; 32]),
             basis: Some(ProofBasis {
                 is_ordinary: true,
-                revocation: RevocationMark(u64::MAX),
-                password: PasswordDate { set: Some(Timestamp(u64::MAX)) },
+                revocation: RevocationMark(MAX_TIME),
+                password: PasswordDate { set: Some(Timestamp(MAX_TIME)) },
                 is_disabled: false,
             }),
         },
