@@ -34,8 +34,8 @@ fn a_reset_that_goes_by_the_name_is_caught() {
 /// Planted bugs with codes, passcodes and mails, each with the invariant that must notice it and the first seed to try.
 const OF_MAIL: [(&str, &str, u64); 6] = [
     ("reuse-code", "code-in-its-run", 0),
-    ("code-of-any-run", "code-in-its-run", 7),
-    ("any-code", "nobody-elses-code", 14),
+    ("code-of-any-run", "code-in-its-run", 39),
+    ("any-code", "nobody-elses-code", 15),
     ("reuse-passcode", "passcode-once", 0),
     ("endless-codes", "codes-bounded", 0),
     ("lose-mail", "mails-delivered", 0),
@@ -84,7 +84,7 @@ fn with_some_faults_and_workloads_off_bugs_are_caught() {
         &[
             ("keep-revoked-proofs", "safeguards-hold", 1),
             ("send-unclaimed", "mails-delivered", 1),
-            ("forget-ends", "ended-runs", 8),
+            ("forget-ends", "ended-runs", 14),
             ("panic-in-request", "no-panic", 0),
         ],
         &[],

@@ -73,15 +73,15 @@ fn a_saved_seed_has_a_reason_and_no_planted_bug() {
 
 /// Each planted bug with the seeds to try. At present the first one or the second catches it.
 const PLANTS: [(&str, &str); 11] = [
-    ("ack-before-flush", "0..40"),
-    ("skip-vote-flush", "14..45"),
-    ("lose-log-tail", "0..20"),
+    ("ack-before-flush", "1..40"),
+    ("skip-vote-flush", "21..60"),
+    ("lose-log-tail", "1..20"),
     ("mirror-without-fence", "0..40"),
     ("snapshot-without-membership", "0..40"),
     ("apply-reads-clock", "0..5"),
     ("no-request-dedup", "0..20"),
     ("replay-ticket", "0..30"),
-    ("read-without-read-index", "16..60"),
+    ("read-without-read-index", "23..60"),
     ("ignore-learner-role", "4..40"),
     ("promote-learner", "0..20"),
 ];
