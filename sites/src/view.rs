@@ -337,7 +337,7 @@ pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
 struct FailurePage<'p> {
     page: Page,
     what: String,
-    remedy: String,
+    remedy: Option<String>,
     code: &'p str,
     request: String,
     until: Option<String>,
@@ -353,9 +353,12 @@ pub(crate) fn failure_page(app: &App, visit: &Visit, failure: &Failure) -> Respo
     };
     let page = Page::without_forms(app, visit, site, text::failure_title(failure.code));
     let until = |until: Timestamp| page.say(&text::lock_ends(until, app.ports.now()));
+    let what = page.say(&failure.what());
+    // The engine returns its messages translated, so there is no key to compare.
+    let has_own_remedy = what == page.say(&text::PASSCODE_NOT_FOR_STAFF.into());
     let template = FailurePage {
-        what: page.say(&failure.what()),
-        remedy: page.remedy(failure),
+        what,
+        remedy: (!has_own_remedy).then(|| page.remedy(failure)),
         code: failure.code.as_str(),
         request: visit.request.to_string(),
         until: failure.until.map(until),

@@ -88,24 +88,46 @@ pub async fn find(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, DirectoryError> {
-    find_near(ports, config, name, None).await
+    find_in(ports, config, (name, None), &used_connections(config)).await
 }
 
-/// The same, preferably at the domain controller that the visitor's computer uses.
+/// The same for a name that a visitor typed, preferably at the domain controller that their computer uses.
 pub async fn find_near(
     ports: &Ports,
     config: &RealmConfig,
     name: &LoginName,
     near: Option<&ClientController>,
 ) -> Result<UserMatch, DirectoryError> {
-    let used = config.policies.iter().flat_map(|policy| &policy.scope).map(|scope| scope.connection);
-    find_in(ports, config, (name, near), &used.chain(staff_connections(config)).collect()).await
+    find_typed(ports, config, name, near, &used_connections(config)).await
 }
 
 /// The same for the sign-in of staff, which needs no domain without a role.
 pub async fn find_staff(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserMatch, Failure> {
-    let found = find_in(ports, config, (name, None), &staff_connections(config).collect()).await;
+    let found = find_typed(ports, config, name, None, &staff_connections(config).collect()).await;
     found.map_err(|error| cannot_ask(error, config, name))
+}
+
+/// Ignores extra blanks whether the directory does or not, as [`DecoyUser`] does. An account that really has them is still found.
+async fn find_typed(
+    ports: &Ports,
+    config: &RealmConfig,
+    name: &LoginName,
+    near: Option<&ClientController>,
+    used: &BTreeSet<ConnectionId>,
+) -> Result<UserMatch, DirectoryError> {
+    let exact = find_in(ports, config, (name, near), used).await?;
+    let normalized = name.normalize_blanks();
+    if normalized == *name {
+        return Ok(exact);
+    }
+    // Also after a match, so that the time does not show who exists.
+    let fallback = find_in(ports, config, (&normalized, near), used).await?;
+    Ok(if matches!(exact, UserMatch::Nobody) { fallback } else { exact })
+}
+
+fn used_connections(config: &RealmConfig) -> BTreeSet<ConnectionId> {
+    let served = config.policies.iter().flat_map(|policy| &policy.scope).map(|scope| scope.connection);
+    served.chain(staff_connections(config)).collect()
 }
 
 fn staff_connections(config: &RealmConfig) -> impl Iterator<Item = ConnectionId> {

@@ -2090,7 +2090,7 @@ components:
     RetryAfter: {description: Seconds to wait., required: true, schema: {type: string, pattern: '^[0-9]+$'}}
 
   parameters:
-    Consistency: {name: consistency, in: query, description: '`linearizable` sees every write that was acknowledged before, and costs a round to a quorum; `local` is what the node has.', schema: {enum: [linearizable, local], default: linearizable}}
+    Consistency: {name: consistency, in: query, description: '`linearizable` sees every write that was acknowledged before, and costs a round to a quorum; `local` is what the node has. After 5 seconds without a quorum, a token gets only the state of the cluster.', schema: {enum: [linearizable, local], default: linearizable}}
     IfMatch: {name: If-Match, in: header, required: true, description: 'The revision that the change is based on, as an ETag gave it.', schema: {type: string, pattern: '^"[0-9]+"$'}}
     IfMatchLabel: {name: If-Match, in: header, description: Only if the label has this revision., schema: {type: string, pattern: '^"[0-9]+"$'}}
     IfNoneMatch: {name: If-None-Match, in: header, description: 'With the value *, only if there is no such label.', schema: {type: string}}
@@ -2514,8 +2514,8 @@ components:
       properties:
         offered: {type: array, minItems: 1, maxItems: 15, items: {anyOf: [{enum: [questions, email-code]}, {$ref: '#/components/schemas/Factor'}]}, title: 'Offered methods', description: 'Users register these, and prove who they are with them.'}
         needs: {$ref: '#/components/schemas/Requirement'}
-        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
-        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
+        questions_until: {type: [string, 'null'], pattern: '^[0-9]{4}-[0-9]{2}-[0-9]{2}$', title: 'If questions are no longer offered, they still work until', description: 'A date such as 2027-03-31, in UTC. Until its end a user who never had a factor may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.'}
     FirstPasswordSettings:
       type: object
       additionalProperties: false
@@ -3142,7 +3142,7 @@ components:
       properties:
         offered: {type: array, items: {$ref: '#/components/schemas/AuthenticationMethod'}}
         needs: {$ref: '#/components/schemas/Requirement'}
-        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators and the members of the privileged groups.'}
+        privileged: {oneOf: [{type: 'null'}, {$ref: '#/components/schemas/Privileged'}], title: 'Require more from privileged users', description: 'These are administrators, operators, protected accounts and the members of the privileged groups.'}
         questions_fade: {type: boolean, title: 'Questions count only for users without a factor', description: 'A user who has or had a factor cannot pass with questions any more.'}
     Requirement:
       type: object
@@ -3523,7 +3523,7 @@ components:
         passkeys: {type: boolean, title: 'Sign-in with a passkey alone'}
         fresh_for: {$ref: '#/components/schemas/Span', title: 'Require reauthentication after', description: 'After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.'}
         bulk_approval: {type: boolean, title: 'A second administrator approves each bulk task', description: 'Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.'}
-        first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site.'}
+        first_factor_needs_passcode: {type: boolean, title: 'The first factor of these roles needs a passcode', description: 'Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.'}
     WebhookUrl: {type: string, maxLength: 1000, examples: ['https://siem.corp.example/in'], description: 'Over http:// only an address of the node''s own host. `syslog+tls://HOST:PORT` names a syslog server, whose secret is empty. From feature level 7 a caller without the scope `config` reads `/(kept)` instead of path and query, which may contain a token. If you send `/(kept)`, the stored path and query stay.'}
     RecordFormat: {enum: [native, flat, ocsf-1.8, cef], default: native, description: 'Any other than `native` needs feature level 7. Over HTTP, `ocsf-1.8` comes as a JSON array and `cef` as lines of text.'}
     RecordDetails: {type: array, uniqueItems: true, items: {enum: [person, operator, note]}}
@@ -4443,7 +4443,7 @@ components:
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
         passcode_until: {$ref: '#/components/schemas/TimeOrNone'}
         account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
-        is_staff: {type: boolean, description: 'Whether the user may use the Admin or the Helpdesk site. Operators can then unlock self-service for them, and do nothing else.'}
+        is_staff: {type: boolean, description: 'Whether the user may use the Admin or the Helpdesk site. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done now, and has a use.'}
         workflows: {type: array, items: {type: object, additionalProperties: false, required: [id, name, description, tasks], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, description: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, first: {$ref: '#/components/schemas/Step'}}}}

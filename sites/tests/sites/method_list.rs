@@ -20,7 +20,7 @@ use crate::notify::{letters, with_mail};
 use crate::staff::{administrator, fields_of, send, set};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::mail::Notices;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
@@ -28,8 +28,11 @@ use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{Requirement, Workflow};
 use passquorum_domain::projections::mirror::Projection;
+use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{NodeId, PolicyId, WorkflowId};
+use passquorum_domain::types::ids::{KeyedHash, NodeId, PolicyId, WorkflowId};
+use passquorum_domain::types::time::Span;
+use passquorum_sites_engine::profiles::user_methods::assign_passcode;
 use uuid::Uuid;
 
 const PASSKEY: &str = "0";
@@ -313,4 +316,15 @@ async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
     let (mut browser, overview) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let page = press(&mut browser, "confirm-app").await;
     assert_eq!([overview, page].map(|page| page.html.contains("use these")), [false, true]);
+}
+
+#[tokio::test]
+async fn a_refused_passcode_names_the_protection_of_an_excluded_account() {
+    let world = world(Preset::Standard);
+    world.directory.edit("alice", |user| user.is_protected = true);
+    let actor = Actor::Administrator(KeyedHash(Default::default()));
+    let name = LoginName::parse("alice").unwrap();
+    let result = assign_passcode(&world.ports(), &actor, &name, Span(3_600_000)).await;
+    let message = result.err().unwrap().to_string();
+    assert!(message.contains("exclude_protected"), "{message}");
 }

@@ -6,8 +6,11 @@ use crate::cli::client::Client;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
-use passquorum_sites_engine::configuration::ways_in::{PolicyAudit, WayAnalysis};
+use passquorum_sites_engine::configuration::ways_in::{Asset, PolicyAudit, WayAnalysis};
 use serde_json::json;
+
+const STAFF_ADVICE: &str = ". For staff without a factor, other methods do not help, since the password alone registers one. Under [staff] in \
+    factors.toml, list all their roles in second_factor_roles, choose second_factors, and set first_factor_needs_passcode = true";
 
 pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), Failure> {
     let client = Client::of(data_dir(&output.local.dir)?);
@@ -39,7 +42,13 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), Failure> {
             Err(Failure { exit, message: format!("{why}: {}", names.join(", ")) })
         }
     };
-    fails(Exit::Warns, PolicyAudit::has_weak_way, "these policies have a weak way in; change their methods")?;
+    fails(Exit::Warns, PolicyAudit::has_weak_way, "these policies have a weak way in; change their methods")
+        .map_err(|mut failure| {
+            if audits.iter().any(exposes_staff_without_factor) {
+                failure.message.push_str(STAFF_ADVICE);
+            }
+            failure
+        })?;
     fails(
         Exit::NotKnown,
         |audit| !audit.unknown.is_empty(),
@@ -47,10 +56,40 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), Failure> {
     )
 }
 
+fn exposes_staff_without_factor(audit: &PolicyAudit) -> bool {
+    let staff = audit.accounts.iter().filter(|entry| entry.account.staff && !entry.account.has_factor);
+    staff.flat_map(|entry| &entry.ways).any(|way| way.needs.iter().eq([&Asset::Password]))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use passquorum_domain::types::ids::PolicyId;
+    use passquorum_sites_engine::configuration::ways_in::{AccountKind, AccountWays, WayIn};
+
+    #[test]
+    fn advice_names_the_settings_for_the_first_factor_of_staff() {
+        for (staff, asset, is_named) in
+            [(true, Asset::Password, true), (true, Asset::Answers, false), (false, Asset::Password, false)]
+        {
+            let way = WayIn { needs: [asset].into(), steps: Vec::new(), weak: true, through: None };
+            let audit = PolicyAudit {
+                id: PolicyId(uuid::Uuid::nil()),
+                name: "Everyone".into(),
+                accounts: vec![AccountWays {
+                    account: AccountKind { staff, has_factor: false },
+                    ways: vec![way],
+                }],
+                unknown: Vec::new(),
+                unknown_settings: Vec::new(),
+            };
+            let failure = check_audits(&[audit]).unwrap_err();
+            assert_eq!(failure.exit, Exit::Warns);
+            for setting in ["first_factor_needs_passcode", "second_factor_roles", "second_factors"] {
+                assert_eq!(failure.message.contains(setting), is_named, "{}", failure.message);
+            }
+        }
+    }
 
     #[test]
     fn unknown_settings_change_no_exit_code() {

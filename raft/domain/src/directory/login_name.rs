@@ -56,6 +56,17 @@ impl LoginName {
         Ok(Self::Account { domain: None, account: text.to_owned() })
     }
 
+    /// Drops the leading, trailing and repeated blanks that LDAP ignores. An alias stays, since no directory compares it.
+    #[must_use]
+    pub fn normalize_blanks(&self) -> Self {
+        let collapse = |part: &str| part.split_whitespace().collect::<Vec<_>>().join(" ");
+        let mut name = self.clone();
+        let (Self::Account { account: text, .. } | Self::Value { value: text, .. } | Self::Address(text)) =
+            &mut name;
+        *text = text.split('@').map(collapse).collect::<Vec<_>>().join("@");
+        name
+    }
+
     /// The domain that it names.
     #[must_use]
     pub fn domain(&self) -> Option<&str> {

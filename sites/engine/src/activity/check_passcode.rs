@@ -65,7 +65,7 @@ impl ActivityHandler for PasscodeAuthentication {
         if matches!(verdict, Verdict::Passed) {
             // The user may have become privileged after the assignment.
             if source == PasscodeSource::Helpdesk && context.standing().await?.is_privileged() {
-                return Err(Failure::new(ErrorCode::Forbidden).saying(Key("passcode-not-for-staff")));
+                return Err(Failure::new(ErrorCode::Forbidden).saying(text::PASSCODE_NOT_FOR_STAFF));
             }
             basis::verify_proved(context).await?;
             private_address::drop_after_passcode(context).await?;

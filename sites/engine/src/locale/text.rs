@@ -14,6 +14,7 @@ pub const NAME_THE_DOMAIN: Key = Key("name-the-domain");
 pub const WRONG_ANSWERS: Key = Key("wrong-answers");
 pub const WRONG_ANSWER: Key = Key("wrong-answer");
 pub const WRONG_PASSCODE: Key = Key("wrong-passcode");
+pub const PASSCODE_NOT_FOR_STAFF: Key = Key("passcode-not-for-staff");
 pub const CALLER_NOT_VERIFIED: Key = Key("caller-not-verified");
 pub const NO_PASSWORD_CAN_BE_MADE: Key = Key("no-password-can-be-made");
 pub const CHECK_OVER: Key = Key("check-over");

@@ -19,6 +19,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::mail::MailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
+use passquorum_domain::policy::scope::ScopeDecision;
 use passquorum_domain::policy::workflow::{Activity, Registrable, WorkflowKind};
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::Actor;
@@ -200,11 +201,16 @@ pub async fn assign_passcode(
     let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
     let record = &serving.map_or(&matches.first, |(_, matched)| matched).record;
     let enrols = ports.is_at(FeatureLevel::EIGHTH) && !assessment.standing.second_factors(&config).is_empty();
+    let is_excluded =
+        assessment.decisions.iter().any(|decision| matches!(decision.scope, ScopeDecision::Protected(_)));
     let why_unusable = match serving {
         _ if assessment.standing.is_access_account() => {
             Some("This is an access account, which no policy serves.")
         }
         _ if enrols => None,
+        None if is_excluded => Some(
+            "This is a protected account, and its policy excludes those (exclude_protected). Set its password in the directory, or add one of its groups to that policy's exceptions (protected_groups).",
+        ),
         None if assessment.skip_reason().is_some() => Some(
             "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a factor serve this user.",
         ),

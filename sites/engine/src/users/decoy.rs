@@ -5,7 +5,7 @@ use super::DecoyUser;
 use crate::failure::Failure;
 use crate::ports::Ports;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::directory::UserRef;
+use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::mail::MailAddress;
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind};
 use passquorum_domain::policy::workflow::QuestionSort;
@@ -57,14 +57,15 @@ pub fn masked_address(
     typed: &str,
     sender: &MailAddress,
 ) -> Result<String, Failure> {
+    let name = LoginName::parse(typed).map(|name| name.normalize_blanks().to_string()).unwrap_or_default();
+    let account = name.rsplit('\\').next().unwrap_or_default();
     let identifier = config.general.logon.identifier.as_ref();
     let by_mail = identifier.is_some_and(|identifier| identifier.attribute.eq_ignore_ascii_case("mail"));
-    if let (true, Ok(address)) = (by_mail, typed.parse::<MailAddress>()) {
+    if let (true, Ok(address)) = (by_mail, account.parse::<MailAddress>()) {
         return Ok(address.masked());
     }
     let data = [b"passquorum decoy address: ".as_slice(), &subject.0].concat();
     let KeyedHash([chance, letter, side, ..]) = ports.vault.keyed_hash(Purpose::Subject, &data)?;
-    let account = typed.rsplit('\\').next().unwrap_or(typed);
     let may_be_own = identifier.is_none() && chance < 208;
     let own = account.chars().next().filter(|first| first.is_ascii_alphanumeric() && may_be_own);
     let first = own.unwrap_or(char::from(b'a' + letter % 26));

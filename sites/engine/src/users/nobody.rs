@@ -30,7 +30,8 @@ impl<'c> DecoyUser<'c> {
             let data = format!("passquorum nobody{directory}: {}", account.to_lowercase());
             ports.vault.keyed_hash(Purpose::Subject, data.as_bytes())
         };
-        let (account, searched) = resolve(config, name);
+        let name = name.normalize_blanks();
+        let (account, searched) = resolve(config, &name);
         let mut candidates = Vec::new();
         for (index, connection) in config.user_connections().enumerate() {
             let mut earlier = config.user_connections().take(index);

@@ -95,3 +95,45 @@ fn lookalike_aliases_are_refused_unless_stored_and_then_stay_apart() {
         }
     }
 }
+
+#[tokio::test]
+async fn extra_blanks_share_the_counter_of_real_and_unknown_names() {
+    let world = World::raised();
+    world.consensus.configure(ConfigChange::Replace(Box::new(two_connections(&world, "DC=other,DC=com"))));
+    world.directory.edit("alice", |user| user.record.account = "alice lee".into());
+    for account in ["alice", "zelda"] {
+        for (spelling, left) in
+            [("EXAMPLE\\* lee", 4), ("EXAMPLE \\ *  lee", 3), ("*\u{a0}lee @ example.com", 2)]
+        {
+            let name = spelling.replace('*', account);
+            let mut browser = Browser::new(world.node("n1"));
+            start(&mut browser, "register", &name).await;
+            let page = browser.post(STEP, &[("password", "Wrong-Pass-1")]).await;
+            assert!(page.html.contains(&format!("{left} attempts left")), "{name}: {}", page.html);
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_account_with_repeated_blanks_is_found() {
+    let world = World::new();
+    world.directory.edit("alice", |user| user.record.account = "alice  lee".into());
+    let name = LoginName::parse("alice  lee").unwrap();
+    let found = users::find_near(&world.ports(), &config(), &name, None).await.unwrap();
+    assert!(matches!(found, users::UserMatch::One(_)));
+}
+
+#[test]
+fn extra_blanks_do_not_change_a_decoy_address() {
+    let world = World::new();
+    let ports = world.ports();
+    let config = config();
+    let sender = "reset@example.com".parse().unwrap();
+    for account in ["zelda", "yuri", "xavier"] {
+        let subject = users::nobody(&ports, &config, &LoginName::parse(account).unwrap()).unwrap();
+        let mask = |typed: &str| {
+            users::decoy::masked_address(&ports, &config, subject, None, typed, &sender).unwrap()
+        };
+        assert_eq!(mask(&format!("EXAMPLE\\ {account}")), mask(account));
+    }
+}

@@ -92,7 +92,9 @@ async fn a_passcode_does_not_work_for_a_user_who_has_joined_the_staff_since() {
     let world = realm();
     let passcode = passcode_for(&world, "alice").await;
     world.directory.edit("alice", |user| user.groups.push(group("PQ Admins").group));
-    says(&use_passcode(&world, "alice", &passcode).await.1, "does not work for you");
+    let page = use_passcode(&world, "alice", &passcode).await.1;
+    says(&page, "does not work for you");
+    assert!(!page.html.contains("right role"), "{}", page.html);
 }
 
 #[tokio::test]

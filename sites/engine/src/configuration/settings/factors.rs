@@ -324,7 +324,7 @@ pub const SECOND_FACTORS: Setting = setting(
 pub const FIRST_FACTOR: Setting = setting(
     "first_factor_needs_passcode",
     "The first factor of these roles needs a passcode",
-    "Otherwise a stolen password is enough to register one on the Self-Service site.",
+    "Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.",
     Entry::Check,
 );
 
@@ -374,6 +374,6 @@ pub const QUESTIONS_FADE: Setting = setting(
 pub const PRIVILEGED: Setting = setting(
     "privileged",
     "Require more from privileged users",
-    "These are administrators, operators and the members of the privileged groups.",
+    "These are administrators, operators, protected accounts and the members of the privileged groups.",
     Entry::Own,
 );

@@ -58,7 +58,7 @@ const EACH_TASK: &[Named] = &[
     explained(
         "remove-method",
         "Remove a method",
-        "For a lost app, passkey, phone or list of recovery codes. After the last one the password alone registers new ones.",
+        "For a lost app, passkey, phone or list of recovery codes. After the last one the user needs a passcode to register again.",
     ),
     explained(
         "send-first-password-link",

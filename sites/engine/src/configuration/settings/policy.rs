@@ -21,7 +21,7 @@ pub const OFFERED_METHODS: Setting = setting(
 pub const QUESTIONS_UNTIL: Setting = setting(
     "questions_until",
     "If questions are no longer offered, they still work until",
-    "A date such as 2027-03-31, in UTC. Until its end a user with only security questions may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.",
+    "A date such as 2027-03-31, in UTC. Until its end a user who never had a factor may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.",
     Entry::LineOrNone,
 );
 
