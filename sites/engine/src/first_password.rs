@@ -72,6 +72,9 @@ impl<'s> NewAccount<'s> {
             return Ok(Err(Key("not-there")));
         };
         let assessment = standing::assess(config, &matches).await?;
+        if assessment.standing.is_unknown() {
+            return Ok(Err(Key("standing-unknown")));
+        }
         if assessment.standing.is_privileged() {
             return Ok(Err(Key("link-not-for-privileged")));
         }
@@ -182,6 +185,11 @@ async fn still_new<'s>(
         Ok(account) if account.subject != subject => "The link is for another directory.".to_owned(),
         Ok(account) if link.survives(account.password()) => return Ok(account),
         Ok(_) => "The password was set after the link was sent.".to_owned(),
+        // The link works again once the group is back, so its holder must not read that it is void.
+        Err(why @ Key("standing-unknown")) => {
+            let note = format!("{note}: {}", Texts::english().text(why.0));
+            return Err(refuse(ports, Some(subject), &note).await.saying(why));
+        }
         Err(why) => Texts::english().text(why.0),
     };
     Err(refuse(ports, Some(subject), &format!("{note}: {why}")).await)

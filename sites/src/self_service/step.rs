@@ -22,7 +22,7 @@ use passquorum_sites_engine::self_service::run_page::{PageContent, Part, ProofKi
 use passquorum_sites_engine::self_service::{SelfServiceAnswer, ShownStep};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
-use passquorum_sites_engine::visitor::step_form::StepForm;
+use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]
@@ -53,19 +53,38 @@ impl WaysOut {
         door: EntryPoint,
         (present, proof): (WorkflowKind, ProofKind),
     ) -> Self {
-        let config = app.ports.local_config();
         let is_way_out = |kind: WorkflowKind| match kind {
             WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&present),
             WorkflowKind::UsePasscode => proof != ProofKind::Passcode,
             _ => false,
         };
-        let tasks = TASKS.iter().filter(|(kind, _)| is_way_out(*kind) && door.offers(*kind)).filter_map(
-            |(kind, slug)| {
-                let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
-                (!workflow.hidden).then(|| (*slug, visit.said(&workflow.name, &workflow.names)))
-            },
-        );
-        Self { tasks: tasks.collect() }
+        Self { tasks: list_tasks(app, visit, door, is_way_out) }
+    }
+}
+
+/// The visible tasks of some kinds, each with its name in URLs and its title.
+fn list_tasks(
+    app: &App,
+    visit: &Visit,
+    entry_point: EntryPoint,
+    filter: impl Fn(WorkflowKind) -> bool,
+) -> Vec<(&'static str, String)> {
+    let config = app.ports.local_config();
+    let tasks = TASKS.iter().filter(|(kind, _)| filter(*kind) && entry_point.offers(*kind)).filter_map(
+        |(kind, slug)| {
+            let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
+            (!workflow.hidden).then(|| (*slug, visit.said(&workflow.name, &workflow.names)))
+        },
+    );
+    tasks.collect()
+}
+
+fn add_passcode_link(front: &Front, visit: &Visit, form: &mut StepForm) {
+    let is_note = |field: &Field| field.name == StepForm::NEEDS_PASSCODE;
+    let Some(group) = form.groups.iter_mut().find(|group| group.fields.iter().any(is_note)) else { return };
+    for (slug, title) in list_tasks(&front.app, visit, front.door, |kind| kind == WorkflowKind::UsePasscode) {
+        let value = format!("{}start/{slug}", front.door.home());
+        group.fields.push(Field { value, is_required: false, ..Field::new(slug, title, InputKind::Link) });
     }
 }
 
@@ -172,6 +191,7 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
     let RunPage { bar: parts, at } = shown.in_words(&visit.spoken.texts)?;
     match at {
         PageContent::Step { mut form, problems: earlier, csrf, proof } => {
+            add_passcode_link(front, visit, &mut form);
             let ways_out = proof.map(|proof| WaysOut::of(&front.app, visit, front.door, (kind, proof)));
             let problems = if problems.is_empty() { earlier } else { problems };
             let page = Page::with_token(&front.app, visit, Site::SelfService, name, csrf);

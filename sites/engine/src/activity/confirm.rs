@@ -50,9 +50,12 @@ pub(super) fn choice(ways: &[Factor], settings: &FactorSettings, texts: &Texts) 
         ))
     };
     let mut fields: Vec<_> = ways.iter().filter_map(way).collect();
-    let advice =
-        if fields.is_empty() { texts.text("confirm-no-way") } else { texts.text("methods-confirm-other") };
-    fields.push(Field::new("", advice, InputKind::Note));
+    let advice = if fields.is_empty() {
+        Field::new(StepForm::NEEDS_PASSCODE, texts.text("confirm-no-way"), InputKind::Note)
+    } else {
+        Field::new("", texts.text("methods-confirm-other"), InputKind::Note)
+    };
+    fields.push(advice);
     Group { legend: Some(Legend::Heading(texts.text("methods-confirm"))), fields }
 }
 

@@ -179,7 +179,11 @@ async fn unconfirmed(
     if context.progress.within.detour.is_some() || overview::has_button(form) {
         return confirm::submit(context, ways, form).await;
     }
-    finish(context, &MethodOverview::read(context, settings).await?, settings).await
+    let overview = MethodOverview::read(context, settings).await?;
+    Ok(match finish(context, &overview, settings).await? {
+        Verdict::Again(_) if ways.is_empty() => wrong(Key("confirm-no-way")),
+        other => other,
+    })
 }
 
 /// Handles a button of the overview.

@@ -1,9 +1,10 @@
 //! Lasting warnings about a realm that works. They are notes, so they change no exit code.
 
 use crate::ports::Ports;
-use crate::users::{identity, standing};
-use passquorum_domain::config::RealmConfig;
+use crate::users::{identity, missing_groups, standing};
+use futures::future::{join, join_all};
 use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::projections::findings::{Finding, Severity};
@@ -17,10 +18,16 @@ const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(2);
 pub async fn list(ports: &Ports) -> Vec<Finding> {
     let state = ports.consensus.local();
     let Some(config) = state.config() else { return Vec::new() };
-    let mut notices = timeout(DIRECTORY_TIMEOUT, identity::notices(ports, &state)).await.unwrap_or_else(|_| {
-        let what = "It is not known whether two directories hold the same id, because one did not respond in time.";
+    let ids = timeout(DIRECTORY_TIMEOUT, identity::notices(ports, &state));
+    let groups =
+        join_all(config.connections.iter().map(|connection| check_groups(ports, config, connection)));
+    let (ids, groups) = join(ids, groups).await;
+    let mut notices = ids.unwrap_or_else(|_| {
+        let what =
+            "It is not known whether two directories hold the same id, because one did not respond in time.";
         vec![note(what.to_owned(), "Run passquorum doctor --check to see which directory is slow.")]
     });
+    notices.extend(groups.into_iter().flatten());
     notices.extend(check_config(ports, config));
     notices
 }
@@ -32,6 +39,13 @@ pub(super) fn list_added(ports: &Ports, present: &RealmConfig, next: &RealmConfi
         .into_iter()
         .filter(|notice| known.iter().all(|old| old.what != notice.what));
     added.map(|notice| format!("{} {}", notice.what, notice.remedy)).collect()
+}
+
+/// A directory that does not respond gives no notice: `doctor` reports it as a fault.
+async fn check_groups(ports: &Ports, config: &RealmConfig, connection: &DomainConnection) -> Vec<Finding> {
+    let result = timeout(DIRECTORY_TIMEOUT, missing_groups::find(ports, config, connection)).await;
+    let Ok(Ok(groups)) = result else { return Vec::new() };
+    groups.iter().map(|group| note(group.describe(), group.remedy())).collect()
 }
 
 fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {

@@ -62,7 +62,10 @@ pub(super) async fn find(
         (owner.record.status.disabled, "is disabled"),
         (!belonging.to.is_empty(), "is in an excluded group"),
         (standings.iter().any(|standing| standing.is_protected()), "is a protected account"),
-        (standings.iter().any(|standing| standing.is_staff()), "has a role on the Admin or Helpdesk site"),
+        (
+            standings.iter().any(|standing| standing.is_staff()),
+            "is in a group with a role on the Admin or Helpdesk site",
+        ),
         (standings.iter().any(|standing| standing.is_access_account()), "is an access account"),
         (!owner.may_change, "may not change its password"),
     ];

@@ -76,6 +76,12 @@ pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result
     };
     let assessment = standing::assess(config, &matches).await?;
     let Some(serving) = assessment.serving()? else {
+        if assessment.standing.is_unknown()
+            && let Some(covering) = assessment.covering()?
+            && may_help(&operator, helps_all, covering.policy).await?
+        {
+            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("standing-unknown")));
+        }
         return Ok(UserSearch::NotServed);
     };
     if !may_help(&operator, helps_all, serving.policy).await? {
@@ -112,7 +118,7 @@ async fn status_of(
     let stored = profile_store::read(ports, &**directory, &record.user).await?;
     // Below feature level 9 the realm does not remember an operator by an issuer's claim.
     let is_own = subject == context.staff.subject;
-    let is_privileged = is_own || standing.is_privileged();
+    let is_privileged = is_own || standing.may_be_privileged();
     let counter = state.user_counter(subject, now);
     let locked = counter
         .and_then(|counter| counter.locked_at(now))

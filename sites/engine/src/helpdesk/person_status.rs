@@ -203,12 +203,14 @@ impl PersonStatus {
 
     /// Operators cannot reset the passwords of such users, so that none gains more rights or acts as another.
     pub fn is_privileged(&self) -> bool {
-        self.is_own || self.standing.is_privileged()
+        self.is_own || self.standing.may_be_privileged()
     }
 
     pub(super) fn privileged_refusal(&self) -> Key {
         if self.is_own || self.standing.is_staff() {
             Key("staff-not-helped")
+        } else if self.standing.is_unknown() {
+            Key("standing-unknown")
         } else {
             Key("protected-not-helped")
         }

@@ -7,6 +7,7 @@ use crate::passwords::age::PasswordDates;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
+use crate::users::missing_groups::{self, GroupPurpose, MissingGroup};
 use crate::users::standing::{self, PolicyDecision, SkipReason, Standing};
 use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
@@ -45,17 +46,26 @@ pub struct StandingSummary {
 }
 
 impl StandingSummary {
-    fn new(standing: Standing, claimed: &[RoleScope]) -> Self {
+    fn new(standing: Standing, claimed: &[RoleScope], missing: &[MissingGroup]) -> Self {
         let labels = [
             standing.is_staff().then_some("staff"),
             standing.is_protected().then_some("protected account"),
             standing.is_access_account().then_some("access account"),
-            (!standing.is_privileged()).then_some("ordinary user"),
+            standing.is_unknown().then_some("unknown"),
+            (!standing.may_be_privileged()).then_some(if missing.is_empty() {
+                "ordinary user"
+            } else {
+                "no known role"
+            }),
         ];
         let mut text = labels.into_iter().flatten().collect::<Vec<_>>().join(", ");
         if !claimed.is_empty() {
             let names: Vec<_> = claimed.iter().map(|role| role.group.as_str()).collect();
             text = format!("{text} (an identity provider has claimed {})", names.join("; "));
+        }
+        if !missing.is_empty() {
+            let causes: Vec<_> = missing.iter().map(describe_missing).collect();
+            text = format!("{text}. {}", causes.join(" "));
         }
         Self {
             staff: standing.is_staff(),
@@ -86,7 +96,16 @@ pub struct Decided {
     pub serves: bool,
 }
 
-fn in_words(decision: &ScopeDecision, serves: bool) -> String {
+fn describe_missing(group: &MissingGroup) -> String {
+    format!("{} {}", group.describe(), group.remedy())
+}
+
+fn in_words(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
+    if let ScopeDecision::Protected(part) = decision
+        && let Some(group) = missing.iter().find(|group| group.purpose == GroupPurpose::Protected)
+    {
+        return format!("excluded, although the user is {part}. {}", describe_missing(group));
+    }
     match decision {
         ScopeDecision::Allowed(part) if serves => format!("serves: {part}"),
         ScopeDecision::Allowed(part) => {
@@ -103,8 +122,11 @@ fn in_words(decision: &ScopeDecision, serves: bool) -> String {
     }
 }
 
-fn describe_skip(reason: SkipReason) -> &'static str {
+fn describe_skip(reason: SkipReason, is_unknown: bool) -> &'static str {
     match reason {
+        SkipReason::Delegated if is_unknown => {
+            "passed over: it has administrators of its own, and a group of administrators is missing"
+        }
         SkipReason::Delegated => {
             "passed over: it has administrators of its own, so it serves no staff and no protected account"
         }
@@ -126,8 +148,14 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
     let mut serving = None;
     let assessment = standing::assess(config, &matches).await?;
     let subject = users::subject(ports, matches.user())?;
-    let standing =
-        Box::new(StandingSummary::new(assessment.standing, state.claimed_groups(subject, ports.now())));
+    let mut missing = Vec::new();
+    for matched in matches.iter() {
+        let connection = config.connection(matched.record.user.connection).ok_or(Rejection::NotFound)?;
+        missing.extend(missing_groups::find(ports, config, connection).await?);
+    }
+    let claimed = state.claimed_groups(subject, ports.now());
+    let standing = Box::new(StandingSummary::new(assessment.standing, claimed, &missing));
+    let is_unknown = assessment.standing.is_unknown();
     let is_passed_over = assessment.skip_reason() == Some(SkipReason::Delegated);
     let is_undecided = assessment.serving().is_err();
     let decided = assessment.decisions.into_iter().map(
@@ -142,8 +170,10 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             Decided {
                 id: policy.id,
                 name: policy.name.clone(),
-                why: skipped
-                    .map_or_else(|| in_words(&decision, serves), |reason| describe_skip(reason).to_owned()),
+                why: skipped.map_or_else(
+                    || in_words(&decision, serves, &missing),
+                    |reason| describe_skip(reason, is_unknown).to_owned(),
+                ),
                 decision,
                 serves,
             }
@@ -157,7 +187,7 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanatio
             let stored = profile_store::read(ports, &*matched.directory, &record.user).await?;
             ResetVerdict::of(ports, &state, policy, matched, &stored).await?
         }
-        _ if is_passed_over => ResetObstacle::Staff.into(),
+        _ if is_passed_over && !is_unknown => ResetObstacle::Staff.into(),
         _ => ResetObstacle::NoPolicy.into(),
     };
     let account = Box::new(ExplainedAccount {

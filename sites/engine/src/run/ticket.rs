@@ -209,7 +209,7 @@ async fn open_and_do<T, E: Undone>(
     let TicketedChange { actor, subject, standing, ticket, kind, note, notice, run } = change;
     // A helpdesk workflow changes nothing under its own ticket, and may lift the lock of staff.
     let is_by_operator = matches!(actor, Actor::Helpdesk(_)) && kind != TicketKind::HelpdeskWorkflow;
-    if standing.is_access_account() || (is_by_operator && standing.is_privileged()) {
+    if standing.is_access_account() || (is_by_operator && standing.may_be_privileged()) {
         return Err(Failure::new(ErrorCode::Forbidden));
     }
     let letter = match notice {

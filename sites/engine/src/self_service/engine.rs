@@ -425,6 +425,7 @@ enum NotServed {
     Ambiguous,
     AccessAccount,
     PrivilegedInDelegatedPolicy,
+    AdministratorGroupMissing,
     OutsideEveryScope,
     TaskNotOffered,
 }
@@ -454,6 +455,7 @@ async fn served<'c>(
     let Some(ServingPolicy { policy, matched, .. }) = assessment.serving()? else {
         return Ok(Err(match assessment.skip_reason() {
             _ if assessment.standing.is_access_account() => NotServed::AccessAccount,
+            Some(_) if assessment.standing.is_unknown() => NotServed::AdministratorGroupMissing,
             Some(_) => NotServed::PrivilegedInDelegatedPolicy,
             None => NotServed::OutsideEveryScope,
         }));

@@ -23,6 +23,7 @@ pub struct Standing {
     is_staff: bool,
     is_protected: bool,
     is_access_account: bool,
+    is_admin_group_missing: bool,
     needs_second_factor: bool,
 }
 
@@ -47,6 +48,18 @@ impl Standing {
     #[must_use]
     pub fn is_privileged(self) -> bool {
         self.is_staff || self.is_protected || self.is_access_account
+    }
+
+    /// Whether the user looks ordinary, but may be in a group of administrators that the directory cannot find.
+    #[must_use]
+    pub fn is_unknown(self) -> bool {
+        self.is_admin_group_missing && !self.is_privileged()
+    }
+
+    /// What operators, their passcodes, links and delegated policies go by.
+    #[must_use]
+    pub fn may_be_privileged(self) -> bool {
+        self.is_privileged() || self.is_admin_group_missing
     }
 
     /// The factors of which this user's sign-in needs one.
@@ -154,7 +167,10 @@ pub async fn privileged_needs(
     let needs = methods.needs.and(privileged.needs);
     let Some(matches) = matches_of(ports, config, user).await? else { return Ok(Some(needs)) };
     let memberships = Memberships::read(config, &matches, &privileged.groups).await?;
-    let applies = memberships.standing(config).is_privileged()
+    let standing = memberships.standing(config);
+    // A later policy may have been chosen only because this requirement demands a factor.
+    let applies = standing.is_privileged()
+        || (standing.is_unknown() && memberships.skips_first_policy(config, standing))
         || privileged.groups.iter().any(|group| memberships.contains(group) || memberships.is_gone(group));
     Ok(applies.then_some(needs))
 }
@@ -254,6 +270,7 @@ impl<'m> Memberships<'m> {
             is_staff: is_operator || !admin_groups.is_empty(),
             is_protected: self.by_connection.iter().any(|(_, belonging)| belonging.is_protected),
             is_access_account: self.matches.is_access_account(config),
+            is_admin_group_missing: config.administrators.iter().any(|group| self.is_gone(&group.members())),
             needs_second_factor: need_factor(config, &admin_groups)
                 || (is_operator && operators_need_factor(config)),
         }
@@ -277,7 +294,7 @@ impl<'m> Memberships<'m> {
                 None
             } else if standing.is_access_account {
                 Some(SkipReason::AccessAccount)
-            } else if standing.is_privileged() {
+            } else if standing.may_be_privileged() {
                 skip_for_privileged(config, policy, follows_delegated)
             } else {
                 None
@@ -286,6 +303,15 @@ impl<'m> Memberships<'m> {
             decisions.push(decision);
         }
         decisions
+    }
+
+    fn skips_first_policy(&self, config: &RealmConfig, standing: Standing) -> bool {
+        self.decide(config, standing)
+            .into_iter()
+            .find(|decision| {
+                matches!(decision.scope, ScopeDecision::Allowed(_) | ScopeDecision::Undecided(_))
+            })
+            .is_some_and(|decision| decision.skipped.is_some())
     }
 
     /// One scope that allows is enough. Otherwise the strongest decision counts.

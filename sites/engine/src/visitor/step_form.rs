@@ -22,6 +22,9 @@ pub struct StepForm {
 }
 
 impl StepForm {
+    /// The name of a note which says that only a passcode helps. A page adds the link, since that depends on its entry point.
+    pub const NEEDS_PASSCODE: &'static str = "needs-passcode";
+
     /// A form with this heading and the button *Continue*.
     pub fn new(kind: &str, title: String, texts: &Texts) -> Self {
         let buttons = vec![Button::new("", texts.text("continue"))];

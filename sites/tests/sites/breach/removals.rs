@@ -98,3 +98,12 @@ async fn a_removal_at_level_eight_is_emailed_and_remembered() {
     raise_to(&world, FeatureLevel::NINTH);
     assert!(needs_passcode(&world, "alice").await);
 }
+
+#[tokio::test]
+async fn a_bulk_removal_email_mentions_the_passcode() {
+    let world = World::raised();
+    enrol(&world, 0).await;
+    request(&mut administrator(&world).await, &[STAFF, REMOVE]).await;
+    work_off(&world, 1).await;
+    assert!(crate::notify::letters(&world).iter().any(|email| email.text.contains("you need a passcode")));
+}

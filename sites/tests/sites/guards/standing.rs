@@ -23,19 +23,19 @@ use std::net::IpAddr;
 
 const FORGET: &str = "/admin/users/forget-claim";
 
-fn config(world: &World) -> RealmConfig {
+pub(super) fn config(world: &World) -> RealmConfig {
     RealmConfig::clone(world.consensus.state().config().unwrap())
 }
 
-fn delegate(world: &World) {
+pub(super) fn delegate(world: &World) {
     give(world, "olga", AdminRole::PolicyAdministrator([POLICY].into()));
 }
 
-async fn explain(world: &World, account: &str) -> Value {
+pub(super) async fn explain(world: &World, account: &str) -> Value {
     json!(explained::explain(&world.ports(), &LoginName::parse(account).unwrap()).await.unwrap())
 }
 
-async fn reset_as_operator(world: &World) -> Page {
+pub(super) async fn reset_as_operator(world: &World) -> Page {
     help(world, "reset", "alice", &[("how", "made")]).await
 }
 
@@ -78,7 +78,9 @@ async fn an_unproven_membership_protects_without_giving_a_role() {
     let mut browser = Browser::new(world.node("n1"));
     sign_in(&mut browser, "admin", "alice", "Alice-0ld-Secret").await;
     assert!(!is_in(&mut browser).await);
-    assert_eq!(reset_as_operator(&world).await.status, StatusCode::FORBIDDEN);
+    let page = reset_as_operator(&world).await;
+    assert_eq!(page.status, StatusCode::FORBIDDEN);
+    says(&page, "is in a group of administrators or operators");
 }
 
 #[tokio::test]

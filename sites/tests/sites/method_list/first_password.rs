@@ -194,3 +194,14 @@ async fn a_link_whose_use_got_no_answer_still_serves_its_run_and_a_changed_one_s
     assert!(open(&world, &link).await.1.html.contains(VOID));
     assert_eq!(choose(&mut browser, FIRST).await.heading(), METHODS);
 }
+
+#[tokio::test]
+async fn a_link_waits_while_an_admin_group_is_missing() {
+    let world = hiring();
+    let link = sent(&world).await;
+    world.directory.lose("CN=PQ Admins,DC=example,DC=com");
+    let (_, page) = open(&world, &link).await;
+    assert!(page.html.contains("A group of administrators is missing"), "{}", page.html);
+    world.directory.find_again();
+    assert_eq!(open(&world, &link).await.1.heading(), NEW_PASSWORD);
+}

@@ -117,3 +117,16 @@ async fn a_passed_outside_factor_is_remembered() {
     assert_needs_passcode(&world).await;
     assert_contains(&overview(&world, "bob", "Bob-0ld-Secret").await.1, "name=\"add-app\"");
 }
+
+#[tokio::test]
+async fn my_methods_leads_to_the_passcode_after_the_last_factor() {
+    let world = world(Preset::Standard);
+    add_and_remove_app(&world).await;
+    let mut browser = Browser::new(world.node("n1"));
+    start(&mut browser, "register", "alice").await;
+    let page = browser.post(STEP, &[("password", "Alice-0ld-Secret")]).await;
+    assert_contains(&page, "href=\"/self-service/start/use-passcode\"");
+    let page = browser.post(STEP, &[]).await;
+    assert!(!page.html.contains("Add a"), "{}", page.html);
+    assert_contains(&page, "I Have a Passcode");
+}
