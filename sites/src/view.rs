@@ -355,7 +355,9 @@ pub(crate) fn failure_page(app: &App, visit: &Visit, failure: &Failure) -> Respo
     let until = |until: Timestamp| page.say(&text::lock_ends(until, app.ports.now()));
     let what = page.say(&failure.what());
     // The engine returns its messages translated, so there is no key to compare.
-    let has_own_remedy = what == page.say(&text::PASSCODE_NOT_FOR_STAFF.into());
+    let has_own_remedy = [text::PASSCODE_NOT_FOR_STAFF, text::STANDING_UNKNOWN]
+        .into_iter()
+        .any(|key| what == page.say(&key.into()));
     let template = FailurePage {
         what,
         remedy: (!has_own_remedy).then(|| page.remedy(failure)),

@@ -3,6 +3,7 @@
 
 pub mod decoy;
 pub mod identity;
+pub(crate) mod missing_groups;
 mod nobody;
 pub mod roles;
 pub mod standing;

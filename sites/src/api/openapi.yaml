@@ -4443,7 +4443,7 @@ components:
         credentials: {type: array, items: {$ref: '#/components/schemas/UserCredential'}}
         passcode_until: {$ref: '#/components/schemas/TimeOrNone'}
         account: {type: object, additionalProperties: false, required: [locked, disabled, expired, must_change_password], properties: {locked: {type: boolean}, disabled: {type: boolean}, expired: {type: boolean}, must_change_password: {type: boolean}}}
-        is_staff: {type: boolean, description: 'Whether the user may use the Admin or the Helpdesk site. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
+        is_staff: {type: boolean, description: 'Whether the user is in a group of administrators or operators. Operators can then unlock self-service for them, and do nothing else. The same limit holds for a protected account.'}
         caller: {$ref: '#/components/schemas/CallerCheck'}
         tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}, description: 'What may be done now, and has a use.'}
         workflows: {type: array, items: {type: object, additionalProperties: false, required: [id, name, description, tasks], properties: {id: {$ref: '#/components/schemas/Id'}, name: {type: string}, description: {type: string}, tasks: {type: array, items: {$ref: '#/components/schemas/HelpdeskTask'}}, first: {$ref: '#/components/schemas/Step'}}}}

@@ -64,8 +64,16 @@ impl ActivityHandler for PasscodeAuthentication {
             spend(context, "passcode", text::WRONG_PASSCODE, (secret, typed.guessable_as()), by).await?;
         if matches!(verdict, Verdict::Passed) {
             // The user may have become privileged after the assignment.
-            if source == PasscodeSource::Helpdesk && context.standing().await?.is_privileged() {
-                return Err(Failure::new(ErrorCode::Forbidden).saying(text::PASSCODE_NOT_FOR_STAFF));
+            if source == PasscodeSource::Helpdesk {
+                let standing = context.standing().await?;
+                if standing.may_be_privileged() {
+                    let reason = if standing.is_unknown() {
+                        Key("standing-unknown")
+                    } else {
+                        text::PASSCODE_NOT_FOR_STAFF
+                    };
+                    return Err(Failure::new(ErrorCode::Forbidden).saying(reason));
+                }
             }
             basis::verify_proved(context).await?;
             private_address::drop_after_passcode(context).await?;

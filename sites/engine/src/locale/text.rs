@@ -15,6 +15,7 @@ pub const WRONG_ANSWERS: Key = Key("wrong-answers");
 pub const WRONG_ANSWER: Key = Key("wrong-answer");
 pub const WRONG_PASSCODE: Key = Key("wrong-passcode");
 pub const PASSCODE_NOT_FOR_STAFF: Key = Key("passcode-not-for-staff");
+pub const STANDING_UNKNOWN: Key = Key("standing-unknown");
 pub const CALLER_NOT_VERIFIED: Key = Key("caller-not-verified");
 pub const NO_PASSWORD_CAN_BE_MADE: Key = Key("no-password-can-be-made");
 pub const CHECK_OVER: Key = Key("check-over");

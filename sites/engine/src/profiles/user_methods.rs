@@ -211,6 +211,9 @@ pub async fn assign_passcode(
         None if is_excluded => Some(
             "This is a protected account, and its policy excludes those (exclude_protected). Set its password in the directory, or add one of its groups to that policy's exceptions (protected_groups).",
         ),
+        None if assessment.standing.is_unknown() && assessment.skip_reason().is_some() => Some(
+            "This user's policy has administrators of its own, and cannot serve them while a group of administrators is missing. Run passquorum status to see which.",
+        ),
         None if assessment.skip_reason().is_some() => Some(
             "Staff and protected accounts cannot register in a policy that has administrators of its own. Let a policy that requires a factor serve this user.",
         ),
