@@ -125,11 +125,12 @@ mod tests {
     use std::path::Path;
 
     /// Forms that are only a button, and those of the sign-in.
-    const WITHOUT_FIELDS: [&str; 11] = [
+    const WITHOUT_FIELDS: [&str; 12] = [
         "/sign-",
         "/remove",
         "/revoke",
         "/retry",
+        "/forget-claim",
         "/rebuild",
         "/approve",
         "/stop",

@@ -1,7 +1,7 @@
 //! The groups that decide users' standing but are not in the directory, for notices and explanations.
 
 use super::once_each;
-use super::roles::groups_of;
+use super::roles::{groups_of, is_claimable};
 use crate::ports::Ports;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
@@ -59,7 +59,8 @@ pub(crate) async fn find(
     connection: &DomainConnection,
 ) -> Result<Vec<MissingGroup>, DirectoryError> {
     let role_groups = |site| {
-        let roles = groups_of(config, site);
+        let mut roles = groups_of(config, site);
+        roles.retain(|role| !is_claimable(config, role));
         once_each(roles.iter().filter(|role| role.connection == connection.id).map(|role| &role.group))
     };
     let protected = connection.ldaps().map(|ldaps| ldaps.protected_groups.clone()).unwrap_or_default();

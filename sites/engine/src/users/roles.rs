@@ -92,6 +92,14 @@ pub(super) fn groups_of(config: &RealmConfig, site: Site) -> Vec<RoleScope> {
     }
 }
 
+/// Whether an issuer's claim stands for this group, which then need not exist in the directory.
+pub(super) fn is_claimable(config: &RealmConfig, role: &RoleScope) -> bool {
+    let issuers = config.general.factors.issuers.iter().filter(|issuer| issuer.groups_claim.is_some());
+    issuers
+        .flat_map(|issuer| &issuer.groups)
+        .any(|claimed| claimed.connection == role.connection && claimed.group.is_same(&role.group))
+}
+
 /// The connection through which a user is in one of these groups. A group that no longer exists gives no role, and is no error.
 async fn match_in<'w>(
     scopes: &[RoleScope],

@@ -5,7 +5,7 @@
 
 pub mod claims;
 
-use super::roles::{groups_of, need_factor, operators_need_factor};
+use super::roles::{groups_of, is_claimable, need_factor, operators_need_factor};
 use super::{DirectoryMatch, DirectoryMatches, matches_of, once_each};
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
@@ -270,7 +270,9 @@ impl<'m> Memberships<'m> {
             is_staff: is_operator || !admin_groups.is_empty(),
             is_protected: self.by_connection.iter().any(|(_, belonging)| belonging.is_protected),
             is_access_account: self.matches.is_access_account(config),
-            is_admin_group_missing: config.administrators.iter().any(|group| self.is_gone(&group.members())),
+            is_admin_group_missing: groups_of(config, Site::Admin)
+                .iter()
+                .any(|group| self.is_gone(group) && !is_claimable(config, group)),
             needs_second_factor: need_factor(config, &admin_groups)
                 || (is_operator && operators_need_factor(config)),
         }

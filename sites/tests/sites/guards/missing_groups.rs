@@ -8,7 +8,8 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::preset::Preset;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_sites_engine::configuration::notices;
-use passquorum_sites_engine::users::standing::privileged_needs;
+use passquorum_sites_engine::users::matches_of;
+use passquorum_sites_engine::users::standing::{assess, privileged_needs};
 
 const CAUSE: &str = "A group of administrators is missing";
 
@@ -109,4 +110,21 @@ async fn notices_and_explanations_name_a_missing_protected_group() {
     assert!(notices::list(&world.ports()).await.iter().any(|notice| notice.what.contains("CN=Wheel")));
     let why = explain(&world, "alice").await["policies"][0]["why"].to_string();
     assert!(why.contains("CN=Wheel") && !why.contains("Safeguards"), "{why}");
+}
+
+#[tokio::test]
+async fn a_group_that_an_issuer_claims_need_not_exist() {
+    let world = realm();
+    let issuer = serde_json::from_value(serde_json::json!({
+        "name": "corp", "label": "Corp", "url": "https://id.example.com", "client": "pq",
+        "claim": "email", "attribute": "mail", "groups_claim": "groups",
+        "groups": [{ "value": "admins", "connection": group("PQ Admins").connection, "group": group("PQ Admins").group }],
+    }));
+    let mut claiming = config(&world);
+    claiming.general.factors.issuers.push(issuer.unwrap());
+    lose(&world, "PQ Admins");
+    let user = world.directory.user("alice").record.user;
+    let matches = matches_of(&world.ports(), &claiming, &user).await.unwrap().unwrap();
+    assert!(assess(&config(&world), &matches).await.unwrap().standing.is_unknown());
+    assert!(!assess(&claiming, &matches).await.unwrap().standing.is_unknown());
 }
