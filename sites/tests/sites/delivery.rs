@@ -153,7 +153,17 @@ async fn a_system_gets_no_password_that_the_own_directory_refuses() {
 #[tokio::test]
 async fn an_account_that_may_not_be_the_users_or_is_privileged_keeps_its_password() {
     type Case = (fn(&World), &'static str);
-    let cases: [Case; 11] = [
+    let cases: [Case; 12] = [
+        (
+            |world| {
+                let mut same = world.directory.user("bob");
+                same.record.user.guid = ObjectGuid([50; 16]);
+                same.record.account = "seen-twice".into();
+                world.directory.add(same);
+                world.directory.lose(config().administrators[0].group.as_str());
+            },
+            NOT_ALLOWED,
+        ),
         (
             |world| {
                 let mut same = world.directory.user("root");

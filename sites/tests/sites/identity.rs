@@ -313,3 +313,24 @@ fn a_base_above_two_directories_is_refused() {
     let rejection = format!("{:?}", world.consensus.apply(change));
     assert!(rejection.contains("SpansDirectories"), "{rejection}");
 }
+
+#[tokio::test]
+async fn a_twin_on_another_server_of_one_root_is_not_served() {
+    let world = realm(9);
+    let twin = add_account(&world, "twin", ALICE_ID);
+    let dn = |text: &str| DistinguishedName::parse(text).unwrap();
+    world.directory.edit("alice", |user| user.record.dn = dn("uid=alice,ou=People,dc=other"));
+    world.second.edit("twin", |user| user.record.dn = dn("uid=twin,dc=sales,dc=other"));
+    let ports = world.ports();
+    let mut config = RealmConfig::clone(&ports.local_config().unwrap());
+    for (index, base) in ["ou=People,dc=other", "dc=sales,dc=other"].into_iter().enumerate() {
+        let mut ldaps = config.connections[1].ldaps().unwrap().clone();
+        ldaps.kind = DirectoryKind::Openldap;
+        ldaps.base = dn(base);
+        ldaps.servers = vec![format!("ldaps://ldap{index}.example.com")];
+        config.connections[index].endpoint = DirectoryEndpoint::Ldaps(ldaps);
+    }
+    assert!(users::matches_of(&ports, &config, &twin).await.is_err());
+    world.directory.remove("alice");
+    assert!(users::matches_of(&ports, &config, &twin).await.unwrap().is_some());
+}

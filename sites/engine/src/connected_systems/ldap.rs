@@ -67,6 +67,10 @@ pub(super) async fn find(
             "is in a group with a role on the Admin or Helpdesk site",
         ),
         (standings.iter().any(|standing| standing.is_access_account()), "is an access account"),
+        (
+            standings.iter().any(|standing| standing.is_unknown()),
+            "may be in a group of administrators that is missing",
+        ),
         (!owner.may_change, "may not change its password"),
     ];
     match obstacles.into_iter().find(|(holds, _)| *holds) {

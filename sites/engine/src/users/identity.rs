@@ -79,17 +79,25 @@ fn is_in_use(config: &RealmConfig, connection: &DomainConnection) -> bool {
 /// The connections in which a twin would have this user's key.
 fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) -> Vec<&'c DomainConnection> {
     let state = ports.consensus.local();
-    if !state.lacks_id_owners()
-        || bare_key(ports, user.guid).is_ok_and(|key| state.id_owner(key) != IdOwner::NotRecorded)
-        || planted::on(Plant::ShareIdsAcrossDirectories)
-    {
-        return Vec::new();
-    }
-    let own = config.user_id(user).directory;
-    config
-        .user_connections()
-        .filter(|other| config.directory_of(other) != own && is_in_use(config, other))
-        .collect()
+    let lacks_owner = state.lacks_id_owners()
+        && !bare_key(ports, user.guid).is_ok_and(|key| state.id_owner(key) != IdOwner::NotRecorded)
+        && !planted::on(Plant::ShareIdsAcrossDirectories);
+    let directory = config.user_id(user).directory;
+    let shares_key = |other: &DomainConnection| {
+        if config.directory_of(other) == directory {
+            config.connection(user.connection).is_some_and(|own| may_choose_ids_apart(own, other))
+        } else {
+            lacks_owner
+        }
+    };
+    config.user_connections().filter(|other| shares_key(other) && is_in_use(config, other)).collect()
+}
+
+/// Outside Active Directory, two branches of one naming root may lie on servers that know nothing of each other.
+fn may_choose_ids_apart(one: &DomainConnection, other: &DomainConnection) -> bool {
+    !one.kind().is_windows_domain()
+        && !one.may_share_users(other)
+        && one.ldaps().zip(other.ldaps()).is_some_and(|(one, other)| one.servers != other.servers)
 }
 
 /// The logon name of the account with this id.

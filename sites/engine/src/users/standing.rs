@@ -247,8 +247,11 @@ impl<'m> Memberships<'m> {
 
     /// A membership that is too weak to give a role still protects.
     fn contains(&self, group: &RoleScope) -> bool {
+        // By name alone, so that a claim outlives a connection that is created again.
+        let is_claimed =
+            self.matches.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
         self.belonging_for(group).is_some_and(|belonging| belonging.to.contains(&group.group))
-            || (is_among(group, &self.matches.claimed_groups) && !planted::on(Plant::IgnoreClaimedRoles))
+            || (is_claimed && !planted::on(Plant::IgnoreClaimedRoles))
     }
 
     /// Only such a membership lifts a protection.

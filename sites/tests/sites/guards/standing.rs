@@ -94,6 +94,17 @@ async fn a_claimed_role_protects_before_any_session() {
 }
 
 #[tokio::test]
+async fn a_remembered_claim_outlives_the_id_of_its_connection() {
+    let world = realm();
+    claim(&world, Site::Admin, "PQ Admins").await;
+    let mut config = config(&world);
+    config.administrators[0].connection.0 = Uuid::max();
+    let user = world.directory.user("alice").record.user;
+    let matches = users::matches_of(&world.ports(), &config, &user).await.unwrap().unwrap();
+    assert!(users::standing::assess(&config, &matches).await.unwrap().standing.is_staff());
+}
+
+#[tokio::test]
 async fn a_remembered_claim_gives_no_role() {
     let world = realm();
     claim(&world, Site::Admin, "PQ Admins").await;
