@@ -67,7 +67,10 @@ async fn staff_sign_in_and_a_user_registers_and_resets_by_passkey_while_the_lead
     })
     .await;
     let nodes: Vec<_> = cluster.nodes().map(|node| node.health.replace("https://", "")).collect();
-    let (files, authority) = (dir.path().join("proxy"), data_of(&cluster, 1).join("keys/authority.crt"));
+    // The proxy outlives the cluster, which allows no process in its folder once it has stopped.
+    let proxy_dir = tempfile::Builder::new().prefix("passquorum-proxy-").tempdir().unwrap();
+    let files = proxy_dir.path().join("proxy");
+    let authority = data_of(&cluster, 1).join("keys/authority.crt");
     let proxy = ReverseProxy::start(program, &files, port, &nodes, &authority).await.unwrap();
     only_inner_networks_reach_staff_and_a_long_ticket_passes(&site).await;
 
