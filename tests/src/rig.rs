@@ -23,6 +23,7 @@ pub mod realm;
 pub mod samba;
 pub mod scim;
 mod script;
+pub mod visitor;
 pub mod webdriver;
 
 use std::path::PathBuf;

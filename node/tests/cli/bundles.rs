@@ -16,8 +16,8 @@ async fn config(realm: &Realm) -> Value {
 #[tokio::test]
 async fn workflows_go_from_test_to_production_once_production_trusts_their_signer() {
     let folder = tempfile::tempdir().unwrap();
-    let start = |name: &str| Realm::start_with(&folder.path().join(name), &["--nodes", "1"]);
-    let (test, production) = (start("test"), start("production"));
+    let test = Realm::start_with(&folder.path().join("test"), &["--nodes", "1"]).await;
+    let production = Realm::start_with(&folder.path().join("production"), &["--nodes", "1"]).await;
     let file = folder.path().join("workflows.toml");
     let file = file.to_str().unwrap();
 
@@ -69,5 +69,5 @@ async fn workflows_go_from_test_to_production_once_production_trusts_their_signe
     assert_eq!(changed.code, 1, "{changed:?}");
     assert!(changed.err.contains("its signature does not match"), "{}", changed.err);
     assert_eq!(config(&production).await["policies"], expected);
-    assert_eq!((test.stop(), production.stop()), (0, 0));
+    assert_eq!((test.stop().await, production.stop().await), (0, 0));
 }

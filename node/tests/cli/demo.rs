@@ -10,7 +10,7 @@ use std::path::Path;
 async fn a_demonstration_realm_serves_survives_a_kill_keeps_its_secrets_and_comes_back() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("d");
-    let mut realm = Realm::start(&dir);
+    let mut realm = Realm::start(&dir).await;
 
     let leader = status_is_the_same_on_every_node(&realm).await;
     pages_and_metrics_are_served(&realm).await;
@@ -25,20 +25,20 @@ async fn a_demonstration_realm_serves_survives_a_kill_keeps_its_secrets_and_come
     configuration_is_exported_and_a_stale_import_refused(&realm, folder.path());
     tokens_work_once_and_only_in_their_realm(&realm, folder.path());
 
-    realm.kill(leader);
+    realm.kill(leader).await;
     let other = leader % 3 + 1;
     realm.put(other, "after-the-kill", "acknowledged").await;
     realm.restart(leader).await;
     assert_eq!(realm.get(leader, "after-the-kill").await, "acknowledged");
 
     let secrets = secrets(&realm.line);
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
     assert_eq!(found_in_files(&dir, &secrets), Vec::<String>::new());
     assert!(!found_in_files(&dir, &["acknowledged".to_owned()]).is_empty(), "what is there is found");
 
-    let again = Realm::start(&dir);
+    let again = Realm::start(&dir).await;
     assert_eq!(again.get(other, "after-the-kill").await, "acknowledged");
-    assert_eq!(again.stop(), 0);
+    assert_eq!(again.stop().await, 0);
 }
 
 /// The leader, once every node knows it and the three voters.
@@ -109,7 +109,7 @@ fn tokens_work_once_and_only_in_their_realm(realm: &Realm, folder: &Path) {
             "--token",
             token,
             "--server",
-            realm.node(3)["health"].as_str().unwrap(),
+            &realm.node(3).health,
         ])
     };
     let (rest, _) = token.rsplit_once('.').unwrap();

@@ -13,15 +13,14 @@ fn copy(from: &Path, to: &Path) {
 async fn an_old_copy_of_a_data_directory_is_refused_and_the_realm_goes_on() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("d");
-    let mut realm = Realm::start(&dir);
+    let mut realm = Realm::start(&dir).await;
     let (data, old) = (PathBuf::from(realm.data_dir(2)), folder.path().join("old"));
     realm.put(1, "before", "1").await;
-    realm.kill(2);
-    realm.wait_for_exit(2).await;
+    realm.kill(2).await;
     copy(&data, &old);
     realm.restart(2).await;
     realm.put(1, "while-it-ran", "1").await;
-    realm.kill_again();
+    realm.kill(2).await;
     std::fs::rename(&data, folder.path().join("newest")).unwrap();
     copy(&old, &data);
 
@@ -34,19 +33,18 @@ async fn an_old_copy_of_a_data_directory_is_refused_and_the_realm_goes_on() {
     assert_eq!(realm.get(1, "while-it-ran").await, "1");
     let (_, metrics) = realm.ask(Method::GET, 1, "/metrics", "").await;
     assert!(metrics.contains("pq_clock_fit 1"), "{metrics}");
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
 async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("d");
-    let mut realm = Realm::start(&dir);
+    let mut realm = Realm::start(&dir).await;
     for number in 0..30 {
         realm.put(1, &format!("label-{number}"), &"x".repeat(3000)).await;
     }
-    realm.kill(2);
-    realm.wait_for_exit(2).await;
+    realm.kill(2).await;
     let (data, good) = (PathBuf::from(realm.data_dir(2)), folder.path().join("good"));
     copy(&data, &good);
     for (file, code) in [
@@ -70,5 +68,5 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
     }
     realm.restart(2).await;
     assert_eq!(realm.get(2, "label-29").await.len(), 3000);
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }

@@ -1,26 +1,30 @@
 //! `doctor --check`, and the next steps that the commands name, on a realm's first day.
 
-use crate::program::{Ran, command, run, run_with_input};
+use crate::program::{Ran, free_address, run, run_with_input, start_node};
 use crate::realm::{Realm, until};
+use passquorum_tests::rig::process::{self, Group};
 use reqwest::Method;
+use rustix::process::Signal;
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
-use std::process::{Child, Stdio};
+use std::path::PathBuf;
 use std::sync::mpsc::{Receiver, channel};
+use std::time::Duration;
 
 /// The only node of a new realm. Dropping this kills its process.
 struct First {
-    folder: tempfile::TempDir,
-    process: Child,
+    process: Group,
+    dir: PathBuf,
+    _folder: tempfile::TempDir,
 }
 
 impl First {
     async fn start() -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let dir = folder.path().to_str().unwrap();
-        let first = passquorum_tests::ports::block(2).unwrap();
-        let [site, peers] = [first, first + 1].map(|port| format!("127.0.0.1:{port}"));
+        let path = folder.path().join("node");
+        std::fs::create_dir(&path).unwrap();
+        let dir = path.to_str().unwrap();
         let made = run(&[
             "init",
             "--dir",
@@ -28,20 +32,20 @@ impl First {
             "--name",
             "n1",
             "--cluster-address",
-            &peers,
+            &free_address(),
             "--site-address",
-            &site,
+            &free_address(),
         ]);
         assert_eq!(made.code, 0, "{made:?}");
-        let process = command().args(["run", "--dir", dir]).stderr(Stdio::null()).spawn().unwrap();
-        let first = Self { folder, process };
+        let process = start_node(&path);
+        let first = Self { process, dir: path, _folder: folder };
         until("the node is ready", || async { (first.typed("status --ready").code == 0).then_some(()) })
             .await;
         first
     }
 
     fn dir(&self) -> &str {
-        self.folder.path().to_str().unwrap()
+        self.dir.to_str().unwrap()
     }
 
     fn words<'a>(&'a self, line: &'a str) -> Vec<&'a str> {
@@ -56,13 +60,6 @@ impl First {
         let ran = self.typed(line);
         assert_eq!(ran.code, 0, "{line}: {ran:?}");
         ran
-    }
-}
-
-impl Drop for First {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }
 
@@ -169,8 +166,8 @@ async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped
     let is_stuck = || (verdicts(&checked(&dir).1, "mail") == ["wrong", "warning"]).then_some(());
     until("the mail is stuck", || async { is_stuck() }).await;
 
-    node.process.kill().unwrap();
-    node.process.wait().unwrap();
+    process::signal(node.process.pid(), Signal::KILL);
+    node.process.wait_for_exit(Duration::from_secs(60)).await.unwrap();
     let (code, report) = checked(&dir);
     assert_eq!((code, verdicts(&report, "disk").len()), (2, 1), "{report}");
     assert_eq!(report["checks"][0]["remedy"], format!("Start it with: passquorum run --dir {dir}"));
@@ -181,7 +178,7 @@ async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped
 #[tokio::test]
 async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
     let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("demo"));
+    let mut realm = Realm::start(&folder.path().join("demo")).await;
     let (well, late) = (realm.data_dir(1), realm.data_dir(3));
     assert_eq!(verdicts(&checked(&well).1, "directory"), ["ok"]);
     let path = "/local/controller-check/00000000-0000-0000-0000-000000000001";
@@ -189,11 +186,11 @@ async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
 
     let is_right = || (verdicts(&checked(&late).1, "clock") == ["ok"]).then_some(());
     until("the clocks are compared", || async { is_right() }).await;
-    realm.kill(3);
+    realm.kill(3).await;
     let settings = format!("{late}/node.toml");
     let text = std::fs::read_to_string(&settings).unwrap();
     std::fs::write(&settings, format!("{text}\n[drill]\nclock_offset_ms = -120000\n")).unwrap();
-    realm.launch(3);
+    realm.cluster.launch(3).unwrap();
     for (dir, verdict) in [(&late, "wrong"), (&well, "ok")] {
         until(verdict, || async { (verdicts(&checked(dir).1, "clock") == [verdict]).then_some(()) }).await;
     }

@@ -1,6 +1,6 @@
 //! Each node chooses its storage engine, and a realm may mix them.
 
-use crate::program::run;
+use crate::program::{free_address, run};
 use crate::realm::{Realm, until};
 use serde_json::{Value, json};
 use std::path::Path;
@@ -20,12 +20,12 @@ async fn until_shown(realm: &Realm, at: u64, engines: [&str; 3]) {
 #[tokio::test]
 async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed_in_turn() {
     let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("realm"));
+    let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dir = realm.data_dir(2);
     let settings = Path::new(&dir).join("node.toml");
     let usual = std::fs::read_to_string(&settings).unwrap();
     realm.put(1, "first", "in the journal").await;
-    realm.kill(2);
+    realm.kill(2).await;
     std::fs::write(&settings, format!("{usual}\n[storage]\nengine = 'sled'\n")).unwrap();
     realm.restart(2).await;
     until_shown(&realm, 1, ["journal", "sled", "journal"]).await;
@@ -34,15 +34,17 @@ async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed
 
     for victim in [1, 3] {
         realm.put(victim, &format!("before-{victim}"), "kept").await;
-        realm.kill(victim);
+        realm.kill(victim).await;
         realm.put(2, &format!("without-{victim}"), "kept").await;
         realm.restart(victim).await;
     }
     realm.put(2, "before-2", "kept").await;
-    realm.kill_again();
+    for id in 1..=3 {
+        realm.kill(id).await;
+    }
     std::fs::write(&settings, usual).unwrap();
-    realm.launch(1);
-    realm.launch(3);
+    realm.cluster.launch(1).unwrap();
+    realm.cluster.launch(3).unwrap();
     realm.restart(2).await;
     until_shown(&realm, 3, ["journal"; 3]).await;
     assert_eq!(realm.get(2, "first").await, "in the journal");
@@ -56,7 +58,7 @@ async fn a_realm_with_a_node_on_sled_keeps_every_write_while_each_node_is_killed
 fn init_keeps_the_chosen_engine_and_refuses_an_unknown_one() {
     let folder = tempfile::tempdir().unwrap();
     let init = |engine: &str| {
-        let peers = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
+        let peers = free_address();
         let dir = folder.path().join(engine);
         let words =
             format!("--name n1 --cluster-address {peers} --site-address 127.0.0.1:1 --engine {engine}");

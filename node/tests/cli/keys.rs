@@ -1,18 +1,13 @@
 //! How the program treats a node's key files and an operator's own authority.
 
-use crate::program::{Ran, command, run};
+use crate::program::{Ran, command, free_address, ran, run};
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair, KeyUsagePurpose,
     PKCS_ECDSA_P256_SHA256,
 };
-use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-
-fn free_address() -> String {
-    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string()
-}
 
 /// `init` for a directory, with further arguments.
 fn init(dir: &Path, more: &[&str]) -> Command {
@@ -23,12 +18,7 @@ fn init(dir: &Path, more: &[&str]) -> Command {
 }
 
 fn end(mut command: Command) -> Ran {
-    let output = command.output().unwrap();
-    Ran {
-        code: output.status.code().unwrap(),
-        out: String::from_utf8(output.stdout).unwrap(),
-        err: String::from_utf8(output.stderr).unwrap(),
-    }
+    ran(command.output().unwrap())
 }
 
 fn write_secret(path: PathBuf, text: &str) -> String {

@@ -26,7 +26,7 @@ async fn drill_when_healthy(name: &str, dir: &str, more: &[&str]) -> Ran {
 
 /// A realm whose nodes have all checked each other, so that it counts as healthy.
 async fn healthy(folder: &std::path::Path) -> Realm {
-    let realm = Realm::start(&folder.join("d"));
+    let realm = Realm::start(&folder.join("d")).await;
     for id in 1..=3 {
         until(&format!("node {id} knows of all"), || async {
             let ran = run(&["status", "--json", "--dir", &realm.data_dir(id)]);
@@ -88,7 +88,7 @@ async fn begun(realm: &Realm, arguments: &[&str]) -> Child {
 #[tokio::test]
 async fn live_drills_leave_the_realm_as_it_was() {
     let folder = tempfile::tempdir().unwrap();
-    let realm = healthy(folder.path()).await;
+    let mut realm = healthy(folder.path()).await;
     let dir = realm.data_dir(2);
     realm.put(1, "mine", "stays").await;
 
@@ -153,7 +153,7 @@ async fn live_drills_leave_the_realm_as_it_was() {
     assert_eq!(labels(folder.path(), &dir), 1, "labels are left behind: {report}");
 
     // No drill runs on a realm that lacks a voter.
-    realm.kill(3);
+    realm.kill(3).await;
     until("node 3 is missed", || async {
         run(&["status", "--dir", &dir]).out.contains("does not answer").then_some(())
     })
@@ -162,7 +162,7 @@ async fn live_drills_leave_the_realm_as_it_was() {
     assert_eq!(short.code, 2, "{}", short.err);
     assert!(short.err.contains("nothing was done") && short.err.contains("does not answer"), "{}", short.err);
     assert_eq!(realm.get(2, "mine").await, "stays");
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
@@ -171,8 +171,10 @@ async fn a_live_drill_gives_up_cleans_up_and_reports_it_when_writes_are_no_longe
     let mut realm = healthy(folder.path()).await;
     let dir = realm.data_dir(1);
     let mut child = begun(&realm, &["kill-leader", "--abort-after", "1s", "--dir", &dir]).await;
-    realm.kill(2);
-    realm.kill(3);
+    // Both fail at once, however long the first takes to end.
+    realm.cluster.pause(3).unwrap();
+    realm.kill(2).await;
+    realm.kill(3).await;
     let mut said = BufReader::new(child.stderr.take().unwrap()).lines().map(Result::unwrap);
     assert!(said.any(|line| line.contains("given up: ")), "it does not give up");
     realm.restart(2).await;
@@ -183,6 +185,6 @@ async fn a_live_drill_gives_up_cleans_up_and_reports_it_when_writes_are_no_longe
     assert!(report["faults"][0].as_str().unwrap().starts_with("given up"), "{report}");
     assert!(report["timeline"].to_string().contains("writes are acknowledged"), "{report}");
     assert_eq!(labels(folder.path(), &dir), 0, "labels are left behind: {report}");
-    realm.kill_again();
-    assert_eq!(realm.stop(), 0);
+    realm.kill(2).await;
+    assert_eq!(realm.stop().await, 0);
 }

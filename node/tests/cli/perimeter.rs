@@ -36,14 +36,14 @@ fn lenders(status: &Value) -> Vec<u64> {
 }
 
 async fn register(visitor: &mut Visitor, password: &str) {
-    assert_eq!(visitor.start("register", "bob").await, 200, "{}", visitor.page);
-    assert_eq!(visitor.step(&[("password", password)]).await, 200, "{}", visitor.page);
+    assert_eq!(visitor.start("register", "bob").await, 200, "{}", visitor.page());
+    assert_eq!(visitor.step(&[("password", password)]).await, 200, "{}", visitor.page());
     let question = visitor.choice(2);
     let [first, second, third] = ANSWERS;
     let fields =
         [("answer-0", first), ("answer-1", second), ("question-2", question.as_str()), ("answer-2", third)];
-    assert_eq!(visitor.step(&fields).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your security questions have been saved"), "{}", visitor.page);
+    assert_eq!(visitor.step(&fields).await, 200, "{}", visitor.page());
+    assert!(visitor.page().contains("Your security questions have been saved"), "{}", visitor.page());
 }
 
 fn answers() -> Vec<(String, String)> {
@@ -77,7 +77,7 @@ fn secrets(realm: &Realm, bobs: &str) -> Vec<Needle> {
 #[tokio::test]
 async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_and_nothing_stays_there() {
     let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("realm"));
+    let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dmz = Joined::start(&realm, folder.path(), "dmz-learner", |settings| settings).await;
     let bobs = password_of(&realm, "bob");
     let mut visitor = Visitor::of(&dmz);
@@ -86,17 +86,17 @@ async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_an
     // The leader stops between two steps.
     assert_eq!(visitor.start("forgot-password", "bob").await, 200);
     let first = leader(&realm).await;
-    realm.kill(first);
+    realm.kill(first).await;
     dmz.until(|status| !lenders(status).contains(&first)).await;
     let answers = answers();
     let given = visitor.in_order(&answers);
-    assert_eq!(given.len(), 3, "{}", visitor.page);
+    assert_eq!(given.len(), 3, "{}", visitor.page());
     let given: Vec<_> = given.iter().map(|(field, answer)| (field.as_str(), *answer)).collect();
-    assert_eq!(visitor.step(&given).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Choose a new password"), "{}", visitor.page);
-    assert_eq!(visitor.step(&[("new", REFUSED), ("confirm", REFUSED)]).await, 422, "{}", visitor.page);
-    assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your password has been changed"), "{}", visitor.page);
+    assert_eq!(visitor.step(&given).await, 200, "{}", visitor.page());
+    assert!(visitor.page().contains("Choose a new password"), "{}", visitor.page());
+    assert_eq!(visitor.step(&[("new", REFUSED), ("confirm", REFUSED)]).await, 422, "{}", visitor.page());
+    assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page());
+    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
     realm.restart(first).await;
 
     dmz.until(|status| lenders(status).len() == 3).await;
@@ -104,11 +104,11 @@ async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_an
     // The user has to sign in with the new password to continue.
     assert_eq!(visitor.start("register", "bob").await, 200);
     assert_eq!(visitor.step(&[("password", NEW)]).await, 200);
-    assert!(visitor.page.contains("Choose your security questions"), "{}", visitor.page);
+    assert!(visitor.page().contains("Choose your security questions"), "{}", visitor.page());
 
     let secrets = secrets(&realm, &bobs);
     let voter = first % 3 + 1;
-    let pid = u32::try_from(realm.node(voter)["pid"].as_u64().unwrap()).unwrap();
+    let pid = realm.node(voter).pid.cast_unsigned();
     let keys = &secrets[..2];
     let there = ["the realm's data key", "the realm's hash key"];
     assert_eq!(found_in_memory(pid, keys), there, "a voter has them, and they are found there");
@@ -117,13 +117,13 @@ async fn a_person_registers_and_resets_through_the_perimeter_while_voters_die_an
     assert_eq!(found_in_memory(dmz.pid(), &secrets), Vec::<String>::new());
     assert!(!found_in_files(&dmz.dir, &own).is_empty(), "what is there is found");
     assert_eq!(found_in_files(&dmz.dir, &secrets), Vec::<String>::new());
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
 async fn a_perimeter_node_serves_one_site_and_says_so_when_no_voter_is_reached() {
     let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("realm"));
+    let mut realm = Realm::start(&folder.path().join("realm")).await;
     let dmz = Joined::start(&realm, folder.path(), "dmz-learner", |settings| settings).await;
 
     for path in ["/", "/self-service/", "/static/passquorum.css", "/live", "/PMUser"] {
@@ -139,20 +139,20 @@ async fn a_perimeter_node_serves_one_site_and_says_so_when_no_voter_is_reached()
     let refused = run(&["token", "create", "--role", "voter", "--dir", dmz.data_dir()]);
     assert_eq!(refused.code, 1);
     assert!(refused.err.contains("PQ-NOT-THIS-NODE"), "{}", refused.err);
-    assert!(refused.err.contains(realm.node(1)["health"].as_str().unwrap()), "{}", refused.err);
+    assert!(refused.err.contains(&realm.node(1).health), "{}", refused.err);
 
     hold_perimeter_metrics(&dmz.dir).await;
 
     // Without a quorum the pages still load, and a step reports that nothing was done.
     let mut visitor = Visitor::of(&dmz);
     assert_eq!(visitor.start("forgot-password", "alice").await, 200);
-    realm.kill(1);
-    realm.kill(2);
+    realm.kill(1).await;
+    realm.kill(2).await;
     dmz.until_it_says(|status, text| status == 503 && text.contains("quorum")).await;
     assert_eq!(visitor.reload().await, 503);
-    assert!(visitor.page.contains("PQ-NO-QUORUM"), "{}", visitor.page);
+    assert!(visitor.page().contains("PQ-NO-QUORUM"), "{}", visitor.page());
 
-    realm.kill(3);
+    realm.kill(3).await;
     dmz.until_it_says(|status, text| status == 503 && text.contains("PQ-NO-VOTER")).await;
     // A new run in the same browser would end the first one.
     let mut another = Visitor::of(&dmz);
@@ -161,17 +161,19 @@ async fn a_perimeter_node_serves_one_site_and_says_so_when_no_voter_is_reached()
         [(&mut another, "/self-service/start/register"), (&mut visitor, "/self-service/step")]
     {
         assert_eq!(visitor.open(path).await, 503, "{path}");
-        assert!(visitor.page.contains("PQ-NO-VOTER"), "{}", visitor.page);
-        assert!(visitor.page.contains("Not available at the moment"), "{}", visitor.page);
+        assert!(visitor.page().contains("PQ-NO-VOTER"), "{}", visitor.page());
+        assert!(visitor.page().contains("Not available at the moment"), "{}", visitor.page());
     }
 
     // The node recovers by itself: the voters connect again, and the user can continue the same run.
     for id in 1..=3 {
-        realm.launch(id);
+        realm.cluster.launch(id).unwrap();
     }
     dmz.until_ready(true).await;
-    assert_eq!(visitor.reload().await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Answer your security questions"), "{}", visitor.page);
-    realm.kill_again();
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(visitor.reload().await, 200, "{}", visitor.page());
+    assert!(visitor.page().contains("Answer your security questions"), "{}", visitor.page());
+    for id in 1..=3 {
+        realm.kill(id).await;
+    }
+    assert_eq!(realm.stop().await, 0);
 }

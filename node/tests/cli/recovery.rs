@@ -32,7 +32,7 @@ fn refused(ran: &Ran, word: &str) {
 #[tokio::test]
 async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
     let folder = tempfile::tempdir().unwrap();
-    let realm = Realm::start(&folder.path().join("d"));
+    let realm = Realm::start(&folder.path().join("d")).await;
     let planted = "a value that stands in clear on disks only";
     for number in 0..40 {
         realm.put(1, &format!("label-{number}"), &format!("{planted} {number}")).await;
@@ -89,24 +89,24 @@ async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
 
     let (_, audit) = realm.ask(Method::GET, 3, "/api/v1/audit?limit=1000", "").await;
     assert_eq!(audit.matches("BackupBegun").count(), 3, "{audit}");
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
 async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused() {
     let folder = tempfile::tempdir().unwrap();
-    let mut realm = Realm::start(&folder.path().join("d"));
+    let mut realm = Realm::start(&folder.path().join("d")).await;
     for number in 0..40 {
         realm.put(1, &format!("label-{number}"), &format!("value {number}")).await;
     }
     let (_, config) = realm.ask(Method::GET, 1, "/api/v1/config", "").await;
     // Node 3 stops first, so that its log is shorter.
-    realm.kill_and_wait(3);
+    realm.kill(3).await;
     realm.put(1, "late", "acknowledged").await;
     let (one, three) = (realm.data_dir(1), realm.data_dir(3));
     refused(&run(&["recover", "--yes-i-accept-data-loss", "--dir", &one]), "running");
-    realm.kill_and_wait(2);
-    realm.kill_and_wait(1);
+    realm.kill(2).await;
+    realm.kill(1).await;
 
     let looked = run(&["recover", "--dir", &one]);
     assert_eq!(looked.code, 64, "{}", looked.err);
@@ -128,23 +128,27 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     let (_, audit) = realm.ask(Method::GET, 1, "/api/v1/audit?limit=1000", "").await;
     assert!(audit.contains("RealmRecovered"), "{audit}");
 
-    realm.launch(2);
-    realm.log_says(1, "refused a peer's connection").await;
-    let said = std::fs::read_to_string(realm.log_again(1)).unwrap();
+    realm.cluster.launch(2).unwrap();
+    let said = until("node 1 refuses node 2", || async {
+        let log = std::fs::read_to_string(folder.path().join("d/node-1.log")).unwrap();
+        log.contains("refused a peer's connection").then_some(log)
+    })
+    .await;
     assert!(said.contains("/1/node/2/voter"), "{said}");
     realm.put(1, "after", "acknowledged").await;
     let status = done(&run(&["status", "--json", "--dir", &one]));
     assert_eq!(status["members"].as_array().unwrap().len(), 1, "{status}");
     let zombie = done(&run(&["status", "--json", "--dir", &realm.data_dir(2)]));
     assert_eq!(zombie["quorum"], false, "{zombie}");
-    realm.kill_again();
-    assert_eq!(realm.stop(), 0);
+    realm.kill(1).await;
+    realm.kill(2).await;
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
 async fn one_backup_is_made_at_a_time_and_a_reader_that_leaves_makes_room() {
     let folder = tempfile::tempdir().unwrap();
-    let realm = Realm::start(&folder.path().join("d"));
+    let realm = Realm::start(&folder.path().join("d")).await;
     let value = "x".repeat(60_000);
     for number in 0..200 {
         realm.put(1, &format!("label-{number}"), &value).await;
@@ -162,15 +166,15 @@ async fn one_backup_is_made_at_a_time_and_a_reader_that_leaves_makes_room() {
         (realm.send(Method::POST, 2, "/api/v1/backups", &body).await.status().as_u16() == 200).then_some(())
     })
     .await;
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[tokio::test]
 async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_whom_it_is_sealed() {
     let folder = tempfile::tempdir().unwrap();
     let (here, there) = (
-        Realm::start(&folder.path().join("here")),
-        Realm::start_with(&folder.path().join("there"), &["--nodes", "1"]),
+        Realm::start(&folder.path().join("here")).await,
+        Realm::start_with(&folder.path().join("there"), &["--nodes", "1"]).await,
     );
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let authority = here.line["authority"].as_str().unwrap();
@@ -233,18 +237,5 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
     assert_eq!(one["connections"], other["connections"]);
     let backup = run(&["backup", "verify", &file, "--passphrase-file", &pass]);
     refused(&backup, "PQ-FILE-VERSION");
-    assert_eq!((here.stop(), there.stop()), (0, 0));
-}
-
-impl Realm {
-    /// Kills a node and waits until it has released its directory.
-    fn kill_and_wait(&self, id: u64) {
-        self.kill(id);
-        self.wait_until_ended(id);
-    }
-
-    async fn log_says(&self, id: u64, words: &str) {
-        let log = || std::fs::read_to_string(self.log_again(id)).unwrap();
-        until(words, || async { log().contains(words).then_some(()) }).await;
-    }
+    assert_eq!((here.stop().await, there.stop().await), (0, 0));
 }

@@ -10,7 +10,7 @@ const NEW: &str = "Remote-Site-Passw0rd-12";
 #[tokio::test]
 async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
     let folder = tempfile::tempdir().unwrap();
-    let realm = Realm::start(&folder.path().join("realm"));
+    let realm = Realm::start(&folder.path().join("realm")).await;
     let of_the_demo = std::fs::read_to_string(format!("{}/node.toml", realm.data_dir(1))).unwrap();
     let (_, demo) = of_the_demo.split_once("[demo]").expect("a demo's node knows the embedded directory");
     let settle = |settings: String| format!("{settings}\n[demo]{demo}");
@@ -18,10 +18,10 @@ async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
 
     let alice = &realm.line["accounts"].as_array().unwrap()[0];
     let mut visitor = Visitor::of(&learner);
-    assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page);
-    assert_eq!(visitor.answer_questions(alice).await, 200, "{}", visitor.page);
-    assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page);
-    assert!(visitor.page.contains("Your password has been changed"), "{}", visitor.page);
+    assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page());
+    assert_eq!(visitor.answer_questions(alice).await, 200, "{}", visitor.page());
+    assert_eq!(visitor.step(&[("new", NEW), ("confirm", NEW)]).await, 200, "{}", visitor.page());
+    assert!(visitor.page().contains("Your password has been changed"), "{}", visitor.page());
     for path in ["/admin/sign-in", "/helpdesk/sign-in", "/status"] {
         assert_eq!(learner.get(path).await.0, 200, "{path}");
     }
@@ -39,7 +39,7 @@ async fn a_site_learner_serves_a_reset_and_sends_who_wants_power_to_a_voter() {
         let ran = run(&[verb.as_slice(), &["--dir", learner.data_dir()]].concat());
         assert_eq!(ran.code, 1, "{verb:?}: {}", ran.out);
         assert!(ran.err.contains("PQ-NOT-THIS-NODE"), "{verb:?}: {}", ran.err);
-        assert!(ran.err.contains(realm.node(1)["health"].as_str().unwrap()), "{verb:?}: {}", ran.err);
+        assert!(ran.err.contains(&realm.node(1).health), "{verb:?}: {}", ran.err);
     }
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }

@@ -33,16 +33,17 @@ impl Drop for SmallDisk {
 async fn a_node_whose_disk_is_full_stops_says_so_and_has_everything_once_there_is_room() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("d");
-    let disk = SmallDisk::mount(&dir.join("node-2"), "12m");
-    let mut realm = Realm::start(&dir);
+    let disk = SmallDisk::mount(&dir.join("demo/node-2"), "12m");
+    let mut realm = Realm::start(&dir).await;
     let value = "x".repeat(60_000);
     let mut written = 0;
-    while realm.is_running(2) {
+    while realm.cluster.is_running(2) {
         assert!(written < 1000, "the disk does not get full");
         realm.put(1, &format!("label-{}", written % 20), &format!("{written} {value}")).await;
         written += 1;
     }
-    let said = realm.wait_for_exit(2).await;
+    realm.cluster.ended(2).await.unwrap();
+    let said = std::fs::read_to_string(dir.join("demo/node-2.log")).unwrap();
     assert!(said.contains("PQ-DISK-FAILED"), "{said}");
     assert!(!said.contains("panicked"), "{said}");
     realm.put(3, "after", "acknowledged").await;
@@ -58,7 +59,7 @@ async fn a_node_whose_disk_is_full_stops_says_so_and_has_everything_once_there_i
         let text = realm.get(2, &format!("label-{}", number % 20)).await;
         assert!(text.starts_with(&format!("{number} ")), "{}", &text[..20]);
     }
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
 }
 
 #[test]

@@ -59,7 +59,7 @@ async fn until_whole(dir: &str, records: usize) -> Value {
 async fn each_record_is_once_in_every_store_after_the_leader_died_and_after_an_erasure_and_a_move() {
     let folder = tempfile::tempdir().unwrap();
     let server = PostgresServer::start(folder.path()).await.unwrap();
-    let mut realm = Realm::start(&folder.path().join("realm"));
+    let mut realm = Realm::start(&folder.path().join("realm")).await;
     let leader = json_of(&realm.data_dir(1), &["status"])["leader"].as_u64().unwrap();
     let other = leader % 3 + 1;
     let dir = realm.data_dir(other);
@@ -72,7 +72,7 @@ async fn each_record_is_once_in_every_store_after_the_leader_died_and_after_an_e
 
     for number in 0..60 {
         if number == 30 {
-            realm.kill(leader);
+            realm.kill(leader).await;
         }
         realm.put(other, &format!("key-{number}"), "value").await;
     }
@@ -111,7 +111,7 @@ async fn each_record_is_once_in_every_store_after_the_leader_died_and_after_an_e
 }
 
 async fn a_node_with_a_damaged_file_copies_from_a_voter(realm: &mut Realm, id: u64, records: usize) {
-    realm.kill_again();
+    realm.kill(id).await;
     let folder = Path::new(&realm.data_dir(id)).join("history");
     std::fs::remove_dir_all(&folder).unwrap();
     std::fs::create_dir(&folder).unwrap();
@@ -140,7 +140,7 @@ async fn an_erased_user_leaves_no_note(realm: &Realm, id: u64, server: &Postgres
     let answers: Vec<_> =
         answers.map(|(question, _)| (question.clone(), "not her answer".to_owned())).collect();
     let mut visitor = Visitor::of(learner);
-    assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page);
+    assert_eq!(visitor.start("forgot-password", "alice").await, 200, "{}", visitor.page());
     let given = visitor.in_order(&answers);
     visitor.step(&given.iter().map(|(field, answer)| (field.as_str(), *answer)).collect::<Vec<_>>()).await;
     until_filled(realm, id, server, "one").await;

@@ -1,22 +1,17 @@
 //! A node that joins a demo realm in the same steps that an operator takes.
 
-use crate::program::{command, run};
-use crate::realm::Realm;
-use reqwest::{Certificate, Client};
+use crate::program::{free_address, run, start_node};
+use crate::realm::{Realm, until};
+use passquorum_tests::rig::process::Group;
+use reqwest::Client;
 use serde_json::Value;
-use std::fs::File;
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::process::Child;
-use std::time::{Duration, Instant};
-
-const DEADLINE: Duration = Duration::from_secs(60);
 
 /// The running node. Dropping this kills its process.
 pub(crate) struct Joined {
     pub(crate) dir: PathBuf,
     pub(crate) url: String,
-    process: Child,
+    process: Group,
     client: Client,
 }
 
@@ -31,8 +26,8 @@ impl Joined {
         let created = run(&["token", "create", "--role", role, "--dir", &realm.data_dir(1)]);
         assert_eq!(created.code, 0, "{}", created.err);
         let dir = folder.join(role);
-        let [site, peers] = free_ports();
-        let (at, cluster) = (format!("127.0.0.1:{site}"), format!("127.0.0.1:{peers}"));
+        let at = free_address();
+        let cluster = free_address();
         let joined = run(&[
             "join",
             "--dir",
@@ -46,35 +41,20 @@ impl Joined {
             "--token",
             created.out.trim(),
             "--server",
-            realm.node(2)["health"].as_str().unwrap(),
+            &realm.node(2).health,
         ]);
         assert_eq!(joined.code, 0, "{}", joined.err);
         let settings = dir.join("node.toml");
         let text = std::fs::read_to_string(&settings).unwrap();
         std::fs::write(&settings, settle(text)).unwrap();
-        let authority = std::fs::read(dir.join("keys/authority.crt")).unwrap();
-        let process = command()
-            .args(["run", "--dir"])
-            .arg(&dir)
-            .stderr(File::create(dir.with_extension("log")).unwrap())
-            .spawn()
-            .unwrap();
-        let joined = Self {
-            dir,
-            url: format!("https://{at}"),
-            process,
-            client: Client::builder()
-                .add_root_certificate(Certificate::from_pem(&authority).unwrap())
-                .timeout(Duration::from_secs(20))
-                .build()
-                .unwrap(),
-        };
+        let process = start_node(&dir);
+        let joined = Self { dir, url: format!("https://{at}"), process, client: realm.client.clone() };
         joined.until_ready(true).await;
         joined
     }
 
     pub(crate) fn pid(&self) -> u32 {
-        self.process.id()
+        self.process.pid().cast_unsigned()
     }
 
     pub(crate) fn data_dir(&self) -> &str {
@@ -89,17 +69,12 @@ impl Joined {
 
     /// Waits until the node's own status satisfies the condition.
     pub(crate) async fn until(&self, is_so: impl Fn(&Value) -> bool) {
-        let end = Instant::now() + DEADLINE;
-        let mut pace = tokio::time::interval(Duration::from_millis(50));
-        loop {
-            pace.tick().await;
+        until("the new node has the expected status", || async {
             let ran = run(&["status", "--json", "--dir", self.data_dir()]);
-            let status = serde_json::from_str(&ran.out).unwrap();
-            if is_so(&status) {
-                return;
-            }
-            assert!(Instant::now() < end, "its status is still {status}");
-        }
+            let status: Value = serde_json::from_str(&ran.out).unwrap();
+            is_so(&status).then_some(())
+        })
+        .await;
     }
 
     /// Waits until the node reports that it is ready, or that it is not. Returns the answer.
@@ -109,32 +84,13 @@ impl Joined {
 
     /// Waits for an answer of `/ready` that satisfies the condition.
     pub(crate) async fn until_it_says(&self, is_it: impl Fn(u16, &str) -> bool) -> String {
-        let end = Instant::now() + DEADLINE;
-        let mut pace = tokio::time::interval(Duration::from_millis(50));
-        loop {
-            pace.tick().await;
-            let answer = self.client.get(format!("{}/ready", self.url)).send().await;
-            if let Ok(answer) = answer {
-                let status = answer.status().as_u16();
-                let text = answer.text().await.unwrap();
-                if is_it(status, &text) {
-                    return text;
-                }
-                assert!(Instant::now() < end, "it still says {status} {text}");
-            }
-            assert!(Instant::now() < end, "node {} does not answer", self.url);
-        }
+        let url = format!("{}/ready", self.url);
+        until(&format!("{url} gives the expected response"), || async {
+            let answer = self.client.get(&url).send().await.ok()?;
+            let status = answer.status().as_u16();
+            let text = answer.text().await.unwrap();
+            is_it(status, &text).then_some(text)
+        })
+        .await
     }
-}
-
-impl Drop for Joined {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
-    }
-}
-
-fn free_ports() -> [u16; 2] {
-    let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-    listeners.map(|listener| listener.local_addr().unwrap().port())
 }

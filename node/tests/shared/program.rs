@@ -1,6 +1,9 @@
 //! Runs the program and returns its output.
 
+use passquorum_tests::ports;
+use passquorum_tests::rig::process::{self, Group};
 use std::io::Write as _;
+use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 /// The result of a run.
@@ -23,6 +26,17 @@ pub(crate) fn command() -> Command {
     command
 }
 
+/// Starts the node of a data directory, with its log beside that. Dropping the result kills it.
+pub(crate) fn start_node(dir: &Path) -> Group {
+    let mut command = command();
+    command.args(["run", "--dir"]).arg(dir);
+    Group::start(command, &dir.with_extension("log"), process::Output::Log).unwrap()
+}
+
+pub(crate) fn free_address() -> String {
+    format!("127.0.0.1:{}", ports::block(1).unwrap())
+}
+
 pub(crate) fn run(arguments: &[&str]) -> Ran {
     ran(command().args(arguments).output().unwrap())
 }
@@ -36,7 +50,7 @@ pub(crate) fn run_with_input(arguments: &[&str], input: &str) -> Ran {
     ran(child.wait_with_output().unwrap())
 }
 
-fn ran(Output { status, stdout, stderr }: Output) -> Ran {
+pub(crate) fn ran(Output { status, stdout, stderr }: Output) -> Ran {
     Ran {
         code: status.code().unwrap(),
         out: String::from_utf8(stdout).unwrap(),

@@ -1,18 +1,18 @@
-//! A simulated user without a browser: fills in the form of the current page, keeps cookies and follows redirects.
+//! The rig's visitor at one node of a demo, with the demo's questions.
 
 use crate::joined::Joined;
+use crate::realm::until;
+use passquorum_tests::rig;
+use passquorum_tests::rig::https::{self, Trust};
 use reqwest::redirect::Policy;
-use reqwest::{Certificate, Client, Response};
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 const STEP: &str = "/self-service/step";
-const DEADLINE: Duration = Duration::from_secs(60);
 
 pub(crate) struct Visitor {
-    client: Client,
+    inner: rig::visitor::Visitor,
     pub(crate) site: String,
-    pub(crate) page: String,
 }
 
 impl Visitor {
@@ -23,43 +23,41 @@ impl Visitor {
     /// Visits a site, and trusts the CA of the node with this data directory.
     pub(crate) fn new(site: &str, data_dir: &Path) -> Self {
         let authority = std::fs::read(data_dir.join("keys/authority.crt")).unwrap();
-        let client = Client::builder()
-            .add_root_certificate(Certificate::from_pem(&authority).unwrap())
+        let client = https::builder(Trust::Authority(&authority))
+            .unwrap()
             .cookie_store(true)
             .redirect(Policy::none())
             .timeout(Duration::from_secs(30))
             .build()
             .unwrap();
-        Self { client, site: site.to_owned(), page: String::new() }
+        Self { inner: rig::visitor::Visitor::with_client(client), site: site.to_owned() }
+    }
+
+    pub(crate) fn page(&self) -> &str {
+        self.inner.page()
     }
 
     pub(crate) async fn open(&mut self, path: &str) -> u16 {
-        let answer = self.client.get(format!("{}{path}", self.site)).send().await.unwrap();
-        self.take(answer).await
+        self.inner.open(&self.site, path).await.as_u16()
     }
 
     /// Starts a task and enters the user name.
     pub(crate) async fn start(&mut self, task: &str, name: &str) -> u16 {
-        let path = format!("/self-service/start/{task}");
-        self.open(&path).await;
-        self.send(&path, &[("name".to_owned(), name.to_owned())]).await
+        self.inner.identify(&self.site, task, name).await.as_u16()
     }
 
     /// Submits the current step. Without a quorum nothing was done, so it submits the step again, as the page asks. A
     /// step that was carried out is not repeated.
     pub(crate) async fn step(&mut self, fields: &[(&str, &str)]) -> u16 {
-        let fields: Vec<_> =
-            fields.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-        let form = self.fill_in(&fields);
-        let end = Instant::now() + DEADLINE;
-        let mut pace = tokio::time::interval(Duration::from_millis(50));
-        loop {
-            pace.tick().await;
-            let status = self.post(STEP, &form).await;
-            if !self.page.contains("PQ-NO-QUORUM") || Instant::now() > end {
-                return status;
-            }
-        }
+        let (inner, status) = until("the step finds a quorum", || async {
+            // The original keeps the form for the next attempt.
+            let mut attempt = self.inner.clone();
+            let status = attempt.step(&self.site, fields).await;
+            (!attempt.page().contains("PQ-NO-QUORUM")).then_some((attempt, status))
+        })
+        .await;
+        self.inner = inner;
+        status.as_u16()
     }
 
     /// Submits the answers of an account of the demo.
@@ -77,41 +75,10 @@ impl Visitor {
         self.open(STEP).await
     }
 
-    async fn send(&mut self, path: &str, fields: &[(String, String)]) -> u16 {
-        let form = self.fill_in(fields);
-        self.post(path, &form).await
-    }
-
-    /// Adds the hidden fields of the current page.
-    fn fill_in(&self, fields: &[(String, String)]) -> Vec<(String, String)> {
-        let mut form = fields.to_vec();
-        for name in ["csrf", "step"] {
-            let start = format!("name=\"{name}\" value=\"");
-            let value = self.page.split_once(&start).and_then(|(_, rest)| rest.split_once('"'));
-            form.extend(value.map(|(value, _)| (name.to_owned(), value.to_owned())));
-        }
-        form
-    }
-
-    async fn post(&mut self, path: &str, form: &[(String, String)]) -> u16 {
-        let answer = self.client.post(format!("{}{path}", self.site)).form(form).send().await.unwrap();
-        self.take(answer).await
-    }
-
-    async fn take(&mut self, mut answer: Response) -> u16 {
-        while answer.status().is_redirection() {
-            let target = answer.headers()["location"].to_str().unwrap().to_owned();
-            answer = self.client.get(format!("{}{target}", self.site)).send().await.unwrap();
-        }
-        let status = answer.status().as_u16();
-        self.page = answer.text().await.unwrap();
-        status
-    }
-
     /// The first question that can be chosen at this position.
     pub(crate) fn choice(&self, place: usize) -> String {
         let select = format!("name=\"question-{place}\"");
-        let (_, options) = self.page.split_once(&select).unwrap();
+        let (_, options) = self.page().split_once(&select).unwrap();
         let (_, option) = options.split_once("<option value=\"\">").unwrap();
         let (_, id) = option.split_once("<option value=\"").unwrap();
         id.split_once('"').unwrap().0.to_owned()
@@ -121,7 +88,7 @@ impl Visitor {
     pub(crate) fn in_order<'a>(&self, answers: &'a [(String, String)]) -> Vec<(String, &'a str)> {
         let mut asked: Vec<_> = answers
             .iter()
-            .filter_map(|(question, answer)| Some((self.page.find(question)?, answer.as_str())))
+            .filter_map(|(question, answer)| Some((self.page().find(question)?, answer.as_str())))
             .collect();
         asked.sort_unstable();
         asked

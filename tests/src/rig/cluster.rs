@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, ExitStatus};
 use std::time::Duration;
 
 use rustix::process::Signal;
@@ -19,6 +19,8 @@ use crate::wait;
 /// From the start of the processes until all of them serve.
 const START: Duration = Duration::from_secs(60);
 const END: Duration = Duration::from_secs(20);
+/// Longer than `demo` waits before it kills a node.
+const DEMO_STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// What `passquorum demo --json` prints once all is ready.
 #[derive(Deserialize)]
@@ -31,6 +33,9 @@ pub struct Demo {
     pub api_token: String,
     /// The address of the tour, if it is one.
     pub tour: Option<String>,
+    /// The whole line, for tests of its format.
+    #[serde(skip)]
+    pub json: serde_json::Value,
 }
 
 /// A node of the cluster.
@@ -139,7 +144,7 @@ impl Cluster {
     /// # Errors
     /// As [`Cluster::demo`].
     pub async fn demo_of(program: &Path, dir: &Path, base_port: u16) -> Result<Self, RigError> {
-        Self::demo_with(program, dir, base_port, &[]).await
+        Self::demo_with(Command::new(program), dir, base_port, &[]).await
     }
 
     /// As [`Cluster::demo`], with `--tour`.
@@ -147,11 +152,19 @@ impl Cluster {
     /// # Errors
     /// As [`Cluster::demo`].
     pub async fn tour(dir: &Path, base_port: u16) -> Result<Self, RigError> {
-        Self::demo_with(&binary()?, dir, base_port, &["--tour"]).await
+        Self::demo_with(Command::new(binary()?), dir, base_port, &["--tour"]).await
     }
 
-    async fn demo_with(program: &Path, dir: &Path, base_port: u16, flags: &[&str]) -> Result<Self, RigError> {
-        let mut command = Command::new(program);
+    /// As [`Cluster::demo`], with a prepared program and further flags.
+    ///
+    /// # Errors
+    /// As [`Cluster::demo`].
+    pub async fn demo_with(
+        mut command: Command,
+        dir: &Path,
+        base_port: u16,
+        flags: &[&str],
+    ) -> Result<Self, RigError> {
         command
             .args(["demo", "--json", "--base-port", &base_port.to_string(), "--dir"])
             .arg(dir.join("demo"))
@@ -311,6 +324,24 @@ impl Cluster {
         process::none_left(&self.dir).await
     }
 
+    /// Sends SIGTERM to `demo` alone, which has to stop all nodes, and returns how it ended.
+    ///
+    /// # Errors
+    /// As [`Cluster::stop`], and [`RigError::Contract`] when the cluster is no demo.
+    pub async fn stop_demo(mut self) -> Result<ExitStatus, RigError> {
+        let Some((group, _)) = &mut self.demo else {
+            return Err(RigError::Contract { who: "the test", answer: "no demo".to_owned() });
+        };
+        process::signal(group.pid(), Signal::TERM);
+        let status = group.wait_for_exit(DEMO_STOP_TIMEOUT).await?;
+        for node in self.started.values_mut() {
+            node.wait_for_exit(END).await?;
+        }
+        // The groups are not dropped yet, since that would kill what `demo` has left.
+        let pids = process::naming(&self.dir);
+        if pids.is_empty() { Ok(status) } else { Err(RigError::Leftovers { pids, dir: self.dir.clone() }) }
+    }
+
     /// Waits until a node has ended by itself.
     ///
     /// # Errors
@@ -406,8 +437,10 @@ async fn first_line(group: &mut Group) -> Result<String, RigError> {
 }
 
 fn parse(line: &str) -> Result<Demo, RigError> {
-    let demo: Demo = serde_json::from_str(line)
-        .map_err(|error| RigError::Contract { who: "passquorum demo", answer: error.to_string() })?;
+    let to_error =
+        |error: serde_json::Error| RigError::Contract { who: "passquorum demo", answer: error.to_string() };
+    let mut demo: Demo = serde_json::from_str(line).map_err(to_error)?;
+    demo.json = serde_json::from_str(line).map_err(to_error)?;
     if demo.nodes.iter().any(|node| node.restart.is_empty() || node.pid <= 1) {
         return Err(RigError::Contract {
             who: "passquorum demo",
@@ -418,53 +451,4 @@ fn parse(line: &str) -> Result<Demo, RigError> {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const LINE: &str = r#"{"nodes":[{"id":1,"pid":4242,"self_service":"https://127.0.0.1:20001/self-service",
-        "admin":"https://127.0.0.1:20001/admin","helpdesk":"https://127.0.0.1:20001/helpdesk",
-        "health":"https://127.0.0.1:20002","api":"https://127.0.0.1:20001/api/v1",
-        "restart":["passquorum","run","--config","d/node-1/node.toml"]}],
-        "accounts":[{"user":"alice","password":"Start-Passw0rd-alice1","answers":["blue"]}],
-        "api_token":"pq_token"}"#;
-
-    #[test]
-    fn the_line_of_demo_is_read() {
-        let demo = parse(LINE).unwrap();
-        assert_eq!(demo.nodes[0].restart[1], "run");
-        assert_eq!(demo.accounts[0].user, "alice");
-        assert_eq!(demo.api_token, "pq_token");
-    }
-
-    #[test]
-    fn a_line_without_a_restart_command_or_with_a_pid_that_is_not_a_nodes_is_refused() {
-        let without = LINE.replace(r#"["passquorum","run","--config","d/node-1/node.toml"]"#, "[]");
-        assert!(matches!(parse(&without), Err(RigError::Contract { .. })));
-        assert!(matches!(parse(&LINE.replace("4242", "1")), Err(RigError::Contract { .. })));
-        assert!(matches!(parse("not json"), Err(RigError::Contract { .. })));
-    }
-
-    #[test]
-    fn what_is_shown_of_a_demo_holds_no_password_and_no_token() {
-        let shown = format!("{:?}", parse(LINE).unwrap());
-        assert!(!shown.contains("Passw0rd") && !shown.contains("pq_token"), "{shown}");
-    }
-
-    #[tokio::test]
-    async fn a_node_is_killed_and_its_data_directory_is_free_of_processes() {
-        let dir = tempfile::tempdir().unwrap();
-        let script = format!("sleep 600 # {}", dir.path().display());
-        let mut node = parse(LINE).unwrap().nodes.remove(0);
-        node.restart = vec!["sh".into(), "-c".into(), script];
-        let nodes = BTreeMap::from([(1, node)]);
-        let client = https::client(Trust::Anyone).unwrap();
-        let (pids, started) = (BTreeMap::new(), BTreeMap::new());
-        let mut cluster = Cluster { dir: dir.path().to_owned(), nodes, pids, started, demo: None, client };
-        cluster.launch(1).unwrap();
-        cluster.pause(1).unwrap();
-        cluster.kill9(1).await.unwrap();
-        assert!(matches!(cluster.pause(1), Err(RigError::Contract { .. })));
-        cluster.launch(1).unwrap();
-        cluster.stop().await.unwrap();
-    }
-}
+mod tests;

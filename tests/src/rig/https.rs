@@ -18,15 +18,20 @@ pub enum Trust<'a> {
 /// # Errors
 /// [`RigError::Http`] when the authority is not PEM.
 pub fn client(trust: Trust<'_>) -> Result<reqwest::Client, RigError> {
+    let builder = builder(trust)?.cookie_store(true).redirect(reqwest::redirect::Policy::none());
+    Ok(builder.timeout(Duration::from_secs(10)).build()?)
+}
+
+/// For a client with other settings: sets only whom it trusts.
+///
+/// # Errors
+/// As [`client`].
+pub fn builder(trust: Trust<'_>) -> Result<reqwest::ClientBuilder, RigError> {
     // Fails only if a provider is already installed, and that provider is ring too.
     let _ = rustls::crypto::ring::default_provider().install_default();
-    let builder = reqwest::Client::builder()
-        .cookie_store(true)
-        .redirect(reqwest::redirect::Policy::none())
-        .timeout(Duration::from_secs(10));
-    let builder = match trust {
+    let builder = reqwest::Client::builder();
+    Ok(match trust {
         Trust::Authority(pem) => builder.add_root_certificate(reqwest::Certificate::from_pem(pem)?),
         Trust::Anyone => builder.danger_accept_invalid_certs(true),
-    };
-    Ok(builder.build()?)
+    })
 }

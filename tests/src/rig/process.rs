@@ -4,7 +4,7 @@
 use std::fs::File;
 use std::os::unix::process::CommandExt;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use rustix::process::{Pid, Signal, kill_process, kill_process_group};
@@ -63,13 +63,18 @@ impl Group {
     /// [`RigError::Elapsed`] when it had to be killed.
     pub async fn stop(mut self) -> Result<(), RigError> {
         signal(self.pid(), Signal::TERM);
-        let what = format!("{} ends on SIGTERM", self.name);
-        wait::until(&what, END, || {
-            let ended = !self.is_running();
-            async move { ended.then_some(()) }
-        })
-        .await?;
-        Ok(())
+        self.wait_for_exit(END).await.map(drop)
+    }
+
+    /// Waits until the leader has ended.
+    ///
+    /// # Errors
+    /// [`RigError::Elapsed`] when it keeps running.
+    pub async fn wait_for_exit(&mut self, timeout: Duration) -> Result<ExitStatus, RigError> {
+        let what = format!("{} ends", self.name);
+        let status =
+            wait::until(&what, timeout, || std::future::ready(self.child.try_wait().transpose())).await?;
+        status.map_err(RigError::io(what))
     }
 }
 

@@ -55,13 +55,12 @@ mod setup;
 mod staff_sign_in;
 mod tour;
 mod turn;
-#[path = "../shared/visitor.rs"]
-mod visitor;
 mod webhooks;
 
 use passquorum_tests::rig::pool::PoolHandle;
 use passquorum_tests::rig::realm::Realm;
 use passquorum_tests::rig::samba::Samba;
+use passquorum_tests::rig::visitor;
 use serde_json::Value;
 use std::net::Ipv4Addr;
 use std::sync::atomic::{AtomicU8, Ordering};

@@ -1,9 +1,9 @@
 //! Breached passwords. Of three nodes, one has a list of SHA-1 hashes, one a list of NTLM hashes, and one no list.
 
-use crate::visitor::Visitor;
 use passquorum_tests::ports;
 use passquorum_tests::rig::cluster::{self, Cluster};
 use passquorum_tests::rig::https::Trust;
+use passquorum_tests::rig::visitor::Visitor;
 use passquorum_tests::rig::{command_line, https};
 use reqwest::StatusCode;
 use serde_json::{Value, json};

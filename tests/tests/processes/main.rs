@@ -12,6 +12,3 @@ mod collector;
 mod config_tree;
 mod otlp;
 mod panics;
-#[path = "../shared/visitor.rs"]
-#[expect(dead_code, reason = "the other suite uses the rest")]
-mod visitor;

@@ -2,41 +2,38 @@
 
 use super::openapi::{entries, items};
 use crate::golden::{golden, parts, read_json};
-use crate::program::{command, run, run_with_input};
+use crate::program::{free_address, run, run_with_input, start_node};
 use crate::realm::until;
 use http::Method;
 use passquorum_node::cli::client::Client;
 use passquorum_node::host::data_dir::DataDir;
+use passquorum_tests::rig::process::Group;
 use serde_json::{Value, json};
-use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::time::SystemTime;
 use tempfile::TempDir;
 
 const PASSPHRASE: &str = "a long enough passphrase\n";
 
-fn free_addresses() -> [SocketAddr; 2] {
-    let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-    listeners.map(|listener| listener.local_addr().unwrap())
-}
-
 /// What `init`, `join` and `restore` require.
 pub(super) fn new_node_flags(name: &str) -> String {
-    let [site, cluster] = free_addresses();
+    let site = free_address();
+    let cluster = free_address();
     format!("--name {name} --cluster-address {cluster} --site-address {site}")
 }
 
 /// A running node. Dropping this kills its process.
 pub(super) struct Node {
     dir: PathBuf,
-    process: Child,
+    _process: Group,
 }
 
 impl Node {
     /// Starts the node in `folder` on free ports. Its clock shows the time of the writing, so nothing has expired.
     pub(super) async fn start(folder: &Path, held: &Value) -> Self {
-        let [site, cluster] = free_addresses();
+        let site = free_address();
+        let cluster = free_address();
         let now = i64::try_from(SystemTime::UNIX_EPOCH.elapsed().unwrap().as_millis()).unwrap();
         let offset = held["written"].as_i64().unwrap() + 1000 - now;
         let directory = folder.join("directory.json");
@@ -47,8 +44,7 @@ impl Node {
         );
         let dir = folder.join("node");
         std::fs::write(dir.join("node.toml"), settings).unwrap();
-        let process = command().args(["run", "--dir"]).arg(&dir).stderr(Stdio::null()).spawn().unwrap();
-        let node = Self { dir, process };
+        let node = Self { _process: start_node(&dir), dir };
         until("the node answers", || node.ask(Method::GET, "config", String::new())).await;
         node
     }
@@ -115,13 +111,6 @@ impl Node {
         let fields = json!({ "passcode": passcode });
         let turn = self.post("workflows/step", json!({ "run": turn["run"], "fields": fields })).await;
         assert_eq!(turn["step"]["kind"], "RegisterMethods", "{turn}");
-    }
-}
-
-impl Drop for Node {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
     }
 }
 

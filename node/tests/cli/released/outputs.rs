@@ -4,14 +4,15 @@ use super::mock_node::MockNode;
 use super::running::{self, ANY};
 use crate::golden::{fields, golden, hold};
 use crate::program::{command, run};
+use crate::realm::DEMO_PORT_COUNT;
 use clap::CommandFactory as _;
 use passquorum_node::cli::args::Cli;
+use passquorum_tests::ports;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{BufRead as _, BufReader};
-use std::net::TcpListener;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
@@ -112,12 +113,6 @@ fn read_first_line(line: &str, folder: &Path) -> Value {
     serde_json::from_str(&first.unwrap().unwrap()).unwrap()
 }
 
-/// The tour takes more ports than the other demos of this suite, so it gets a range above theirs.
-fn find_tour_port() -> u16 {
-    let is_free = |port: u16| TcpListener::bind(("127.0.0.1", port)).is_ok();
-    (30_200..32_000).find(|base| (*base..=base + 100).all(is_free)).unwrap()
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
 async fn each_command_prints_the_fields_of_each_release() {
     let folder = tempfile::tempdir().unwrap();
@@ -143,7 +138,8 @@ async fn each_command_prints_the_fields_of_each_release() {
             fields(&format!("{line}:"), &read_first_line(line, folder.path()), &mut offered)
         });
     }
-    let tour = format!("demo --tour --nodes 1 --dir tour --base-port {}", find_tour_port());
+    let tour =
+        format!("demo --tour --nodes 1 --dir tour --base-port {}", ports::block(DEMO_PORT_COUNT).unwrap());
     fields("demo --tour:", &read_first_line(&tour, folder.path()), &mut offered);
     hold("outputs.txt", &offered);
 }

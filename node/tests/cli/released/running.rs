@@ -10,6 +10,7 @@ use axum::body::Bytes;
 use axum::routing::post;
 use http::{HeaderMap, Method, StatusCode};
 use passquorum_sites::{admin, helpdesk};
+use passquorum_tests::rig::https::{self, Trust};
 use reqwest::Client;
 use reqwest::redirect::Policy;
 use serde_json::{Value, json};
@@ -179,7 +180,7 @@ async fn message(realm: &Realm, client: &Client) -> BTreeSet<String> {
     let revision = &serde_json::from_str::<Value>(&config).unwrap()["revision"];
     let secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
     let body = json!({ "name": "SIEM", "url": url, "secret": secret, "events": ["everything"] });
-    let request = client.put(format!("{}/webhooks/{ANY}", realm.node(1)["api"].as_str().unwrap()));
+    let request = client.put(format!("{}/webhooks/{ANY}", realm.node(1).api));
     let request = request.bearer_auth(realm.line["api_token"].as_str().unwrap()).json(&body);
     let answer = request.header("if-match", format!("\"{revision}\"")).send().await.unwrap();
     assert!(answer.status().is_success(), "{}", answer.text().await.unwrap());
@@ -202,14 +203,11 @@ async fn message(realm: &Realm, client: &Client) -> BTreeSet<String> {
 #[tokio::test]
 async fn a_running_node_answers_as_each_release_did() {
     let folder = tempfile::tempdir().unwrap();
-    let realm = Realm::start_with(&folder.path().join("d"), &["--nodes", "1"]);
+    let realm = Realm::start_with(&folder.path().join("d"), &["--nodes", "1"]).await;
     let authority = std::fs::read(realm.line["authority"].as_str().unwrap()).unwrap();
-    let client = Client::builder()
-        .add_root_certificate(reqwest::Certificate::from_pem(&authority).unwrap())
-        .redirect(Policy::none())
-        .build()
-        .unwrap();
-    let base = realm.node(1)["health"].as_str().unwrap();
+    let client =
+        https::builder(Trust::Authority(&authority)).unwrap().redirect(Policy::none()).build().unwrap();
+    let base = &realm.node(1).health;
 
     let webhook = message(&realm, &client).await;
     let pages = pages(base, &client).await;
@@ -240,7 +238,7 @@ async fn a_running_node_answers_as_each_release_did() {
     let metrics = counted.await;
     note("connection set", &set_connection(&dir), &mut answers);
     written::import_of_each_release(&dir, &folder.path().join("passphrase"));
-    assert_eq!(realm.stop(), 0);
+    assert_eq!(realm.stop().await, 0);
     let recovered = run(&["recover", "--yes-i-accept-data-loss", "--json", "--dir", &dir]);
     note("recover", &recovered, &mut answers);
     hold("webhook.txt", &webhook);

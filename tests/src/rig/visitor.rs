@@ -1,32 +1,46 @@
 //! A user without a browser, who follows links, fills in the current page's form and keeps cookies. Each step may go to
 //! another node.
+#![allow(clippy::unwrap_used, clippy::expect_used, reason = "a test fails by a panic")]
 
-use passquorum_tests::rig::https;
-use passquorum_tests::rig::https::Trust;
-use passquorum_tests::rig::realm::QUESTIONS;
 use reqwest::{Client, Response, StatusCode};
 
-pub(crate) struct Visitor {
+use super::https::{self, Trust};
+use super::realm::QUESTIONS;
+
+/// A clone shares the cookies, as a second tab does.
+#[derive(Clone)]
+pub struct Visitor {
     client: Client,
     page: String,
 }
 
+impl Default for Visitor {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl Visitor {
-    pub(crate) fn new() -> Self {
-        Self { client: https::client(Trust::Anyone).unwrap(), page: String::new() }
+    pub fn new() -> Self {
+        Self::with_client(https::client(Trust::Anyone).unwrap())
     }
 
-    pub(crate) fn page(&self) -> &str {
+    /// The client has to keep cookies.
+    pub fn with_client(client: Client) -> Self {
+        Self { client, page: String::new() }
+    }
+
+    pub fn page(&self) -> &str {
         &self.page
     }
 
-    pub(crate) async fn open(&mut self, base: &str, path: &str) -> StatusCode {
+    pub async fn open(&mut self, base: &str, path: &str) -> StatusCode {
         let response = self.client.get(format!("{base}{path}")).send().await.unwrap();
         self.take(base, response).await
     }
 
     /// Submits the current page's form, hidden fields included, to a node.
-    pub(crate) async fn send(&mut self, base: &str, path: &str, fields: &[(&str, &str)]) -> StatusCode {
+    pub async fn send(&mut self, base: &str, path: &str, fields: &[(&str, &str)]) -> StatusCode {
         let mut form: Vec<(&str, String)> =
             fields.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
         for name in ["csrf", "step"] {
@@ -46,25 +60,25 @@ impl Visitor {
         status
     }
 
-    pub(crate) fn hidden(&self, name: &str) -> Option<String> {
+    pub fn hidden(&self, name: &str) -> Option<String> {
         let after = self.page.split(&format!("name=\"{name}\" value=\"")).nth(1)?;
         after.split('"').next().map(str::to_owned)
     }
 
     /// Starts a task with this user name.
-    pub(crate) async fn identify(&mut self, base: &str, task: &str, name: &str) -> StatusCode {
+    pub async fn identify(&mut self, base: &str, task: &str, name: &str) -> StatusCode {
         let path = format!("/self-service/start/{task}");
         self.open(base, &path).await;
         self.send(base, &path, &[("name", name)]).await
     }
 
     /// Submits the current step.
-    pub(crate) async fn step(&mut self, base: &str, fields: &[(&str, &str)]) -> StatusCode {
+    pub async fn step(&mut self, base: &str, fields: &[(&str, &str)]) -> StatusCode {
         self.send(base, "/self-service/step", fields).await
     }
 
     /// Answers the questions, whichever order the page asks them in.
-    pub(crate) async fn answer(&mut self, base: &str, answers: [&str; 2]) -> StatusCode {
+    pub async fn answer(&mut self, base: &str, answers: [&str; 2]) -> StatusCode {
         let first = self.page.find(&escaped(QUESTIONS[0])).expect("the first question is asked");
         let second = self.page.find(&escaped(QUESTIONS[1])).expect("the second question is asked");
         let [one, two] = answers;
@@ -73,7 +87,7 @@ impl Visitor {
     }
 
     /// Registers security questions.
-    pub(crate) async fn register(&mut self, base: &str, name: &str, password: &str, answers: [&str; 2]) {
+    pub async fn register(&mut self, base: &str, name: &str, password: &str, answers: [&str; 2]) {
         self.identify(base, "register", name).await;
         self.step(base, &[("password", password)]).await;
         let status = self.answer(base, answers).await;
