@@ -27,15 +27,7 @@ pub(crate) fn instant_of(ticks: i64) -> Option<Timestamp> {
 
 /// Converts a generalized time such as `20260102030405.0Z` to a Windows FILETIME: 100 ns since 1601-01-01.
 fn file_time(text: &str) -> Option<i64> {
-    let part = |range: std::ops::Range<usize>| text.get(range)?.parse::<i64>().ok();
-    let (year, month, day) = (part(0..4)?, part(4..6)?, part(6..8)?);
-    let (hour, minute, second) = (part(8..10)?, part(10..12)?, part(12..14)?);
-    // Days from civil date: years are counted from March, so that the leap day is the last.
-    let (y, m) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let days_from_0000_03_01 = 365 * y + y / 4 - y / 100 + y / 400 + (153 * m + 2) / 5 + day - 1;
-    let days_to_1601 = 584_694;
-    let seconds = ((days_from_0000_03_01 - days_to_1601) * 24 + hour) * 3600 + minute * 60 + second;
-    Some(seconds * 10_000_000)
+    Some((utc::parse_generalized(text)? * 1000 + TO_UNIX) * 10_000)
 }
 
 /// The generalized time of an instant.

@@ -51,6 +51,7 @@ use crate::server::compose::StartError;
 use crate::server::supervise::Failed;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 use passquorum_sites::ManualPage;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -233,9 +234,7 @@ fn print<T: DeserializeOwned>(
 }
 
 fn day(at: Timestamp) -> String {
-    let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX);
-    time::OffsetDateTime::from_unix_timestamp(seconds)
-        .map_or_else(|_| "?".to_owned(), |at| at.date().to_string())
+    utc::strftime(at, "%Y-%m-%d").unwrap_or_else(|| "?".to_owned())
 }
 
 /// Finds the domain connection with this alias, in upper or lower case.

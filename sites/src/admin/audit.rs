@@ -12,12 +12,14 @@ use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
+use jiff::civil::Date;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::history::Entry;
 use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 use passquorum_domain::webhook::EventGroup;
 use passquorum_sites_engine::audit::audit_text;
 use passquorum_sites_engine::failure::Failure;
@@ -26,7 +28,6 @@ use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 use passquorum_sites_engine::visitor::Form;
-use time::{Date, Month};
 
 const PART: &str = "/admin/audit";
 /// Rows on a page.
@@ -93,13 +94,12 @@ fn person_in(record: &AuditRecord, prefix: u64) -> Option<KeyedHash> {
 fn day(text: &str) -> Option<Date> {
     let (year, rest) = text.split_once('-')?;
     let (month, day) = rest.split_once('-')?;
-    let month = Month::try_from(month.parse::<u8>().ok()?).ok()?;
-    Date::from_calendar_date(year.parse().ok()?, month, day.parse().ok()?).ok()
+    Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok()
 }
 
 /// The first instant of a day in UTC.
 fn start_of(day: Date) -> Timestamp {
-    Timestamp(u64::try_from(day.midnight().assume_utc().unix_timestamp()).unwrap_or_default() * 1000)
+    utc::from_civil(day.into()).unwrap_or(Timestamp(0))
 }
 
 /// The filter for the records.
@@ -143,7 +143,7 @@ impl AuditFilter {
         self.before.is_none_or(|before| record.seq < before)
             && self.of.is_none_or(|of| person_in(record, of).is_some())
             && self.from.is_none_or(|from| start_of(from) <= record.at)
-            && self.to.and_then(Date::next_day).is_none_or(|next| record.at < start_of(next))
+            && self.to.and_then(|to| to.tomorrow().ok()).is_none_or(|next| record.at < start_of(next))
             && self.group.is_none_or(|group| record.event.group() == group)
     }
 

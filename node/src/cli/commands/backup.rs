@@ -12,11 +12,10 @@ use crate::host::secret_file::{self, NewSecretFile};
 use crate::keys::keyring::WrapKey;
 use crate::keys::sealed_file::{Header, Recipient, SealedFile, key_text};
 use passquorum_domain::state::audit::verify_chain;
+use passquorum_domain::types::utc;
 use serde_json::{Value, json};
 use std::io::{BufReader, Write as _};
 use std::path::Path;
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
 
 pub(super) async fn run(args: BackupArgs) -> Result<(), Failure> {
     match args.command {
@@ -102,9 +101,7 @@ fn verify(args: &VerifyArgs) -> Result<(), Failure> {
 
 fn headline(header: &Header) -> String {
     let Header { contents, program, epoch, term, index, at, .. } = header;
-    let at = i128::from(at.0).saturating_mul(1_000_000);
-    let at = OffsetDateTime::from_unix_timestamp_nanos(at).unwrap_or(OffsetDateTime::UNIX_EPOCH);
-    let at = at.format(&Rfc3339).unwrap_or_default();
+    let at = utc::strftime(*at, "%Y-%m-%dT%H:%M:%S%.fZ").unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned());
     format!("{contents} of {at}, log index {index} in term {term}, epoch {epoch}, by passquorum {program}")
 }
 

@@ -1,35 +1,50 @@
 //! Instants as ISO 8601 in UTC with whole seconds, such as `2026-11-25T23:00:00Z`, for use outside the realm.
 
 use crate::types::time::{Span, Timestamp};
+use jiff::civil::{self, DateTime};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use std::time::Duration;
 
 const DAY: i64 = 86_400;
+
+/// Civil times reach the end of the year 9999. A `jiff::Timestamp` ends a day earlier.
+const EPOCH: DateTime = civil::datetime(1970, 1, 1, 0, 0, 0, 0);
 
 /// Formats an instant, dropping fractions of a second. Saturates at the end of the year 9999.
 #[must_use]
 pub fn format(at: Timestamp) -> String {
-    let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX).min(253_402_300_799);
-    let (year, month, day) = civil(seconds / DAY);
-    let of_day = seconds % DAY;
-    let (hour, minute, second) = (of_day / 3600, of_day / 60 % 60, of_day % 60);
-    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}Z")
+    strftime(at, "%Y-%m-%dT%H:%M:%SZ").unwrap_or_else(|| "9999-12-31T23:59:59Z".to_owned())
+}
+
+/// Formats an instant by a pattern of [`jiff::fmt::strtime`]. `None` after the year 9999.
+#[must_use]
+pub fn strftime(at: Timestamp, pattern: &str) -> Option<String> {
+    jiff::fmt::strtime::format(pattern, EPOCH.checked_add(Duration::from_millis(at.0)).ok()?).ok()
 }
 
 /// Parses exactly what [`format()`] writes.
 #[must_use]
 pub fn parse(text: &str) -> Option<Timestamp> {
-    let number = |range: std::ops::Range<usize>| {
-        let digits = text.get(range)?;
-        digits.bytes().all(|byte| byte.is_ascii_digit()).then(|| digits.parse::<i64>().ok())?
-    };
-    let (year, month, day) = (number(0..4)?, number(5..7)?, number(8..10)?);
-    let (hour, minute, second) = (number(11..13)?, number(14..16)?, number(17..19)?);
-    let days = days(year, month, day);
-    let seconds = days.checked_mul(DAY)?.checked_add(hour * 3600 + minute * 60 + second)?;
-    let at = Timestamp(u64::try_from(seconds).ok()?.checked_mul(1000)?);
-    // The round trip rejects out-of-range fields and other notations.
+    let at = from_civil(text.strip_suffix('Z')?.parse().ok()?)?;
+    // The round trip rejects leap seconds and other notations, whatever a release of jiff accepts.
     (format(at) == text).then_some(at)
+}
+
+/// `None` before 1970.
+#[must_use]
+pub fn from_civil(time: DateTime) -> Option<Timestamp> {
+    u64::try_from(time.duration_since(EPOCH).as_millis()).ok().map(Timestamp)
+}
+
+/// Reads the first 14 digits of a generalized time, such as `20260102030405.0Z`, as seconds since 1970. A field beyond its
+/// range, such as a leap second, carries over.
+#[must_use]
+pub fn parse_generalized(text: &str) -> Option<i64> {
+    let field = |range: std::ops::Range<usize>| text.get(range)?.parse::<i64>().ok();
+    let months = jiff::Span::new().try_months(field(0..4)? * 12 + field(4..6)? - 1).ok()?;
+    let month_start = DateTime::ZERO.saturating_add(months).duration_since(EPOCH).as_secs();
+    Some(month_start + (field(6..8)? - 1) * DAY + field(8..10)? * 3600 + field(10..12)? * 60 + field(12..14)?)
 }
 
 /// A day in UTC, written as `2026-11-25`.
@@ -112,28 +127,6 @@ impl From<Timestamp> for Moment {
     }
 }
 
-/// The date of a day since 1970-01-01 in the Gregorian calendar, counted in eras of 400 years that begin in March, so
-/// that a leap day is the last of its year.
-fn civil(days: i64) -> (i64, i64, i64) {
-    let days = days + 719_468;
-    let (era, of_era) = (days.div_euclid(146_097), days.rem_euclid(146_097));
-    let year_of_era = (of_era - of_era / 1460 + of_era / 36_524 - of_era / 146_096) / 365;
-    let of_year = of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let month_from_march = (5 * of_year + 2) / 153;
-    let day = of_year - (153 * month_from_march + 2) / 5 + 1;
-    let month = if month_from_march < 10 { month_from_march + 3 } else { month_from_march - 9 };
-    (era * 400 + year_of_era + i64::from(month <= 2), month, day)
-}
-
-/// The inverse of [`civil`].
-fn days(year: i64, month: i64, day: i64) -> i64 {
-    let year = year - i64::from(month <= 2);
-    let (era, of_era) = (year.div_euclid(400), year.rem_euclid(400));
-    let month_from_march = (month + 9) % 12;
-    let of_year = (153 * month_from_march + 2) / 5 + day - 1;
-    era * 146_097 + of_era * 365 + of_era / 4 - of_era / 100 + of_year - 719_468
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -147,6 +140,7 @@ mod tests {
             (951_782_400, "2000-02-29T00:00:00Z"),
             (1_795_647_600, "2026-11-25T23:00:00Z"),
             (4_107_542_400, "2100-03-01T00:00:00Z"),
+            (253_402_300_798, "9999-12-31T23:59:58Z"),
         ] {
             assert_eq!(format(Timestamp(seconds * 1000 + 999)), text);
             assert_eq!(parse(text), Some(Timestamp(seconds * 1000)), "{text}");
@@ -172,6 +166,9 @@ mod tests {
             "2026-11-25 23:00:00Z",
             "2026-11-25T23:00:00",
             "2026-11-25T24:00:00Z",
+            "2016-12-31T23:59:60Z",
+            "2026-11-25T23:00:00.5Z",
+            "20261125T230000Z",
             "2026-02-29T00:00:00Z",
             "2026-13-01T00:00:00Z",
             "1969-12-31T23:59:59Z",
@@ -179,6 +176,26 @@ mod tests {
         ] {
             assert_eq!(parse(text), None, "{text}");
         }
+    }
+
+    #[test]
+    fn formatting_ends_with_the_year_9999() {
+        for at in [253_402_300_800_000, u64::MAX].map(Timestamp) {
+            assert_eq!(strftime(at, "%Y"), None);
+            assert_eq!(format(at), "9999-12-31T23:59:59Z");
+        }
+    }
+
+    #[test]
+    fn a_fraction_has_no_trailing_zeros() {
+        assert_eq!([0, 120].map(|at| strftime(Timestamp(at), "%S%.f").unwrap()), ["00", "00.12"]);
+    }
+
+    #[test]
+    fn a_generalized_time_may_be_a_leap_second_or_the_last_second() {
+        assert_eq!(parse_generalized("20161231235960Z"), Some(1_483_228_800));
+        assert_eq!(parse_generalized("99991231235959Z"), Some(253_402_300_799));
+        assert!(parse_generalized("99999999999999Z") > Some(253_402_300_799));
     }
 
     proptest! {

@@ -7,6 +7,7 @@ use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_domain::types::utc;
 
 pub const NODE_HOLDS_NO_KEY: Key = Key("node-holds-no-key");
 pub const NOT_THIS_NODE: Key = Key("not-this-node");
@@ -205,13 +206,7 @@ pub fn lock_ends(until: Timestamp, now: Timestamp) -> Message {
 
 /// An instant as `2026-03-04 09:05 UTC`.
 pub fn utc(at: Timestamp) -> String {
-    const FORM: &[time::format_description::BorrowedFormatItem<'_>] =
-        time::macros::format_description!("[year]-[month]-[day] [hour]:[minute] UTC");
-    i64::try_from(at.0 / 1000)
-        .ok()
-        .and_then(|seconds| time::OffsetDateTime::from_unix_timestamp(seconds).ok())
-        .and_then(|instant| instant.format(FORM).ok())
-        .unwrap_or_else(|| format!("{} ms", at.0))
+    utc::strftime(at, "%Y-%m-%d %H:%M UTC").unwrap_or_else(|| format!("{} ms", at.0))
 }
 
 /// The heading of the page for a failure.

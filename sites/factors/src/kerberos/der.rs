@@ -1,6 +1,7 @@
 //! Reads the few DER values of a Kerberos request. It does not recurse and never allocates by a length from its input.
 
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 
 pub(super) const INTEGER: u8 = 0x02;
 pub(super) const BITS: u8 = 0x03;
@@ -76,14 +77,7 @@ impl<'a> Fields<'a> {
         if digits.len() != 14 || !digits.iter().all(u8::is_ascii_digit) {
             return None;
         }
-        let part = |skip, take| {
-            digits.iter().skip(skip).take(take).fold(0_u64, |part, digit| part * 10 + u64::from(digit - b'0'))
-        };
-        // In a year that begins in March, the leap day is the last day.
-        let months = (part(0, 4) * 12 + part(4, 2)).checked_sub(3)?;
-        let (year, month) = (months / 12, months % 12);
-        let days = year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + part(6, 2);
-        let days = days.checked_sub(719_469)?;
-        Some(Timestamp((((days * 24 + part(8, 2)) * 60 + part(10, 2)) * 60 + part(12, 2)) * 1_000))
+        let seconds = utc::parse_generalized(str::from_utf8(digits).ok()?)?;
+        u64::try_from(seconds * 1_000).ok().map(Timestamp)
     }
 }

@@ -6,14 +6,9 @@ use crate::cli::client::{Client, ClientError};
 use passquorum_domain::config::{ObjectDifference, summary};
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use time::OffsetDateTime;
-use time::format_description::BorrowedFormatItem;
-use time::macros::format_description;
-
-const UTC: &[BorrowedFormatItem<'_>] =
-    format_description!("[year]-[month]-[day] [hour]:[minute]:[second] UTC");
 
 /// The stored revisions, the latest first.
 #[derive(Serialize, Deserialize)]
@@ -42,7 +37,7 @@ impl Entry {
 }
 
 fn utc(at: Timestamp) -> Option<String> {
-    OffsetDateTime::from_unix_timestamp(i64::try_from(at.0 / 1000).ok()?).ok()?.format(UTC).ok()
+    utc::strftime(at, "%Y-%m-%d %H:%M:%S UTC")
 }
 
 /// Requests the revisions after the given one.

@@ -3,11 +3,11 @@
 use super::load::Outcome;
 use crate::cli::args::DrillName;
 use passquorum_domain::types::time::Timestamp;
+use passquorum_domain::types::utc;
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Duration;
-use time::OffsetDateTime;
 use tokio::time::Instant;
 
 /// The width of the diagram in columns.
@@ -70,13 +70,8 @@ impl DrillReport {
 
     /// The file name: time and drill.
     pub(super) fn file_name(&self) -> String {
-        let seconds = i64::try_from(self.of.at.0 / 1000).unwrap_or(i64::MAX);
-        let at = OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH);
-        let (date, time) = (at.date(), at.time());
-        let (year, month, day) = (date.year(), u8::from(date.month()), date.day());
-        let (hour, minute, second) = time.as_hms();
-        let drill = self.of.drill.as_str();
-        format!("{year:04}{month:02}{day:02}T{hour:02}{minute:02}{second:02}Z-{drill}.json")
+        let at = utc::strftime(self.of.at, "%Y%m%dT%H%M%SZ");
+        format!("{}-{}.json", at.as_deref().unwrap_or("19700101T000000Z"), self.of.drill.as_str())
     }
 
     pub(super) fn json(&self) -> String {
