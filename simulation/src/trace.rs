@@ -4,6 +4,7 @@
 //! or a byte of a ciphertext.
 
 use crate::time;
+use data_encoding::HEXLOWER;
 use passquorum_domain::ports::Fence;
 use passquorum_domain::types::ids::NodeId;
 use sha2::{Digest as _, Sha256};
@@ -84,8 +85,8 @@ impl Trace {
     /// The hash of the events so far.
     #[must_use]
     pub fn hash(&self) -> String {
-        let hash = self.inner().hash.clone().finalize();
-        hash.iter().take(16).map(|byte| format!("{byte:02x}")).collect()
+        let hash: [u8; 32] = self.inner().hash.clone().finalize().into();
+        HEXLOWER.encode(&hash[..16])
     }
 
     /// The events so far.

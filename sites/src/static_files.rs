@@ -9,6 +9,7 @@ use crate::static_files::negotiation::ContentCoding;
 use axum::Router;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use data_encoding::HEXLOWER;
 use http::{HeaderMap, StatusCode, Uri, header};
 use ring::digest::{SHA256, digest};
 use std::sync::OnceLock;
@@ -69,7 +70,7 @@ static FILES: [StaticFile; 19] = [
 impl StaticFile {
     fn hash(&self) -> &str {
         self.hash.get_or_init(|| {
-            digest(&SHA256, self.content).as_ref().iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+            HEXLOWER.encode(digest(&SHA256, self.content).as_ref()).chars().take(16).collect()
         })
     }
 

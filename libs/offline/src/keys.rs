@@ -2,6 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -52,7 +53,8 @@ impl PublicKey {
     /// The name by which operators know it: the first four bytes of its SHA-256, in hex.
     #[must_use]
     pub fn fingerprint(&self) -> String {
-        Sha256::digest(self.0).iter().take(4).map(|byte| format!("{byte:02x}")).collect()
+        let digest: [u8; 32] = Sha256::digest(self.0).into();
+        HEXLOWER.encode(&digest[..4])
     }
 }
 

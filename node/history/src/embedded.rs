@@ -4,7 +4,7 @@ mod file;
 mod tables;
 
 use crate::keys::Keys;
-use crate::row::{Head, Row, hex, millis, signed};
+use crate::row::{Head, Row, millis, signed};
 use crate::store::{Result, Store};
 use async_trait::async_trait;
 use file::SqliteError;
@@ -141,7 +141,7 @@ impl Store for Embedded {
     }
 
     async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>> {
-        let after = after.map(hex).unwrap_or_default();
+        let after = after.map(KeyedHash::to_hex).unwrap_or_default();
         self.run(move |tables| {
             tables.users("WHERE subject > ?1 ORDER BY subject LIMIT ?2", params![after, signed(most)])
         })
@@ -149,7 +149,7 @@ impl Store for Embedded {
     }
 
     async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
-        self.run(move |tables| Ok(tables.users("WHERE subject = ?1", [hex(subject)])?.pop())).await
+        self.run(move |tables| Ok(tables.users("WHERE subject = ?1", [subject.to_hex()])?.pop())).await
     }
 
     async fn counted_at(&self) -> Result<Option<Timestamp>> {

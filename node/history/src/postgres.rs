@@ -7,7 +7,7 @@ mod users;
 pub use session::Server;
 
 use crate::keys::Keys;
-use crate::row::{Head, Row, hex, millis, signed};
+use crate::row::{Head, Row, millis, signed};
 use crate::store::{Result, Store};
 use async_trait::async_trait;
 use passquorum_domain::config::PersonalData;
@@ -131,14 +131,17 @@ impl Store for Postgres {
     }
 
     async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>> {
-        let (rest, after) =
-            ("WHERE subject > $1 ORDER BY subject LIMIT $2", after.map(hex).unwrap_or_default());
+        let (rest, after) = (
+            "WHERE subject > $1 ORDER BY subject LIMIT $2",
+            after.map(KeyedHash::to_hex).unwrap_or_default(),
+        );
         self.run(|on| async move { users::select(&on.client, rest, &[&after, &signed(most)]).await }).await
     }
 
     async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
         let rest = "WHERE subject = $1";
-        self.run(|on| async move { Ok(users::select(&on.client, rest, &[&hex(subject)]).await?.pop()) }).await
+        self.run(|on| async move { Ok(users::select(&on.client, rest, &[&subject.to_hex()]).await?.pop()) })
+            .await
     }
 
     async fn counted_at(&self) -> Result<Option<Timestamp>> {

@@ -62,9 +62,9 @@ impl Row {
             Actor::LocalOperator(node) => ("local-operator", Some(node.to_string())),
             Actor::ApiToken(id) => ("api-token", Some(id.to_string())),
             Actor::JoinToken(id) => ("join-token", Some(id.to_string())),
-            Actor::User(subject) => ("user", Some(hex(*subject))),
-            Actor::Helpdesk(subject) => ("helpdesk", Some(hex(*subject))),
-            Actor::Administrator(subject) => ("administrator", Some(hex(*subject))),
+            Actor::User(subject) => ("user", Some(subject.to_hex())),
+            Actor::Helpdesk(subject) => ("helpdesk", Some(subject.to_hex())),
+            Actor::Administrator(subject) => ("administrator", Some(subject.to_hex())),
         };
         Self {
             place: 0,
@@ -74,7 +74,7 @@ impl Row {
             outcome: entry.outcome.name().to_owned(),
             actor: actor.to_owned(),
             actor_id,
-            subject: entry.subject.map(hex),
+            subject: entry.subject.map(KeyedHash::to_hex),
             text: storable(&entry.text),
             note: entry.note.as_deref().map(storable),
             previous: entry.previous.to_vec(),
@@ -97,13 +97,13 @@ impl Row {
             ("local-operator", Some(id)) => Actor::LocalOperator(NodeId(id.parse().ok()?)),
             ("api-token", Some(id)) => Actor::ApiToken(id.parse().ok()?),
             ("join-token", Some(id)) => Actor::JoinToken(id.parse().ok()?),
-            ("user", Some(id)) => Actor::User(unhex(id)?),
-            ("helpdesk", Some(id)) => Actor::Helpdesk(unhex(id)?),
-            ("administrator", Some(id)) => Actor::Administrator(unhex(id)?),
+            ("user", Some(id)) => Actor::User(KeyedHash::from_hex(id)?),
+            ("helpdesk", Some(id)) => Actor::Helpdesk(KeyedHash::from_hex(id)?),
+            ("administrator", Some(id)) => Actor::Administrator(KeyedHash::from_hex(id)?),
             _ => return None,
         };
         let subject = match &self.subject {
-            Some(subject) => Some(unhex(subject)?),
+            Some(subject) => Some(KeyedHash::from_hex(subject)?),
             None => None,
         };
         Some(Entry {
@@ -159,17 +159,4 @@ pub(crate) fn unsigned(number: i64) -> u64 {
 
 pub(crate) fn millis(at: Timestamp) -> i64 {
     signed(at.0).min(LATEST)
-}
-
-pub(crate) fn hex(subject: KeyedHash) -> String {
-    let digits = subject.0.into_iter().flat_map(|byte| [byte >> 4, byte & 15]);
-    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
-}
-
-pub(crate) fn unhex(text: &str) -> Option<KeyedHash> {
-    let (mut bytes, mut digits) = ([0; 32], text.chars());
-    for byte in &mut bytes {
-        *byte = u8::try_from(digits.next()?.to_digit(16)? * 16 + digits.next()?.to_digit(16)?).ok()?;
-    }
-    digits.next().is_none().then_some(KeyedHash(bytes))
 }

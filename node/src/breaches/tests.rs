@@ -2,12 +2,12 @@
 
 use super::build::COMMON;
 use super::*;
+use data_encoding::HEXUPPER;
 use md4::Md4;
 use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
 use proptest::prelude::*;
 use sha1::{Digest as _, Sha1};
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 
 fn password(text: &str) -> Password {
     Password::parse(text.to_owned()).unwrap()
@@ -23,10 +23,7 @@ fn published(passwords: &[String], hash: PasswordHash) -> String {
                 Md4::digest(wide).to_vec()
             }
         };
-        let hex = digest.iter().fold(String::new(), |mut hex, byte| {
-            write!(hex, "{byte:02X}").unwrap();
-            hex
-        });
+        let hex = HEXUPPER.encode(&digest);
         format!("{hex}:7\r\n")
     });
     lines.collect::<BTreeSet<_>>().into_iter().collect()

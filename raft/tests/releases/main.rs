@@ -14,6 +14,7 @@ mod refused;
 mod seventh;
 mod webhooks;
 
+use data_encoding::HEXLOWER;
 use openraft::storage::{RaftLogStorageExt as _, RaftStateMachine as _};
 use openraft::{
     CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader as _, RaftSnapshotBuilder as _,
@@ -34,15 +35,11 @@ fn golden(level: u32, name: &str) -> PathBuf {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    bytes.iter().fold(String::new(), |mut text, byte| {
-        write!(text, "{byte:02x}").unwrap();
-        text
-    })
+    HEXLOWER.encode(bytes)
 }
 
 fn bytes(hex: &str) -> Vec<u8> {
-    let digits = hex.as_bytes().chunks(2);
-    digits.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap()).collect()
+    HEXLOWER.decode(hex.as_bytes()).unwrap()
 }
 
 fn id(index: u64) -> LogId<u64> {

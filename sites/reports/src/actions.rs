@@ -4,6 +4,7 @@ use crate::action_filter::ActionFilter;
 use crate::scan::{scan, scan_all};
 use crate::table::{Cell, Table};
 use crate::user_list::UserList;
+use data_encoding::HEXLOWER;
 use passquorum_domain::ports::history::{Entry, History, HistoryError};
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use std::ops::ControlFlow;
@@ -48,7 +49,7 @@ pub(crate) async fn audit(history: &dyn History, roster: &UserList<'_>, table: &
                 by(roster, entry),
                 entry.subject.map_or_else(|| Cell::text(""), |subject| roster.name(subject)),
                 roster.note(entry),
-                Cell::Text(entry.hash.map(|byte| format!("{byte:02x}")).concat()),
+                Cell::Text(HEXLOWER.encode(&entry.hash)),
             ]
         })
     };

@@ -94,12 +94,12 @@ pub(super) async fn erase(
     ports
         .commit(caller.actor, Action::Record { event: AuditEvent::PersonErased, subject: Some(subject) })
         .await?;
-    Ok(Json(Erased { subject: subject.0.map(|byte| format!("{byte:02x}")).concat() }))
+    Ok(Json(Erased { subject: subject.to_hex() }))
 }
 
 /// The user with this name in the directory, or else in a census. 64 hexadecimal digits are the subject itself.
 async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> {
-    if let Some(subject) = written_subject(name) {
+    if let Some(subject) = KeyedHash::from_hex(name) {
         return Ok(subject);
     }
     let login = LoginName::parse(name).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
@@ -116,14 +116,6 @@ async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> 
             _ => missing(several),
         },
     }
-}
-
-fn written_subject(text: &str) -> Option<KeyedHash> {
-    let digit = |digit: char| u8::try_from(digit.to_digit(16)?).ok();
-    let digits: Vec<u8> = text.chars().map(digit).collect::<Option<_>>().filter(|_| text.len() == 64)?;
-    let bytes: Vec<u8> =
-        digits.chunks(2).map(|pair| pair.iter().fold(0, |byte, digit| byte << 4 | digit)).collect();
-    bytes.try_into().ok().map(KeyedHash)
 }
 
 /// One step of a move. The last step changes the configuration.

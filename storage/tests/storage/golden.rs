@@ -1,6 +1,7 @@
 //! Compares the stored bytes with files of this and earlier releases. This release must write the newest form byte for
 //! byte, and read the older ones too.
 
+use data_encoding::HEXLOWER;
 use openraft::storage::{RaftLogStorage, RaftStateMachine, Snapshot};
 use openraft::{BasicNode, Entry, EntryPayload, Membership, RaftLogReader, RaftSnapshotBuilder, Vote};
 use passquorum_storage::engine::{Batch, Durability, Engine};
@@ -38,12 +39,11 @@ async fn written() -> (MemoryDisk, Snapshot<Config>) {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    HEXLOWER.encode(bytes)
 }
 
 fn bytes(hex: &str) -> Vec<u8> {
-    let digits = hex.as_bytes().chunks(2);
-    digits.map(|pair| u8::from_str_radix(std::str::from_utf8(pair).unwrap(), 16).unwrap()).collect()
+    HEXLOWER.decode(hex.as_bytes()).unwrap()
 }
 
 fn dump(engine: &dyn Engine) -> String {

@@ -2,11 +2,12 @@
 
 use super::file::{self, SqliteError};
 use crate::keys::{Cipher, Keys};
-use crate::row::{DAY, FORKS, Head, Row, hex, millis, signed, unsigned};
+use crate::row::{DAY, FORKS, Head, Row, millis, signed, unsigned};
 use crate::store::EXPIRED_AT_ONCE;
 use passquorum_domain::planted::{self, Plant};
 use passquorum_domain::ports::history::{CountedUser, Selection};
 use passquorum_domain::ports::history_admin::{ChainFindingKind, Extent};
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use rusqlite::{Connection, OptionalExtension as _, Params, params};
 use std::path::Path;
@@ -158,14 +159,14 @@ impl Tables<'_> {
              AND (?5 = '[]' OR event IN (SELECT value FROM json_each(?5))) ORDER BY place DESC LIMIT ?7"
         );
         let events = serde_json::Value::from(selection.events.clone()).to_string();
-        let (last, person) = (last.min(before - 1), selection.person.map(hex));
+        let (last, person) = (last.min(before - 1), selection.person.map(KeyedHash::to_hex));
         self.select(&rest, params![first, last, from, until, events, person, signed(most)])
     }
 
     pub(super) fn keep_users(&self, users: &[CountedUser]) -> Result<()> {
         let (change, cipher) = (self.connection.unchecked_transaction()?, self.keys.cipher()?);
         for user in users {
-            let subject = hex(user.subject);
+            let subject = user.subject.to_hex();
             let clear = serde_json::to_vec(user).map_err(|error| SqliteError::Other(error.to_string()))?;
             self.execute(
                 "INSERT INTO users SELECT ?1, ?2, ?3

@@ -2,10 +2,11 @@
 
 use super::session::PostgresError;
 use crate::keys::Keys;
-use crate::row::{DAY, FORKS, Head, Row, hex, millis, signed, unsigned};
+use crate::row::{DAY, FORKS, Head, Row, millis, signed, unsigned};
 use crate::store::EXPIRED_AT_ONCE;
 use passquorum_domain::ports::history::Selection;
 use passquorum_domain::ports::history_admin::{ChainFindingKind, Extent};
+use passquorum_domain::types::ids::KeyedHash;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio_postgres::Client;
 use tokio_postgres::types::ToSql;
@@ -168,7 +169,7 @@ pub(super) async fn read(
     let rest = "WHERE place BETWEEN $1 AND $2 AND time >= $3 AND time < $4
         AND (cardinality($5::text[]) = 0 OR event = ANY($5))
         AND ($6::text IS NULL OR subject = $6 OR actor_id = $6) ORDER BY place DESC LIMIT $7";
-    let (last, person) = (last.min(before - 1), selection.person.map(hex));
+    let (last, person) = (last.min(before - 1), selection.person.map(KeyedHash::to_hex));
     select(
         client,
         rest,

@@ -2,10 +2,11 @@
 
 use super::entries::{LOCK, PostgresResult, Values, column, instant, since_1970};
 use super::session::PostgresError;
-use crate::row::{hex, millis, storable, unhex, unsigned};
+use crate::row::{millis, storable, unsigned};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::history::{CountedUser, Registration};
+use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
@@ -37,7 +38,7 @@ pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: Personal
             password_expires = excluded.password_expires, seen = excluded.seen
         WHERE kept.seen <= excluded.seen";
     let values: Values<'_> = &[
-        &column(users, |user| hex(user.subject)),
+        &column(users, |user| user.subject.to_hex()),
         &column(users, |user| user.connection.to_string()),
         &column(users, |user| storable(&shown.account(&user.name))),
         &column(users, |user| user.unit.as_ref().map(|unit| storable(unit.as_str()))),
@@ -71,7 +72,7 @@ fn user(row: &tokio_postgres::Row) -> PostgresResult<CountedUser> {
     };
     let registration: &str = row.try_get(5)?;
     Ok(CountedUser {
-        subject: unhex(row.try_get(0)?).ok_or_else(changed)?,
+        subject: KeyedHash::from_hex(row.try_get(0)?).ok_or_else(changed)?,
         connection: row.try_get::<_, &str>(1)?.parse().map_err(|_| changed())?,
         name: row.try_get(2)?,
         unit: row.try_get::<_, Option<&str>>(3)?.and_then(|unit| DistinguishedName::parse(unit).ok()),

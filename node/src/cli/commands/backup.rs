@@ -11,6 +11,7 @@ use crate::host::env::SystemEntropy;
 use crate::host::secret_file::{self, NewSecretFile};
 use crate::keys::keyring::WrapKey;
 use crate::keys::sealed_file::{Header, Recipient, SealedFile, key_text};
+use data_encoding::HEXLOWER;
 use passquorum_domain::state::audit::verify_chain;
 use passquorum_domain::types::utc;
 use serde_json::{Value, json};
@@ -118,7 +119,7 @@ fn describe(header: &Header, backup: Option<&Backup>) -> Value {
     });
     if let (Some(backup), Some(described)) = (backup, described.as_object_mut()) {
         let sections = backup.manifest.sections.iter().map(|(name, section)| {
-            let sha256: String = section.sha256.iter().map(|byte| format!("{byte:02x}")).collect();
+            let sha256 = HEXLOWER.encode(&section.sha256);
             let section = json!({ "records": section.records, "bytes": section.bytes, "sha256": sha256 });
             (name.clone(), section)
         });

@@ -9,6 +9,7 @@ use super::ManagementPolicy;
 use super::qa::QaProfile;
 use crate::policy::qa::{QaPolicy, QuestionKind};
 use crate::types::blob::Blob;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::fmt;
@@ -84,7 +85,7 @@ impl RequirementsDigest {
 
 impl fmt::Display for RequirementsDigest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+        HEXLOWER.encode_write(&self.0, f)
     }
 }
 
@@ -96,11 +97,8 @@ impl FromStr for RequirementsDigest {
     type Err = NoDigest;
 
     fn from_str(text: &str) -> Result<Self, NoDigest> {
-        let is_hex = |byte: &u8| matches!(byte, b'0'..=b'9' | b'a'..=b'f');
-        if text.len() != 2 * Self::BYTES || !text.as_bytes().iter().all(is_hex) {
-            return Err(NoDigest);
-        }
-        u64::from_str_radix(text, 16).map(|number| Self(number.to_be_bytes())).map_err(|_| NoDigest)
+        let bytes = HEXLOWER.decode(text.as_bytes()).map_err(|_| NoDigest)?;
+        bytes.try_into().map(Self).map_err(|_| NoDigest)
     }
 }
 

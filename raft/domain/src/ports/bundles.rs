@@ -2,6 +2,7 @@
 //! knows its origin.
 
 use crate::config::BundledWorkflows;
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -17,7 +18,7 @@ pub struct NotAFingerprint;
 
 impl fmt::Display for Fingerprint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+        HEXLOWER.encode_write(&self.0, f)
     }
 }
 
@@ -26,17 +27,9 @@ impl FromStr for Fingerprint {
 
     /// Also accepts colons and upper case, as other programs print them.
     fn from_str(text: &str) -> Result<Self, NotAFingerprint> {
-        let digits = text.trim().chars().filter(|c| *c != ':').map(|c| c.to_digit(16).ok_or(NotAFingerprint));
-        let digits = digits.collect::<Result<Vec<_>, _>>()?;
-        let mut bytes = [0; 32];
-        if digits.len() != 2 * bytes.len() {
-            return Err(NotAFingerprint);
-        }
-        for (byte, pair) in bytes.iter_mut().zip(digits.chunks(2)) {
-            let value = pair.iter().fold(0, |value, digit| value * 16 + digit);
-            *byte = u8::try_from(value).map_err(|_| NotAFingerprint)?;
-        }
-        Ok(Self(bytes))
+        let digits = text.trim().replace(':', "");
+        let bytes = HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).map_err(|_| NotAFingerprint)?;
+        bytes.try_into().map(Self).map_err(|_| NotAFingerprint)
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the controllers of a domain tell a client that has no account and trusts none of them yet.
 
 use crate::directory::{Address, DirectoryKind, DistinguishedName};
+use data_encoding::HEXUPPER;
 use sha2::{Digest as _, Sha256};
 
 /// Nothing in it is verified. An administrator has to confirm it.
@@ -26,6 +27,5 @@ pub struct DiscoveredController {
 /// The SHA-256 fingerprint of a certificate, in groups of four digits.
 #[must_use]
 pub fn certificate_fingerprint(der: &[u8]) -> String {
-    let pair = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02X}")).collect::<String>();
-    Sha256::digest(der).chunks(2).map(pair).collect::<Vec<_>>().join(" ")
+    Sha256::digest(der).chunks(2).map(|pair| HEXUPPER.encode(pair)).collect::<Vec<_>>().join(" ")
 }

@@ -1,6 +1,7 @@
 //! A type of its own for each kind of id, so that one cannot be passed for another.
 
 use crate::types::time::Timestamp;
+use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -134,6 +135,18 @@ impl RequestId {
 pub struct KeyedHash(pub [u8; 32]);
 
 impl KeyedHash {
+    /// Reads 64 digits in either case.
+    #[must_use]
+    pub fn from_hex(text: &str) -> Option<Self> {
+        HEXLOWER_PERMISSIVE.decode(text.as_bytes()).ok()?.try_into().ok().map(Self)
+    }
+
+    /// All 64 digits. `Display` shows the first 16.
+    #[must_use]
+    pub fn to_hex(self) -> String {
+        HEXLOWER.encode(&self.0)
+    }
+
     /// Equality in constant time.
     #[must_use]
     pub fn matches(&self, other: &Self) -> bool {
@@ -143,7 +156,7 @@ impl KeyedHash {
 
 impl fmt::Display for KeyedHash {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0.iter().take(8).try_for_each(|byte| write!(f, "{byte:02x}"))
+        HEXLOWER.encode_write(&self.0[..8], f)
     }
 }
 

@@ -6,6 +6,7 @@ pub mod ocsf;
 pub mod syslog;
 
 use super::audit_text;
+use data_encoding::HEXLOWER;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::State;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord, EventOutcome};
@@ -126,13 +127,13 @@ impl SiemRecord {
             node: node(state, record),
             actor,
             actor_id,
-            subject: record.subject.map(|subject| hex(&subject.0)),
+            subject: record.subject.map(|subject| subject.to_hex()),
             person: name(RecordDetail::Person),
             operator: name(RecordDetail::Operator),
             note: entry.note.filter(|note| allows(RecordDetail::Note) && !note.is_empty()),
             truncated: false,
-            previous: Some(hex(&record.previous)),
-            hash: Some(hex(&record.hash)),
+            previous: Some(HEXLOWER.encode(&record.previous)),
+            hash: Some(HEXLOWER.encode(&record.hash)),
         }
     }
 
@@ -199,9 +200,9 @@ fn actor(actor: &Actor) -> (ActorKind, Option<String>) {
         Actor::LocalOperator(node) => (ActorKind::LocalOperator, Some(node.to_string())),
         Actor::ApiToken(id) => (ActorKind::ApiToken, Some(id.to_string())),
         Actor::JoinToken(id) => (ActorKind::JoinToken, Some(id.to_string())),
-        Actor::User(user) => (ActorKind::User, Some(hex(&user.0))),
-        Actor::Helpdesk(user) => (ActorKind::Helpdesk, Some(hex(&user.0))),
-        Actor::Administrator(user) => (ActorKind::Administrator, Some(hex(&user.0))),
+        Actor::User(user) => (ActorKind::User, Some(user.to_hex())),
+        Actor::Helpdesk(user) => (ActorKind::Helpdesk, Some(user.to_hex())),
+        Actor::Administrator(user) => (ActorKind::Administrator, Some(user.to_hex())),
     }
 }
 
@@ -226,10 +227,6 @@ fn node(state: &State, record: &AuditRecord) -> Option<NodeId> {
         | (_, Actor::LocalOperator(node)) => Some(*node),
         _ => None,
     }
-}
-
-fn hex(bytes: &[u8; 32]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// RFC 3339 with milliseconds.

@@ -2,9 +2,9 @@
 
 use crate::types::blob::Blob;
 use crate::types::feature_level::FeatureLevel;
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
-use std::fmt::Write as _;
 
 /// The picture at the head of each page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -188,12 +188,8 @@ impl Picture {
 
 impl From<Blob> for Logo {
     fn from(picture: Blob) -> Self {
-        let mut hash = String::with_capacity(32);
-        for byte in Sha256::digest(picture.as_bytes()).iter().take(16) {
-            // Writing to a string does not fail.
-            let _ = write!(hash, "{byte:02x}");
-        }
-        Self { picture, hash }
+        let digest: [u8; 32] = Sha256::digest(picture.as_bytes()).into();
+        Self { picture, hash: HEXLOWER.encode(&digest[..16]) }
     }
 }
 
