@@ -39,6 +39,9 @@ pub struct CollectorUrl {
     is_secure: bool,
     host: String,
     port: u16,
+    authority: String,
+    /// Without a final slash.
+    path: String,
 }
 
 /// The text is not a valid collector URL.
@@ -67,7 +70,8 @@ impl FromStr for CollectorUrl {
         if is_odd || host.is_empty() || port == 0 || (has_port && authority.port_u16().is_none()) {
             return Err(BadCollector);
         }
-        Ok(Self { text: text.to_owned(), is_secure, host, port })
+        let path = uri.path().trim_end_matches('/').to_owned();
+        Ok(Self { text: text.to_owned(), is_secure, host, port, authority: authority.to_string(), path })
     }
 }
 
@@ -100,10 +104,7 @@ impl CollectorUrl {
 
     /// The path of a request below the base URL, and its `Host` header.
     pub(crate) fn parts(&self, rest: &str) -> (String, String) {
-        let after = self.text.split_once("://").map_or(self.text.as_str(), |(_, after)| after);
-        let (host, path) =
-            after.split_once('/').map_or((after, String::new()), |(host, path)| (host, format!("/{path}")));
-        (host.to_owned(), format!("{path}{rest}"))
+        (self.authority.clone(), format!("{}{rest}", self.path))
     }
 }
 
