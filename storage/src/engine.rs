@@ -7,12 +7,14 @@
 mod disk;
 pub(crate) mod journal;
 mod mark;
+#[cfg(feature = "testing")]
 mod memory;
 mod sled;
 
 pub use self::sled::SledEngine;
 pub(crate) use disk::DiskEngine;
 pub use journal::JournalEngine;
+#[cfg(feature = "testing")]
 pub use memory::{Crash, MemoryEngine, Refusal};
 
 use std::fmt;

@@ -27,6 +27,7 @@ pub(crate) struct Format {
 }
 
 impl Format {
+    #[cfg(feature = "testing")]
     pub(crate) fn memory() -> Self {
         Self { directory: None, version: AtomicU32::new(FIRST) }
     }

@@ -45,7 +45,9 @@ pub use machine::{Machine, MachineError, Position};
 pub use records::Records;
 pub use snapshot::SnapshotBody;
 pub use state::{Published, StateStore};
-pub use store::{MemoryDisk, Store};
+#[cfg(feature = "testing")]
+pub use store::MemoryDisk;
+pub use store::Store;
 
 use openraft::{Entry, RaftTypeConfig};
 

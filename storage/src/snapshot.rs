@@ -7,12 +7,14 @@
 pub(crate) mod format;
 mod snapshot_store;
 
+#[cfg(feature = "testing")]
 pub use snapshot_store::MemorySnapshots;
 pub(crate) use snapshot_store::SnapshotStore;
 
 use std::fs::File;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
+#[cfg(feature = "testing")]
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -30,9 +32,15 @@ pub struct SnapshotBody(Source);
 
 #[derive(Debug)]
 enum Source {
-    Kept { file: File, path: PathBuf, length: u64 },
+    Kept {
+        file: File,
+        path: PathBuf,
+        length: u64,
+    },
     Arriving(Arriving),
+    #[cfg(feature = "testing")]
     KeptInMemory(Arc<Vec<u8>>),
+    #[cfg(feature = "testing")]
     ArrivingInMemory(Vec<u8>),
 }
 
@@ -64,7 +72,9 @@ impl SnapshotBody {
         match &self.0 {
             Source::Kept { length, .. } => *length,
             Source::Arriving(arriving) => arriving.length,
+            #[cfg(feature = "testing")]
             Source::KeptInMemory(bytes) => bytes.len() as u64,
+            #[cfg(feature = "testing")]
             Source::ArrivingInMemory(bytes) => bytes.len() as u64,
         }
     }
@@ -87,7 +97,9 @@ impl SnapshotBody {
         match &self.0 {
             Source::Kept { file, path, .. } => read(file, path, &mut bytes)?,
             Source::Arriving(arriving) => read(&arriving.file, &arriving.path, &mut bytes)?,
+            #[cfg(feature = "testing")]
             Source::KeptInMemory(all) => copy_from(all, offset, &mut bytes),
+            #[cfg(feature = "testing")]
             Source::ArrivingInMemory(all) => copy_from(all, offset, &mut bytes),
         }
         Ok(bytes)
@@ -112,13 +124,12 @@ impl SnapshotBody {
                 arriving.length += bytes.len() as u64;
                 Ok(())
             }
+            #[cfg(feature = "testing")]
             Source::ArrivingInMemory(all) => {
                 all.extend_from_slice(bytes);
                 Ok(())
             }
-            Source::Kept { .. } | Source::KeptInMemory(_) => {
-                Err(StoreError::Refused("the snapshot is complete".into()))
-            }
+            _ => Err(StoreError::Refused("the snapshot is complete".into())),
         }
     }
 
@@ -153,6 +164,7 @@ impl SnapshotBody {
     }
 }
 
+#[cfg(feature = "testing")]
 fn copy_from(all: &[u8], offset: u64, bytes: &mut [u8]) {
     let from = usize::try_from(offset).unwrap_or(usize::MAX);
     if let Some(part) = all.get(from..).and_then(|rest| rest.get(..bytes.len())) {

@@ -7,6 +7,12 @@
 //! snapshots/   the newest snapshot of the applied state
 //! ```
 
+#[cfg(feature = "testing")]
+mod memory;
+
+#[cfg(feature = "testing")]
+pub use memory::MemoryDisk;
+
 use std::fs::{DirBuilder, File, TryLockError};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
@@ -14,12 +20,12 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use crate::RaftConfig;
-use crate::engine::{Crash, DiskEngine, EngineKind, MemoryEngine};
+use crate::engine::{DiskEngine, EngineKind};
 use crate::error::StoreError;
 use crate::format::{Format, has_log, sync_directory};
 use crate::log::LogStore;
 use crate::machine::Machine;
-use crate::snapshot::{MemorySnapshots, SnapshotStore};
+use crate::snapshot::SnapshotStore;
 use crate::state::{Published, StateStore};
 use openraft::storage::RaftLogStorage as _;
 use openraft::{LogId, Vote};
@@ -33,35 +39,6 @@ pub struct Store<C: RaftConfig, M> {
     pub log: LogStore<C>,
     /// The applied state and the snapshots.
     pub state: StateStore<C, M>,
-}
-
-/// A member's disk in memory. Clones share it. Drop the node before its disk crashes.
-#[derive(Debug, Clone, Default)]
-pub struct MemoryDisk {
-    /// The log and the vote.
-    pub raft: MemoryEngine,
-    /// The newest snapshot of the applied state.
-    pub snapshots: MemorySnapshots,
-}
-
-impl MemoryDisk {
-    /// Creates a separate disk with the same content, like a restored image.
-    #[must_use]
-    pub fn image(&self) -> Self {
-        let (raft, snapshots) = (self.raft.image(), self.snapshots.image());
-        Self { raft, snapshots }
-    }
-
-    /// Whether the disk contains these bytes anywhere. Tests use it for data that must never be stored.
-    #[must_use]
-    pub fn holds(&self, bytes: &[u8]) -> bool {
-        self.raft.holds(bytes) || self.snapshots.holds(bytes)
-    }
-
-    /// Simulates the end of the process that used the disk.
-    pub fn crash(&self, crash: Crash) {
-        self.raft.crash(crash);
-    }
 }
 
 impl<C, M> Store<C, M>
@@ -90,15 +67,6 @@ where
         let snapshots = SnapshotStore::directory(&snapshots)?;
         sync_directory(directory)?;
         Self::assemble(LogStore::threaded(Arc::new(raft))?, snapshots, format)
-    }
-
-    /// Opens a disk in memory. It uses no other thread, so that a run can be repeated exactly.
-    ///
-    /// # Errors
-    /// [`StoreError::Corrupt`] if the disk was damaged.
-    pub fn memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
-        let log = LogStore::inline(Arc::new(disk.raft.clone()))?;
-        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(Format::memory()))
     }
 
     /// Creates a data directory with this state, as if a snapshot had replaced all earlier entries. The first member of

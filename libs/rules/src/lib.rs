@@ -1,5 +1,5 @@
 //! The rules for new passwords. The sites, the browser and the domain controllers all run this code, so a password
-//! gets the same verdict wherever it is changed. The [`corpus`] holds the cases that each of them is tested with.
+//! gets the same verdict wherever it is changed. The `corpus` holds the cases that each of them is tested with.
 //!
 //! Read [`rule`] first: what an administrator sets. Each rule consists of [`requirement`]s, which judge a password by
 //! the [`facts`] about its user. [`words`] and [`breaches`] are the two kinds of list. [`scope`] says whom a policy is
@@ -9,6 +9,7 @@
 
 pub mod breaches;
 pub mod controller;
+#[cfg(any(test, fuzzing, feature = "testing"))]
 pub mod corpus;
 pub mod facts;
 pub mod requirement;

@@ -3,7 +3,9 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+#[cfg(feature = "testing")]
+use std::sync::{Arc, MutexGuard};
+use std::sync::{Mutex, PoisonError};
 
 use openraft::LogId;
 
@@ -16,9 +18,11 @@ const KEPT: &str = "snapshot";
 const UNFINISHED: &str = "part";
 
 /// The snapshots of a member in memory. They survive a simulated crash, as a synced and renamed file does.
+#[cfg(feature = "testing")]
 #[derive(Debug, Clone, Default)]
 pub struct MemorySnapshots(Arc<Mutex<Option<Arc<Vec<u8>>>>>);
 
+#[cfg(feature = "testing")]
 impl MemorySnapshots {
     /// Flips one bit of the snapshot. Returns whether the bit exists.
     pub fn flip_bit(&self, bit: usize) -> bool {
@@ -46,6 +50,7 @@ impl MemorySnapshots {
 #[derive(Debug)]
 enum SnapshotLocation {
     Directory(PathBuf),
+    #[cfg(feature = "testing")]
     Memory(MemorySnapshots),
 }
 
@@ -69,6 +74,7 @@ impl SnapshotStore {
         Ok(Self::at(SnapshotLocation::Directory(path.to_owned())))
     }
 
+    #[cfg(feature = "testing")]
     pub(crate) fn memory(snapshots: MemorySnapshots) -> Self {
         Self::at(SnapshotLocation::Memory(snapshots))
     }
@@ -96,12 +102,14 @@ impl SnapshotStore {
                     .map_err(StoreError::io("create", &path))?;
                 Ok(SnapshotBody(Source::Arriving(Arriving { file, path, length: 0 })))
             }
+            #[cfg(feature = "testing")]
             SnapshotLocation::Memory(_) => Ok(SnapshotBody(Source::ArrivingInMemory(Vec::new()))),
         }
     }
 
     pub(crate) fn newest<C: RaftConfig>(&self) -> Result<Option<SnapshotBody>, StoreError> {
         match &self.place {
+            #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(Source::KeptInMemory(bytes))))
             }
@@ -128,6 +136,7 @@ impl SnapshotStore {
             return Ok(());
         }
         match &self.place {
+            #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 let bytes = match body.0 {
                     Source::KeptInMemory(bytes) => bytes,

@@ -166,6 +166,7 @@ fn crates_depend_on_one_another_only_as_listed() {
             let ours = OURS.iter().any(|(name, _)| *name == dependency.name);
             let is_exempt = dependency.is_for_tests()
                 && (dependency.name == RIG
+                    || dependency.name == package.name
                     || (package.name.as_str(), dependency.name.as_str()) == OURS_IN_TESTS);
             if ours && !is_exempt && !allowed.contains(&dependency.name.as_str()) {
                 wrong.push(format!("{} must not depend on {}", package.name, dependency.name));

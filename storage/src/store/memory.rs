@@ -1,0 +1,56 @@
+//! A member's disk in memory, for tests and the simulation.
+
+use std::sync::Arc;
+
+use super::Store;
+use crate::RaftConfig;
+use crate::engine::{Crash, MemoryEngine};
+use crate::error::StoreError;
+use crate::format::Format;
+use crate::log::LogStore;
+use crate::machine::Machine;
+use crate::snapshot::{MemorySnapshots, SnapshotStore};
+
+/// A member's disk in memory. Clones share it. Drop the node before its disk crashes.
+#[derive(Debug, Clone, Default)]
+pub struct MemoryDisk {
+    /// The log and the vote.
+    pub raft: MemoryEngine,
+    /// The newest snapshot of the applied state.
+    pub snapshots: MemorySnapshots,
+}
+
+impl MemoryDisk {
+    /// Creates a separate disk with the same content, like a restored image.
+    #[must_use]
+    pub fn image(&self) -> Self {
+        let (raft, snapshots) = (self.raft.image(), self.snapshots.image());
+        Self { raft, snapshots }
+    }
+
+    /// Whether the disk contains these bytes anywhere. Tests use it for data that must never be stored.
+    #[must_use]
+    pub fn holds(&self, bytes: &[u8]) -> bool {
+        self.raft.holds(bytes) || self.snapshots.holds(bytes)
+    }
+
+    /// Simulates the end of the process that used the disk.
+    pub fn crash(&self, crash: Crash) {
+        self.raft.crash(crash);
+    }
+}
+
+impl<C, M> Store<C, M>
+where
+    C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
+    M: Machine,
+{
+    /// Opens a disk in memory. It uses no other thread, so that a run can be repeated exactly.
+    ///
+    /// # Errors
+    /// [`StoreError::Corrupt`] if the disk was damaged.
+    pub fn memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
+        let log = LogStore::inline(Arc::new(disk.raft.clone()))?;
+        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(Format::memory()))
+    }
+}
