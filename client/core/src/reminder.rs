@@ -1,4 +1,4 @@
-//! Whether a user must register or update the profile, and when to remind them.
+//! Whether a user must register or update the profile.
 //!
 //! The mirror's document says what each policy requires of a profile and which attribute holds it. The digest beside the
 //! sealed profile says under which requirements it was made. The result is only a hint: the site decides by the sealed
@@ -6,12 +6,10 @@
 
 use crate::directory::{ANY, Directory, DirectoryError, Entry, Scope, Search, escaped};
 use crate::language::Language;
-use crate::settings::Settings;
 use crate::texts::Text;
 use passquorum_text::chunks;
 use serde::Deserialize;
 use std::fmt;
-use std::time::Duration;
 
 const MIRROR: &str = "(&(objectClass=serviceConnectionPoint)(cn=_QPMStorageContainer))";
 const DOCUMENT: &str = "serviceBindingInformation";
@@ -53,12 +51,6 @@ impl fmt::Display for Registration {
             Self::NotKnown(why) => write!(f, "whether the user must register is not known: {why}"),
         }
     }
-}
-
-/// The wait until the next reminder, given the time since the last. `None` if reminders are turned off.
-#[must_use]
-pub fn due_in(settings: &Settings, since_last: Option<Duration>) -> Option<Duration> {
-    settings.reminders.map(|every| every.saturating_sub(since_last.unwrap_or(every)))
 }
 
 /// The part of the mirror's document that a client reads.

@@ -253,11 +253,6 @@ impl State {
         self.wraps.get(&id)
     }
 
-    /// The nodes that hold a wrap.
-    pub fn key_holders(&self) -> impl Iterator<Item = NodeId> {
-        self.wraps.keys().copied()
-    }
-
     /// The generations of the data key, once there is a realm.
     #[must_use]
     pub fn keys(&self) -> Option<&RealmKeys> {

@@ -1,7 +1,7 @@
 //! Whether a user must register, and when the reminder is due.
 
 use super::{ACCOUNT, DOMAIN, Memory};
-use crate::reminder::{Registration, due_in, registration};
+use crate::reminder::{Registration, registration};
 use crate::settings::Settings;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -129,12 +129,9 @@ fn a_mirror_below_an_account_or_of_another_realm_is_ignored() {
 }
 
 #[test]
-fn a_reminder_is_due_at_once_and_then_as_the_settings_say() {
-    let due = |settings, minutes: Option<u64>| {
-        due_in(&Settings::read(settings).unwrap(), minutes.map(Duration::from_mins))
-    };
-    assert_eq!(due("", None), Some(Duration::ZERO));
-    assert_eq!(due("", Some(2)), Some(Duration::from_mins(3)));
-    assert_eq!(due("ToastRecurrenceMinutes = 60", Some(61)), Some(Duration::ZERO));
-    assert_eq!(due("ToastEnabled = false\nToastRecurrenceMinutes = 60", None), None);
+fn the_settings_give_the_interval_of_reminders() {
+    let interval = |settings| Settings::read(settings).unwrap().reminders;
+    assert_eq!(interval(""), Some(Duration::from_mins(5)));
+    assert_eq!(interval("ToastRecurrenceMinutes = 60"), Some(Duration::from_hours(1)));
+    assert_eq!(interval("ToastEnabled = false\nToastRecurrenceMinutes = 60"), None);
 }
