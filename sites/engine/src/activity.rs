@@ -38,10 +38,9 @@ pub use kinds::{blank, kinds};
 use crate::configuration::settings::Setting;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, StepView, Values, Verdict, update};
+use crate::run::{Context, StepResult, StepView, Values, update};
 use crate::visitor::Form;
 use async_trait::async_trait;
-use hooks::SubmitOutcome;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::ManagementPolicy;
@@ -82,8 +81,8 @@ pub(crate) trait ActivityHandler: Sync {
     /// A preview of its page, which needs no user and reads nothing. None if it has no page.
     fn example(&self, sample: &Sample<'_>) -> Option<StepView>;
 
-    /// Handles the submitted form.
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure>;
+    /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::carry_out`].
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
     async fn obstacle(&self, _: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -231,9 +230,8 @@ pub(crate) async fn submit(
     context: &Context<'_>,
     activity: &Activity,
     form: &Form,
-) -> Result<Verdict, Failure> {
-    let taken = handler(activity).submit(context, form).await?;
-    hooks::carry_out(context, activity.around(), taken).await
+) -> Result<StepResult, Failure> {
+    handler(activity).submit(context, form).await
 }
 
 /// The values that a run would store after the script around an activity. The script refuses or fails as in a real run.

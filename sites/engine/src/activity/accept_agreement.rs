@@ -1,12 +1,11 @@
 //! *Display user agreement*: a text that the user must accept to continue. Until they have proved who they are, the
 //! text varies only by the typed name, so it does not reveal whether the user exists.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepView, Verdict};
+use crate::run::{Context, StepResult, StepView};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -43,13 +42,13 @@ impl ActivityHandler for AcceptAgreement {
         })))
     }
 
-    async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         if form.text("accept").is_some() {
-            return Ok(Verdict::Passed.into());
+            return Ok(StepResult::passed());
         }
         let mut problems = Problems::default();
         problems.add("accept", text::ACCEPT_FIRST);
-        Ok(Verdict::Again(problems).into())
+        Ok(StepResult::retry(problems))
     }
 }
 

@@ -2,13 +2,12 @@
 //! is checked, even after a wrong one. Users without a profile and unknown names get decoy questions that fit the
 //! policy. Their answers cost the same hashing and always fail.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::profiles::profile_store::{self, Stored};
-use crate::run::{Context, StepView, Verdict, count_typed, task_changed};
+use crate::run::{Context, StepResult, StepView, count_typed, task_changed};
 use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
@@ -55,11 +54,11 @@ impl ActivityHandler for QuestionAuthentication {
         Some(StepView::Questions { texts: example(self, &sample.policy.qa, sample.language) })
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let answers = answers_of(form, &mut problems);
         if !problems.is_empty() {
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         }
         let app = context.app;
         let counted =
@@ -90,7 +89,7 @@ impl ActivityHandler for QuestionAuthentication {
             asked > 0 && given == asked && right.len() == asked && right.iter().all(|right| *right);
         counted.decide(&app.ports, all_right).await?;
         if all_right {
-            return Ok(Verdict::Passed.into());
+            return Ok(StepResult::passed());
         }
         if self.name_wrong {
             for (place, _) in right.iter().enumerate().filter(|(_, right)| !**right) {
@@ -98,7 +97,7 @@ impl ActivityHandler for QuestionAuthentication {
             }
         }
         problems.add("", counted.left_after(text::WRONG_ANSWERS, context.policy()?, &app.ports)?);
-        Ok(Verdict::Again(problems).into())
+        Ok(StepResult::retry(problems))
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {

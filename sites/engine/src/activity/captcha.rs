@@ -5,7 +5,6 @@
 //! nodes store nothing, and any node can verify it. It is valid only in its scope, where passing a second time gains
 //! nothing.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::attempt::limits;
 use crate::configuration::settings::{Entry, Setting, setting};
@@ -13,7 +12,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::ports::Ports;
-use crate::run::{Context, StepView, Verdict};
+use crate::run::{Context, StepResult, StepView};
 use crate::visitor::Form;
 use crate::visitor::origin::Origin;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
@@ -71,9 +70,9 @@ impl ActivityHandler for Captcha {
         Some(view(*self, "example".to_owned(), (3, 4)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let problems = Check::of_step(context, *self).judge(form).await?;
-        Ok(if problems.is_empty() { Verdict::Passed.into() } else { Verdict::Again(problems).into() })
+        Ok(if problems.is_empty() { StepResult::passed() } else { StepResult::retry(problems) })
     }
 
     fn shows_again(&self, field: &str) -> bool {

@@ -4,13 +4,12 @@
 //! Until the user has proved who they are, the page shows only rules that are the same for every name.
 
 use super::check_password::{self, Checked};
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample, new_password};
+use super::{ActivityHandler, Sample, hooks, new_password};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
 use crate::passwords::UserRules;
-use crate::run::{Context, StepView, under_ticket};
+use crate::run::{Context, StepResult, StepView, under_ticket};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
@@ -54,11 +53,11 @@ impl ActivityHandler for ChangePassword {
         Some(new_password::example(true, sample))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let current = problems.take("current", form.password("current"));
         let new = new_password::chosen(form, &mut problems);
-        let (Some(current), Some(new)) = (current, new) else { return Ok(SubmitOutcome::Wrong(problems)) };
+        let (Some(current), Some(new)) = (current, new) else { return Ok(StepResult::retry(problems)) };
         if current.expose() == new.expose() {
             problems.add("new", text::SAME_AS_CURRENT);
         }
@@ -68,14 +67,14 @@ impl ActivityHandler for ChangePassword {
             rules.judge(context.app, (&new, None), context.language(), &mut problems).await?;
         }
         if !problems.is_empty() {
-            return Ok(SubmitOutcome::Wrong(problems));
+            return Ok(StepResult::retry(problems));
         }
         if let Checked::Wrong(counted) = check_password::check(context, &current).await? {
             problems.add(
                 "current",
                 counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
             );
-            return Ok(SubmitOutcome::Wrong(problems));
+            return Ok(StepResult::retry(problems));
         }
         let user = context.known_user()?.clone();
         new_password::may_choose(context).await?;
@@ -83,7 +82,7 @@ impl ActivityHandler for ChangePassword {
         let Some(accepted) =
             rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
         else {
-            return Ok(SubmitOutcome::Wrong(problems));
+            return Ok(StepResult::retry(problems));
         };
         let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
         let reuse = rules.too_young(&ports, &*directory).await.or(accepted.reuse());
@@ -91,9 +90,7 @@ impl ActivityHandler for ChangePassword {
         let work = async move {
             accepted.set_by(directory.change_password(&user, &current, &new), &ports, &*directory).await
         };
-        Ok(SubmitOutcome::right(
-            delivery.after(under_ticket(context, TicketKind::Change, work).await?),
-            |end| new_password::verdict(end, reuse),
-        ))
+        let ticketed = delivery.after(under_ticket(context, TicketKind::Change, work).await?);
+        hooks::execute_ticketed(context, ticketed, |end| new_password::verdict(end, reuse)).await
     }
 }

@@ -1,13 +1,12 @@
 //! *Authenticate with a factor*: one of the methods of [`crate::methods`] as a step of a run.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::locale::Key;
 use crate::methods;
 use crate::methods::{MethodOutcome, method};
-use crate::run::{Context, StepView, Verdict, Within};
+use crate::run::{Context, StepResult, StepView, Within};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{FactorAuthentication, Strength};
@@ -50,10 +49,10 @@ impl ActivityHandler for FactorAuthentication {
         Some(StepView::Drawn(method(&self.factor, sample.factors).ok()?.preview(sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let method = method(&self.factor, &context.config().general.factors)?;
         let turn = methods::submit(&*method, &context.claim(&self.factor), form).await?;
-        Ok(verdict(context, turn, Strength::of(&self.factor), Verdict::Passed).into())
+        Ok(verdict(context, turn, Strength::of(&self.factor), StepResult::passed()))
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -70,13 +69,13 @@ pub(super) fn verdict(
     context: &Context<'_>,
     turn: MethodOutcome,
     strength: Strength,
-    done: Verdict,
-) -> Verdict {
+    done: StepResult,
+) -> StepResult {
     match turn {
-        MethodOutcome::Done => Verdict::WithFactor(strength, Box::new(done)),
-        MethodOutcome::Wrong(problems) => Verdict::Again(problems),
+        MethodOutcome::Done => StepResult { strength, ..done },
+        MethodOutcome::Wrong(problems) => StepResult::retry(problems),
         MethodOutcome::Next(pending) => {
-            Verdict::Stays(Within { pending, ..context.progress.clone().tried().within })
+            StepResult::stay(Within { pending, ..context.progress.clone().tried().within })
         }
     }
 }

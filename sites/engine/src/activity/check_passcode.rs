@@ -2,7 +2,6 @@
 //!
 //! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
-use super::hooks::SubmitOutcome;
 use super::spend::spend;
 use super::{ActivityHandler, Sample, private_address};
 use crate::failure::Failure;
@@ -10,7 +9,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
-use crate::run::{Context, StepView, Subject, Verdict, basis};
+use crate::run::{Context, StepResult, StepView, Subject, basis};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -51,18 +50,18 @@ impl ActivityHandler for PasscodeAuthentication {
         Some(StepView::Passcode)
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let Ok(typed) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
             let (least, most) = (PasscodeText::LEAST, PasscodeText::MAX_LENGTH);
             problems.add("passcode", Key("not-a-passcode").with("least", least).with("most", most));
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         };
         let (source, secret) = hashed(context, &typed).await?;
         let by = |subject, secret| Action::SpendPasscode { subject, secret };
-        let verdict =
+        let result =
             spend(context, "passcode", text::WRONG_PASSCODE, (secret, typed.guessable_as()), by).await?;
-        if matches!(verdict, Verdict::Passed) {
+        if result.is_passed() {
             // The user may have become privileged after the assignment.
             if source == PasscodeSource::Helpdesk {
                 let standing = context.standing().await?;
@@ -78,7 +77,7 @@ impl ActivityHandler for PasscodeAuthentication {
             basis::verify_proved(context).await?;
             private_address::drop_after_passcode(context).await?;
         }
-        Ok(verdict.into())
+        Ok(result)
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {

@@ -1,12 +1,11 @@
 //! *Authenticate with password*: a bind as the user. The attempt is counted first, also for an unknown name.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample};
 use crate::attempt::Counted;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepView, Verdict, count_typed};
+use crate::run::{Context, StepResult, StepView, count_typed};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -41,19 +40,19 @@ impl ActivityHandler for PasswordAuthentication {
         Some(StepView::Password)
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let Some(password) = problems.take("password", form.password("password")) else {
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         };
         match check(context, &password).await? {
-            Checked::Right => Ok(Verdict::Passed.into()),
+            Checked::Right => Ok(StepResult::passed()),
             Checked::Wrong(counted) => {
                 problems.add(
                     "password",
                     counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
                 );
-                Ok(Verdict::Again(problems).into())
+                Ok(StepResult::retry(problems))
             }
         }
     }

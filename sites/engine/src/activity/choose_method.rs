@@ -5,14 +5,13 @@
 
 mod remaining;
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, handler};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::methods;
 use crate::methods::factor_status::FactorStatus;
-use crate::run::{Context, StepView, Verdict, Within};
+use crate::run::{Context, StepResult, StepView, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -71,24 +70,20 @@ impl ActivityHandler for AuthenticationMethods {
         Some(StepView::Drawn(choice(&remaining::all(&self.offered), sample.factors, sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let Some((place, method)) = chosen(context, self) else {
-            return choose(context, self, form).await.map(SubmitOutcome::from);
+            return choose(context, self, form).await;
         };
         if form.text(OTHER).is_some() {
             // The run still remembers that a code was sent by mail.
             let within = Within { method: None, pending: None, ..context.progress.within.clone() };
-            return Ok(Verdict::Stays(within).into());
+            return Ok(StepResult::stay(within));
         }
-        let (verdict, strength) = match handler(&method.activity()).submit(context, form).await? {
-            SubmitOutcome::Aside(verdict) => verdict.without_factor(),
-            other => return Ok(other),
-        };
-        let verdict = match verdict {
-            Verdict::Passed => passed(context, self, place).await?,
-            other => other,
-        };
-        Ok(Verdict::WithFactor(strength, Box::new(verdict)).into())
+        let result = handler(&method.activity()).submit(context, form).await?;
+        if !result.is_passed() {
+            return Ok(result);
+        }
+        Ok(StepResult { strength: result.strength, ..passed(context, self, place).await? })
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -152,30 +147,30 @@ async fn choose(
     context: &Context<'_>,
     methods: &AuthenticationMethods,
     form: &Form,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     let wanted = form.text("method").and_then(|place| place.parse::<u8>().ok());
     if offers(context, methods).await?.iter().any(|(place, _)| Some(*place) == wanted) {
-        return Ok(Verdict::Stays(Within { method: wanted, ..context.progress.within.clone() }));
+        return Ok(StepResult::stay(Within { method: wanted, ..context.progress.within.clone() }));
     }
     let mut problems = Problems::default();
     problems.add("method", text::CHOOSE_METHOD);
-    Ok(Verdict::Again(problems))
+    Ok(StepResult::retry(problems))
 }
 
-/// The verdict after the user has passed the method at this place.
+/// The result after the user has passed the method at this place.
 async fn passed(
     context: &Context<'_>,
     methods: &AuthenticationMethods,
     place: u8,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     if methods.takes_any_one() {
-        return Ok(Verdict::Passed);
+        return Ok(StepResult::passed());
     }
     let passed = context.progress.within.passed | remaining::bit(place);
     match Remaining::after(context, methods, passed).await? {
-        Remaining::Nothing => Ok(Verdict::Passed),
+        Remaining::Nothing => Ok(StepResult::passed()),
         Remaining::TooFew => Err(explain_too_few(context).await?),
-        Remaining::OneOf(_) => Ok(Verdict::Stays(Within { passed, ..context.progress.within.afresh() })),
+        Remaining::OneOf(_) => Ok(StepResult::stay(Within { passed, ..context.progress.within.afresh() })),
     }
 }
 

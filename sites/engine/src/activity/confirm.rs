@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use crate::locale::Texts;
 use crate::methods;
 use crate::methods::guard::{ChangePermit, Clearance};
-use crate::run::{Context, Detour, Verdict, Within};
+use crate::run::{Context, Detour, Next, StepResult, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, StepForm};
 use passquorum_domain::config::factors::FactorSettings;
@@ -29,11 +29,11 @@ pub(super) async fn page(context: &Context<'_>) -> Result<Option<StepForm>, Fail
     Ok(Some(page))
 }
 
-/// The permit for the activity. Without one the form belongs to [`page`], and this returns its verdict.
+/// The permit for the activity. Without one the form belongs to [`page`], and this returns its result.
 pub(super) async fn permit(
     context: &Context<'_>,
     form: &Form,
-) -> Result<Result<ChangePermit, Verdict>, Failure> {
+) -> Result<Result<ChangePermit, StepResult>, Failure> {
     Ok(match context.clearance().await? {
         Clearance::Granted(permit) => Ok(permit),
         Clearance::Confirm(ways) => Err(submit(context, &ways, form).await?),
@@ -75,17 +75,26 @@ pub(super) async fn factor_page(context: &Context<'_>, ways: &[Factor]) -> Resul
 }
 
 /// Handles the choice of a factor, or a form of the chosen one.
-pub(super) async fn submit(context: &Context<'_>, ways: &[Factor], form: &Form) -> Result<Verdict, Failure> {
+pub(super) async fn submit(
+    context: &Context<'_>,
+    ways: &[Factor],
+    form: &Form,
+) -> Result<StepResult, Failure> {
     let first_page = context.progress.within.afresh();
     if let Some(factor) = ways.iter().find(|factor| form.text(&button(factor)).is_some()) {
-        return Ok(Verdict::Stays(Within { detour: Some(Detour::Confirm(factor.clone())), ..first_page }));
+        return Ok(StepResult::stay(Within { detour: Some(Detour::Confirm(factor.clone())), ..first_page }));
     }
     let Some(factor) = chosen(context).filter(|_| form.text(BACK).is_none()) else {
-        return Ok(Verdict::Stays(first_page));
+        return Ok(StepResult::stay(first_page));
     };
     let method = methods::method(factor, &context.config().general.factors)?;
     let turn = methods::submit(&*method, &context.claim(factor), form).await?;
-    Ok(check_factor::verdict(context, turn, Strength::of(factor), Verdict::ActedWithin(first_page)))
+    Ok(check_factor::verdict(
+        context,
+        turn,
+        Strength::of(factor),
+        StepResult::after_ticket(Next::Stay(first_page)),
+    ))
 }
 
 fn button(factor: &Factor) -> String {

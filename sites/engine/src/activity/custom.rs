@@ -1,13 +1,12 @@
 //! *Custom activity*: a form, a script that runs in phases, and a command under a ticket. Users reach it only after
 //! they have proved who they are. A helpdesk workflow may begin with one, and uses the same form.
 
-use super::hooks::SubmitOutcome;
 use super::script::{FormInput, Script, refused};
 use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts};
-use crate::run::{Context, CustomField, Ending, StepView, TicketEnd, Verdict, under_ticket};
+use crate::run::{Context, CustomField, Next, StepResult, StepView, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Choice, Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -50,27 +49,26 @@ impl ActivityHandler for CustomActivity {
         Some(view(self, sample.language, Vec::new(), None))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let entered = entered(self, context.language(), form, &mut problems);
         if !problems.is_empty() {
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         }
         let script = Script::of(context, &self.script, &self.reads).await?;
         let values = match script.before_deed(&without_secrets(self, &entered)).await? {
             Ok(values) => values,
-            Err(why) => return Ok(Verdict::Again(refused(why)).into()),
+            Err(why) => return Ok(StepResult::retry(refused(why))),
         };
-        let Some(command) = &self.command else { return Ok(Verdict::Kept(values).into()) };
+        let Some(command) = &self.command else { return Ok(StepResult::scripted(values)) };
         let work = script.command(command, entered, values);
-        let verdict = match under_ticket(context, TicketKind::RunCommand, work).await?.await? {
-            TicketEnd::Done((None, values)) => Verdict::Kept(values),
-            TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
-            TicketEnd::Refused(error) => Verdict::Failed(error.into()),
-            TicketEnd::Unknown => Verdict::Finished(Ending::Unknown),
-            TicketEnd::NotOpened(failure) => Verdict::Failed(failure),
-        };
-        Ok(verdict.into())
+        Ok(match under_ticket(context, TicketKind::RunCommand, work).await?.await? {
+            TicketEnd::Done((None, values)) => StepResult::scripted(values),
+            TicketEnd::Done((Some(why), _)) => StepResult::after_ticket(Next::Retry(refused(why))),
+            TicketEnd::Refused(error) => StepResult::failed(error.into()),
+            TicketEnd::Unknown => StepResult::unknown(),
+            TicketEnd::NotOpened(failure) => StepResult::failed(failure),
+        })
     }
 
     fn shows_again(&self, field: &str) -> bool {

@@ -1,15 +1,14 @@
 //! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
 //! shows all errors at once, field by field, and never shows answers again. A private email address stays.
 
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample, confirm};
+use super::{ActivityHandler, Sample, confirm, hooks};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered};
-use crate::run::{Context, ProfileSlot, SlotKind, StepView, TicketEnd, Verdict, under_ticket};
+use crate::run::{Context, ProfileSlot, SlotKind, StepResult, StepView, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{
     Button, Choice, Field, Group, InputKind, Legend, Paragraph, StepForm, Typing,
@@ -97,16 +96,16 @@ impl ActivityHandler for EditProfile {
         })
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let permit = match confirm::permit(context, form).await? {
             Ok(permit) => permit,
-            Err(verdict) => return Ok(verdict.into()),
+            Err(result) => return Ok(result),
         };
         let qa = &context.policy()?.qa;
         let mut problems = Problems::default();
         let answers = answers_of(qa, context.language(), form, &mut problems);
         if !problems.is_empty() {
-            return Ok(SubmitOutcome::Wrong(problems));
+            return Ok(StepResult::retry(problems));
         }
         let app = context.app;
         let user = context.known_user()?.clone();
@@ -131,7 +130,8 @@ impl ActivityHandler for EditProfile {
         let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::WriteProfile, work).await?, verdict))
+        let ticketed = under_ticket(context, TicketKind::WriteProfile, work).await?;
+        hooks::execute_ticketed(context, ticketed, verdict).await
     }
 
     fn shows_again(&self, field: &str) -> bool {
@@ -215,11 +215,11 @@ fn keep_choices(slots: &mut [ProfileSlot], profile: &QaProfile) {
     }
 }
 
-/// The verdict of a step that writes a profile.
-pub(super) fn verdict(end: TicketEnd) -> Verdict {
+/// The result of a step that writes a profile.
+pub(super) fn verdict(end: TicketEnd) -> StepResult {
     match end {
         TicketEnd::Refused(error) if error.reason == DirectoryReason::Changed => {
-            Verdict::Failed(Failure::from(error).saying(text::PROFILE_CHANGED))
+            StepResult::failed(Failure::from(error).saying(text::PROFILE_CHANGED))
         }
         end => end.verdict(),
     }

@@ -1,10 +1,9 @@
 //! *Enable account*: clears the account's disabled flag. The password stays.
 
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, hooks};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, StepView, TicketEnd, under_ticket};
+use crate::run::{Context, StepResult, StepView, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
@@ -43,11 +42,12 @@ impl ActivityHandler for EnableAccount {
         Some(StepView::Enable)
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let work = async move { directory.enable(&user).await };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Enable, work).await?, TicketEnd::verdict))
+        let ticketed = under_ticket(context, TicketKind::Enable, work).await?;
+        hooks::execute_ticketed(context, ticketed, TicketEnd::verdict).await
     }
 }
 

@@ -15,38 +15,16 @@
 
 use super::script::{FormInput, Script, refusal, refused};
 use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::run::{Context, Ending, StepView, TicketEnd, Ticketed, Values, Verdict, ask_first};
+use crate::run::{
+    Context, Next, StepCompletion, StepResult, StepView, TicketEnd, Ticketed, Values, ask_first,
+};
 use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{Activity, Hooks};
 use passquorum_domain::ports::ExtensionError;
 use passquorum_domain::types::error_code::ErrorCode;
 
-/// The result of submitting a form to a built-in activity.
-pub(crate) enum SubmitOutcome {
-    /// The form has errors.
-    Wrong(Problems),
-    /// A verdict that applies without script or command, such as a move to the activity's next page.
-    Aside(Verdict),
-    /// The form is valid. This future does the requested work, and nothing happens until it is polled.
-    Right(Work),
-}
-
-impl From<Verdict> for SubmitOutcome {
-    /// The verdict of an activity that cannot have a script or command around it.
-    fn from(verdict: Verdict) -> Self {
-        Self::Aside(verdict)
-    }
-}
-
-type Work = BoxFuture<'static, Result<Verdict, Failure>>;
-
-impl SubmitOutcome {
-    /// A valid form whose work is one change under a ticket.
-    pub(super) fn right(work: Ticketed, verdict: impl FnOnce(TicketEnd) -> Verdict + Send + 'static) -> Self {
-        Self::Right(Box::pin(async move { work.await.map(verdict) }))
-    }
-}
+/// The work that a valid form requests. Nothing happens until it is polled.
+type Work = BoxFuture<'static, Result<StepResult, Failure>>;
 
 async fn script<'a>(context: &'a Context<'_>, around: &'a Hooks) -> Result<Script<'a>, Failure> {
     Script::of(context, &around.script, &around.reads).await
@@ -75,21 +53,12 @@ pub(super) async fn rehearse(context: &Context<'_>, around: &Hooks) -> Result<Va
 }
 
 /// Does the work of a valid form, if the script and command around the activity allow it.
-pub(super) async fn carry_out(
-    context: &Context<'_>,
-    around: Option<&Hooks>,
-    taken: SubmitOutcome,
-) -> Result<Verdict, Failure> {
-    let work = match taken {
-        SubmitOutcome::Wrong(problems) => return Ok(Verdict::Again(problems)),
-        SubmitOutcome::Aside(verdict) => return Ok(verdict),
-        SubmitOutcome::Right(work) => work,
-    };
-    let Some(around) = around else { return work.await };
+pub(super) async fn carry_out(context: &Context<'_>, work: Work) -> Result<StepResult, Failure> {
+    let Some(around) = context.activity().and_then(Activity::around) else { return work.await };
     let script = script(context, around).await?;
     let values = match script.before_deed(&FormInput::new()).await? {
         Ok(values) => values,
-        Err(why) => return Ok(Verdict::Again(refused(why))),
+        Err(why) => return Ok(StepResult::retry(refused(why))),
     };
     let Some(command) = &around.command else { return Ok(keeping(values, work.await?)) };
     let command = ask_first(context, script.command(command, FormInput::new(), values)).await?;
@@ -97,28 +66,37 @@ pub(super) async fn carry_out(
     // already taken.
     tokio::spawn(after_command(command, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "an activity that runs a command first panicked");
-        Ok(Verdict::Finished(Ending::Unknown))
+        Ok(StepResult::unknown())
     })
+}
+
+/// The same for work that is one change under a ticket.
+pub(super) async fn execute_ticketed<T: Send + 'static>(
+    context: &Context<'_>,
+    work: Ticketed<T>,
+    to_result: impl FnOnce(TicketEnd<T>) -> StepResult + Send + 'static,
+) -> Result<StepResult, Failure> {
+    carry_out(context, Box::pin(async move { work.await.map(to_result) })).await
 }
 
 async fn after_command(
     command: Ticketed<(Option<String>, Values), ExtensionError>,
     work: Work,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     Ok(match command.await? {
         // The command's ticket is used, so the progress must change even if the work fails.
-        TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(Verdict::Failed)),
-        TicketEnd::Done((Some(why), _)) => Verdict::Refused(refused(why)),
-        TicketEnd::Refused(error) => Verdict::Failed(error.into()),
+        TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(StepResult::failed)),
+        TicketEnd::Done((Some(why), _)) => StepResult::after_ticket(Next::Retry(refused(why))),
+        TicketEnd::Refused(error) => StepResult::failed(error.into()),
         // The command's outcome is unknown, but the activity itself has done nothing.
-        TicketEnd::Unknown => Verdict::Failed(Failure::new(ErrorCode::CommandFailed)),
-        TicketEnd::NotOpened(failure) => Verdict::Failed(failure),
+        TicketEnd::Unknown => StepResult::failed(Failure::new(ErrorCode::CommandFailed)),
+        TicketEnd::NotOpened(failure) => StepResult::failed(failure),
     })
 }
 
-fn keeping(values: Values, verdict: Verdict) -> Verdict {
-    match verdict {
-        Verdict::Acted | Verdict::Needless => Verdict::Kept(values),
-        other => other,
+fn keeping(values: Values, result: StepResult) -> StepResult {
+    match result.next {
+        Next::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => StepResult::scripted(values),
+        _ => result,
     }
 }

@@ -7,7 +7,6 @@
 //! addresses.
 
 use super::answer_questions::{stored, tell_rewritten};
-use super::hooks::SubmitOutcome;
 use super::spend::spend;
 use super::{ActivityHandler, Sample};
 use crate::attempt::limits;
@@ -17,7 +16,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts, text};
 use crate::notify;
 use crate::profiles::profile_store::Stored;
-use crate::run::{Context, StepView, Verdict, Within, task_changed};
+use crate::run::{Context, StepResult, StepView, Within, task_changed};
 use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
@@ -106,30 +105,30 @@ impl ActivityHandler for MailCodeAuthentication {
         Some(view(*self, in_words(self.to).unwrap_or_else(|| "j***@example.com".into()), false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let within = &context.progress.within;
         let sends = form.text(SEND).is_some();
         if !sends && !within.code_sent {
             let mut problems = Problems::default();
             problems.add("", text::NO_CODE_SENT);
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         }
         let held = held(context, self.to).await?;
         let is_rewritten = matches!(held, Stored::Rewritten(_));
         let private = held.private_address();
         let proof = Proof::Person(self.to, private.as_ref());
         if !sends {
-            return take(context, *self, proof, form).await.map(SubmitOutcome::from);
+            return take(context, *self, proof, form).await;
         }
         let recipient = recipient(context, self.to, private.clone()).await?;
         let to = recipient.as_ref().map(|(record, address)| (record, address));
         if let Err(problems) = send(context, *self, proof, to).await? {
-            return Ok(Verdict::Again(problems).into());
+            return Ok(StepResult::retry(problems));
         }
         if is_rewritten {
             tell_rewritten(context).await;
         }
-        Ok(Verdict::Stays(Within { code_sent: true, ..within.clone() }).into())
+        Ok(StepResult::stay(Within { code_sent: true, ..within.clone() }))
     }
 
     async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
@@ -284,11 +283,11 @@ pub(super) async fn take(
     settings: MailCodeAuthentication,
     proof: Proof<'_>,
     form: &Form,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     let Some(typed) = MailCodeText::parse(form.text("code").unwrap_or(""), settings.digits) else {
         let mut problems = Problems::default();
         problems.add("code", text::not_a_code(settings.digits));
-        return Ok(Verdict::Again(problems));
+        return Ok(StepResult::retry(problems));
     };
     let by = match context.has_own_messages() {
         true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },

@@ -7,7 +7,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts, text};
 use crate::passwords::wording::Reader;
 use crate::passwords::{UserRules, wording};
-use crate::run::{Context, StepView, TicketEnd, Verdict};
+use crate::run::{Context, Next, StepResult, StepView, TicketEnd};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, RuleText, StepForm, Typing};
 use passquorum_domain::authentication::secret::Password;
@@ -132,14 +132,14 @@ fn with_lines(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> StepFor
         .ending_with([Button::new("", texts.text("set-new-password"))])
 }
 
-/// The verdict for the directory's answer. If the domain's policy refuses the password, the user may try another.
+/// The result for the directory's answer. If the domain's policy refuses the password, the user may try another.
 /// `reuse` is the refusal by the realm's own rule on history.
-pub(super) fn verdict(end: TicketEnd, reuse: Option<Message>) -> Verdict {
+pub(super) fn verdict(end: TicketEnd, reuse: Option<Message>) -> StepResult {
     match end {
         TicketEnd::Refused(error) if error.reason.refuses_password() => {
             let mut problems = Problems::default();
             problems.add("new", reuse.unwrap_or_else(|| refusal(error.reason)));
-            Verdict::Refused(problems)
+            StepResult::after_ticket(Next::Retry(problems))
         }
         end => end.verdict(),
     }

@@ -1,10 +1,9 @@
 //! The two activities that stand for a policy's list of methods. A run has the list's own steps in their place, so they
 //! have no page.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, no_page};
 use crate::failure::Failure;
-use crate::run::{Context, StepView};
+use crate::run::{Context, StepResult, StepView};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
@@ -31,7 +30,7 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
         Err(no_page())
     }
 }
@@ -58,7 +57,7 @@ impl ActivityHandler for RegisterPolicyMethods {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
         Err(no_page())
     }
 }

@@ -6,7 +6,6 @@
 //! other address. The code is spent before a command around the activity runs, so a user whom the command refuses needs
 //! a new code.
 
-use super::hooks::SubmitOutcome;
 use super::mail_code::{self, Proof};
 use super::{ActivityHandler, Sample, confirm, edit_profile, hooks};
 use crate::configuration::settings::{Entry, Setting, setting};
@@ -17,7 +16,7 @@ use crate::methods::guard::{ChangePermit, Clearance};
 use crate::notify;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::run::{Context, StepView, Verdict, Within, aside, taking_away};
+use crate::run::{Context, StepResult, StepView, Within, aside, taking_away};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -91,24 +90,22 @@ impl ActivityHandler for RegisterPrivateAddress {
         Some(view(self, None, "", false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
         // before the script's other phases and the command run.
         if let Some(around) = &self.around {
             hooks::before_page(context, around).await?;
         }
         if form.text(KEEP).is_some() && may_keep(context, self).await? {
-            return Ok(nothing());
+            return nothing(context).await;
         }
         let permit = match confirm::permit(context, form).await? {
             Ok(permit) => permit,
-            Err(verdict) => return Ok(verdict.into()),
+            Err(result) => return Ok(result),
         };
         match &context.progress.within.address {
             None => choose(context, self, permit, form).await,
-            Some(_) if form.text(OTHER).is_some() => {
-                Ok(SubmitOutcome::Aside(Verdict::Stays(Within::default())))
-            }
+            Some(_) if form.text(OTHER).is_some() => Ok(StepResult::stay(Within::default())),
             Some(address) => take_code(context, permit, address, form).await,
         }
     }
@@ -161,7 +158,7 @@ async fn choose(
     settings: &RegisterPrivateAddress,
     permit: ChangePermit,
     form: &Form,
-) -> Result<SubmitOutcome, Failure> {
+) -> Result<StepResult, Failure> {
     let profile = Present::read(context).await?;
     let has_one = profile.registered.profile.private_address.is_some();
     if form.text(REMOVE).is_some() && has_one && !settings.required {
@@ -172,7 +169,7 @@ async fn choose(
     let typed = form.text(ADDRESS).unwrap_or("");
     match problems.take(ADDRESS, private(context, &record, typed)) {
         Some(address) => send(context, &record, address).await,
-        None => Ok(SubmitOutcome::Wrong(problems)),
+        None => Ok(StepResult::retry(problems)),
     }
 }
 
@@ -199,8 +196,8 @@ pub(super) async fn drop_after_passcode(context: &Context<'_>) -> Result<(), Fai
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
-fn nothing() -> SubmitOutcome {
-    SubmitOutcome::Right(Box::pin(async { Ok(Verdict::Acted) }))
+async fn nothing(context: &Context<'_>) -> Result<StepResult, Failure> {
+    hooks::carry_out(context, Box::pin(async { Ok(StepResult::changed()) })).await
 }
 
 /// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
@@ -222,15 +219,15 @@ async fn send(
     context: &Context<'_>,
     record: &UserRecord,
     address: MailAddress,
-) -> Result<SubmitOutcome, Failure> {
+) -> Result<StepResult, Failure> {
     let (code, proof) = (MailCodeAuthentication::default(), Proof::Address(&address));
     let sent = mail_code::send(context, code, proof, Some((record, &address))).await?;
     Ok(match sent {
         Ok(()) => {
             let within = Within { code_sent: true, address: Some(address), ..Within::default() };
-            SubmitOutcome::Aside(Verdict::Stays(within))
+            StepResult::stay(within)
         }
-        Err(problems) => SubmitOutcome::Wrong(problems),
+        Err(problems) => StepResult::retry(problems),
     })
 }
 
@@ -240,7 +237,7 @@ async fn take_code(
     permit: ChangePermit,
     address: &MailAddress,
     form: &Form,
-) -> Result<SubmitOutcome, Failure> {
+) -> Result<StepResult, Failure> {
     // Read the profile first, so that a failure does not cost the user a code.
     let profile = Present::read(context).await?;
     if form.text(mail_code::SEND).is_some() {
@@ -248,14 +245,15 @@ async fn take_code(
         return send(context, &record, address.clone()).await;
     }
     let code = MailCodeAuthentication::default();
-    match mail_code::take(context, code, Proof::Address(address), form).await? {
-        // A repeated form: the address is stored already.
-        Verdict::Passed if profile.registered.profile.private_address.as_ref() == Some(address) => {
-            Ok(nothing())
-        }
-        Verdict::Passed => profile.written_with(context, permit, Some(address.clone())).await,
-        other => Ok(SubmitOutcome::Aside(other)),
+    let result = mail_code::take(context, code, Proof::Address(address), form).await?;
+    if !result.is_passed() {
+        return Ok(result);
     }
+    // A repeated form: the address is stored already.
+    if profile.registered.profile.private_address.as_ref() == Some(address) {
+        return nothing(context).await;
+    }
+    profile.written_with(context, permit, Some(address.clone())).await
 }
 
 /// The person's profile as the directory has it now.
@@ -294,14 +292,12 @@ impl Present {
         context: &Context<'_>,
         permit: ChangePermit,
         address: Option<MailAddress>,
-    ) -> Result<SubmitOutcome, Failure> {
+    ) -> Result<StepResult, Failure> {
         let former =
             self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
         let work = self.write(context, permit, address)?;
-        Ok(SubmitOutcome::right(
-            taking_away(context, former, TicketKind::WritePrivateAddress, work).await?,
-            edit_profile::verdict,
-        ))
+        let ticketed = taking_away(context, former, TicketKind::WritePrivateAddress, work).await?;
+        hooks::execute_ticketed(context, ticketed, edit_profile::verdict).await
     }
 
     fn write(

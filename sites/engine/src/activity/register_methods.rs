@@ -6,7 +6,6 @@ mod overview;
 use super::check_factor::verdict;
 use super::choose_method::can_pass_list;
 use super::confirm::{self, BACK};
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, handler};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
@@ -17,7 +16,7 @@ use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::{ChangePermit, Clearance};
 use crate::methods::method_mails::Owner;
 use crate::methods::{MethodOutcome, credential_changes, credentials};
-use crate::run::{Context, Detour, StepView, Verdict, Within};
+use crate::run::{Context, Detour, Next, StepCompletion, StepResult, StepView, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
@@ -100,38 +99,40 @@ impl ActivityHandler for RegisterMethods {
             .map(|_| StepView::Drawn(MethodOverview::empty(self).form(None, sample.factors, sample.texts)))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let overview = context.progress.within.afresh();
         if form.text(BACK).is_some() {
             // The next dialogue gets other keys and codes.
-            return Ok(Verdict::ActedWithin(overview).into());
+            return Ok(StepResult::after_ticket(Next::Stay(overview)));
         }
         let permit = match context.clearance().await? {
             Clearance::Granted(permit) => permit,
             Clearance::Confirm(ways) => {
-                return unconfirmed(context, self, &ways, form).await.map(SubmitOutcome::from);
+                return unconfirmed(context, self, &ways, form).await;
             }
         };
         match registering(context) {
-            None => press(context, self, permit, form).await.map(SubmitOutcome::from),
+            None => press(context, self, permit, form).await,
             Some(Registration::Credential(kind)) => {
                 let turn = enrol(context, kind, permit, form).await?;
-                Ok(verdict(context, turn, Strength::of_kind(kind), Verdict::ActedWithin(overview)).into())
+                Ok(verdict(
+                    context,
+                    turn,
+                    Strength::of_kind(kind),
+                    StepResult::after_ticket(Next::Stay(overview)),
+                ))
             }
             Some(Registration::Activity(activity)) => {
                 let detour = context.progress.within.detour.clone();
-                let back = move |verdict| match verdict {
-                    Verdict::Acted | Verdict::Needless => Verdict::ActedWithin(overview),
-                    Verdict::Stays(within) => Verdict::Stays(Within { detour, ..within }),
+                let mut result = handler(&activity).submit(context, form).await?;
+                result.next = match result.next {
+                    Next::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
+                        Next::Stay(overview)
+                    }
+                    Next::Stay(within) if !result.ticket_used => Next::Stay(Within { detour, ..within }),
                     other => other,
                 };
-                Ok(match handler(&activity).submit(context, form).await? {
-                    SubmitOutcome::Aside(verdict) => SubmitOutcome::Aside(back(verdict)),
-                    SubmitOutcome::Right(work) => {
-                        SubmitOutcome::Right(Box::pin(async move { work.await.map(back) }))
-                    }
-                    wrong @ SubmitOutcome::Wrong(_) => wrong,
-                })
+                Ok(result)
             }
         }
     }
@@ -175,13 +176,13 @@ async fn unconfirmed(
     settings: &RegisterMethods,
     ways: &[Factor],
     form: &Form,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     if context.progress.within.detour.is_some() || overview::has_button(form) {
         return confirm::submit(context, ways, form).await;
     }
     let overview = MethodOverview::read(context, settings).await?;
     Ok(match finish(context, &overview, settings).await? {
-        Verdict::Again(_) if ways.is_empty() => wrong(Key("confirm-no-way")),
+        StepResult { next: Next::Retry(_), .. } if ways.is_empty() => wrong(Key("confirm-no-way")),
         other => other,
     })
 }
@@ -192,9 +193,9 @@ async fn press(
     settings: &RegisterMethods,
     permit: ChangePermit,
     form: &Form,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     let overview = MethodOverview::read(context, settings).await?;
-    let go = |detour| Verdict::Stays(Within { detour, ..context.progress.within.afresh() });
+    let go = |detour| StepResult::stay(Within { detour, ..context.progress.within.afresh() });
     Ok(match overview.pressed(form) {
         // The codes count before they are shown: a user may print them and leave the page in any way.
         Pressed::Add(what @ Registrable::RecoveryCodes) => {
@@ -215,13 +216,13 @@ async fn finish(
     context: &Context<'_>,
     overview: &MethodOverview<'_>,
     settings: &RegisterMethods,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     Ok(if !overview.is_enough() {
         wrong(Key("methods-least").with("count", settings.least))
     } else if settings.goal != RegistrationGoal::Count && !can_pass_list(context).await? {
         wrong(Key("methods-add-more"))
     } else {
-        Verdict::Acted
+        StepResult::changed()
     })
 }
 
@@ -237,8 +238,8 @@ async fn remove(
         .map(drop)
 }
 
-fn wrong(message: impl Into<crate::locale::Message>) -> Verdict {
+fn wrong(message: impl Into<crate::locale::Message>) -> StepResult {
     let mut problems = Problems::default();
     problems.add("", message);
-    Verdict::Again(problems)
+    StepResult::retry(problems)
 }

@@ -1,23 +1,26 @@
 //! *Reset password*: a new password without the old one, under the stricter of the policy's and the domain's rules.
 
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample, new_password};
+use super::{ActivityHandler, Sample, hooks, new_password};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::first_password;
-use crate::locale::Key;
+use crate::locale::{Key, Message};
 use crate::offline;
-use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, Prepared};
-use crate::run::{Context, StepView, Verdict, under_ticket};
+use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, PendingResponse, Prepared};
+use crate::passwords::Accepted;
+use crate::run::{Context, StepResult, StepView, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Group, Legend, StepForm, Typing};
 use async_trait::async_trait;
-use passquorum_domain::directory::UserRecord;
+use passquorum_domain::authentication::secret::Password;
+use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::policy::workflow::ResetPassword;
 use passquorum_domain::ports::ResetOptions;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::TicketKind;
+use passquorum_offline::code::Response;
+use std::ops::ControlFlow;
 
 #[async_trait]
 impl ActivityHandler for ResetPassword {
@@ -83,56 +86,85 @@ impl ActivityHandler for ResetPassword {
         Some(new_password::example(false, sample))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let user = context.known_user()?.clone();
         permit(context).await?;
         let mut problems = Problems::default();
         let asked = asked(self, context, form, &mut problems).await?;
         let Some(new) = new_password::chosen(form, &mut problems).filter(|_| problems.is_empty()) else {
-            return Ok(SubmitOutcome::Wrong(problems));
+            return Ok(StepResult::retry(problems));
         };
-        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
+        let directory = context.directory(&user).await?;
         // This comes before the rules: by the rule on history, a repeated form has a password that was used before.
-        let pending = match asked {
-            Some(asked) => {
-                let (subject, run) = (context.subject(), context.progress.response_name(&ports)?);
-                let (actor, note) = (Actor::User(subject), context.note());
-                let asker = Asker { actor, user: &context.account().await?, subject, run, note };
-                match offline::prepare(context.app, asker, &asked, &new, &mut problems).await? {
-                    Some(Prepared::New(pending)) => Some(pending),
-                    Some(Prepared::Repeated(_)) => return Ok(Verdict::Acted.into()),
-                    None => return Ok(SubmitOutcome::Wrong(problems)),
-                }
-            }
-            None => None,
+        let pending = match prepare_offline(context, asked, &new).await? {
+            ControlFlow::Continue(pending) => pending,
+            ControlFlow::Break(result) => return Ok(result),
         };
-        let rules = new_password::rules_for(context).await?;
-        let Some(accepted) =
-            rules.judge(context.app, (&new, None), context.language(), &mut problems).await?
-        else {
-            return Ok(SubmitOutcome::Wrong(problems));
+
+        let Some(accepted) = judge_password(context, &new, &mut problems).await? else {
+            return Ok(StepResult::retry(problems));
         };
-        if let Some(link) = context.progress.link_use(&ports)? {
-            first_password::spend(&ports, (&user, context.subject()), link, &context.note()).await?;
-        }
+        spend_link(context, &user).await?;
+
+        let reuse = accepted.reuse();
+        let delivery = context.delivery(&new, context.connected_accounts().await?).await?;
         let options = ResetOptions { unlock: self.unlock, must_change: self.must_change };
-        let (reuse, delivery) =
-            (accepted.reuse(), context.delivery(&new, context.connected_accounts().await?).await?);
-        let work = async move {
+        let ports = context.app.ports.clone();
+        let set_password = async move {
             accepted.set_by(directory.reset_password(&user, &new, options), &ports, &*directory).await?;
             Ok(offline::commit(pending, &ports).await)
         };
-        let ticketed = delivery.after(under_ticket(context, TicketKind::Reset, work).await?);
-        Ok(SubmitOutcome::Right(Box::pin(async move {
-            Ok(match ticketed.await?.apart() {
-                (_, Some(Err(failure))) => Verdict::Failed(failure),
-                (end, _) => new_password::verdict(end, reuse),
-            })
-        })))
+        let ticketed = under_ticket(context, TicketKind::Reset, set_password).await?;
+        hooks::execute_ticketed(context, delivery.after(ticketed), |end| to_result(end, reuse)).await
     }
 
     fn shows_again(&self, field: &str) -> bool {
         [COMPUTER, CHALLENGE].contains(&field)
+    }
+}
+
+/// Calculates the response for the user's computer, if there is one. A repeated form or a refused challenge ends the step.
+async fn prepare_offline(
+    context: &Context<'_>,
+    challenge: Option<OfflineChallenge>,
+    new: &Password,
+) -> Result<ControlFlow<StepResult, Option<Box<PendingResponse>>>, Failure> {
+    let Some(challenge) = challenge else { return Ok(ControlFlow::Continue(None)) };
+    let subject = context.subject();
+    let run = context.progress.response_name(&context.app.ports)?;
+    let note = context.note();
+    let asker = Asker { actor: Actor::User(subject), user: &context.account().await?, subject, run, note };
+    let mut problems = Problems::default();
+    Ok(match offline::prepare(context.app, asker, &challenge, new, &mut problems).await? {
+        Some(Prepared::New(pending)) => ControlFlow::Continue(Some(pending)),
+        Some(Prepared::Repeated(_)) => ControlFlow::Break(StepResult::changed()),
+        None => ControlFlow::Break(StepResult::retry(problems)),
+    })
+}
+
+async fn judge_password(
+    context: &Context<'_>,
+    new: &Password,
+    problems: &mut Problems,
+) -> Result<Option<Accepted>, Failure> {
+    let rules = new_password::rules_for(context).await?;
+    rules.judge(context.app, (new, None), context.language(), problems).await
+}
+
+/// Spends the link for a first password, if the run began with one.
+async fn spend_link(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
+    let ports = &context.app.ports;
+    if let Some(link) = context.progress.link_use(ports)? {
+        first_password::spend(ports, (user, context.subject()), link, &context.note()).await?;
+    }
+    Ok(())
+}
+
+/// The step also fails if the password was set, but the response for the computer could not be committed.
+fn to_result(end: TicketEnd<Result<Option<Response>, Failure>>, reuse: Option<Message>) -> StepResult {
+    match end.apart() {
+        (_, Some(Err(failure))) => StepResult::failed(failure),
+        (end, _) => new_password::verdict(end, reuse),
     }
 }
 

@@ -1,9 +1,8 @@
 //! *Restart workflow if an error occurs*: a mark in the list of activities. No run stops at it, so it has no page.
 
-use super::hooks::SubmitOutcome;
 use super::{ActivityHandler, Sample, no_page};
 use crate::failure::Failure;
-use crate::run::{Context, StepView};
+use crate::run::{Context, StepResult, StepView};
 use crate::visitor::Form;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
@@ -35,7 +34,7 @@ impl ActivityHandler for RestartOnError {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
         Err(no_page())
     }
 }

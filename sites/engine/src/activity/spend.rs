@@ -7,7 +7,7 @@
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
-use crate::run::{Context, Verdict, count_typed};
+use crate::run::{Context, StepResult, count_typed};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
@@ -23,11 +23,11 @@ pub(super) async fn spend(
     wrong: Key,
     (code, method): (KeyedHash, Option<GuessableMethod>),
     by: fn(KeyedHash, KeyedHash) -> Action,
-) -> Result<Verdict, Failure> {
+) -> Result<StepResult, Failure> {
     let ports = &context.app.ports;
     let request = context.progress.spending(ports, code)?;
     let request = match ports.current().await?.answered(request) {
-        Some(Ok(_)) if context.user().is_some() => return Ok(Verdict::Passed),
+        Some(Ok(_)) if context.user().is_some() => return Ok(StepResult::passed()),
         // A code that failed before gets a new request id, so that it is tried and counted again.
         Some(_) => RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy)),
         None => request,
@@ -47,10 +47,10 @@ pub(super) async fn spend(
         if let Err(failure) = decided {
             tracing::warn!(%failure, "could not reset the count of attempts after a successful one");
         }
-        return Ok(Verdict::Passed);
+        return Ok(StepResult::passed());
     }
     decided?;
     let mut problems = Problems::default();
     problems.add(field, counted.left_after(wrong, policy, ports)?);
-    Ok(Verdict::Again(problems))
+    Ok(StepResult::retry(problems))
 }

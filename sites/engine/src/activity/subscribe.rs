@@ -1,12 +1,11 @@
 //! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by mail. The choice is a
 //! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
 
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, hooks};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepView, Verdict};
+use crate::run::{Context, StepResult, StepView};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -73,7 +72,7 @@ impl ActivityHandler for SubscribeToNotifications {
         Some(view(self, |_| false))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         context.known_user()?;
         let subject = context.subject();
         let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
@@ -81,10 +80,11 @@ impl ActivityHandler for SubscribeToNotifications {
         let action = Action::TurnOffNotifications { subject, events };
         let ports = context.app.ports.clone();
         let detail = Some(ports.seal_detail(&context.note())?);
-        Ok(SubmitOutcome::Right(Box::pin(async move {
+        let work = async move {
             ports.commit_with(Actor::User(subject), action, detail).await?;
-            Ok(Verdict::Acted)
-        })))
+            Ok(StepResult::changed())
+        };
+        hooks::carry_out(context, Box::pin(work)).await
     }
 }
 

@@ -1,11 +1,10 @@
 //! *Unlock account*: clears the domain's lock. The password stays. If the account was not locked, the page says so,
 //! since something else keeps the user out.
 
-use super::hooks::SubmitOutcome;
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, Sample, hooks};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, StepView, TicketEnd, Verdict, under_ticket};
+use crate::run::{Context, Next, StepCompletion, StepResult, StepView, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
@@ -45,7 +44,7 @@ impl ActivityHandler for UnlockAccount {
         Some(StepView::Unlock)
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<SubmitOutcome, Failure> {
+    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
@@ -53,13 +52,14 @@ impl ActivityHandler for UnlockAccount {
         let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
         let verdict = if was_locked || !tells { TicketEnd::verdict } else { needless };
-        Ok(SubmitOutcome::right(under_ticket(context, TicketKind::Unlock, work).await?, verdict))
+        let ticketed = under_ticket(context, TicketKind::Unlock, work).await?;
+        hooks::execute_ticketed(context, ticketed, verdict).await
     }
 }
 
-fn needless(end: TicketEnd) -> Verdict {
+fn needless(end: TicketEnd) -> StepResult {
     match end {
-        TicketEnd::Done(()) => Verdict::Needless,
+        TicketEnd::Done(()) => StepResult::after_ticket(Next::Advance(StepCompletion::Unchanged)),
         other => other.verdict(),
     }
 }

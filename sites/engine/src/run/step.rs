@@ -142,37 +142,79 @@ pub enum SlotKind {
 }
 
 /// The result of submitting a step.
-pub enum Verdict {
-    /// The user has proved who they are, or agreed. The next activity follows.
-    Passed,
-    /// The user may continue, and a ticket may have been used. The run stores these values from now on.
-    Kept(Values),
-    /// The same activity continues with another page.
-    Stays(Within),
-    /// The change was made, and a ticket may have been used. The next activity follows.
-    Acted,
-    /// As `Acted`, but there was nothing to change.
-    Needless,
-    /// The input has errors. The same step is shown again.
-    Again(Problems),
-    /// The directory refused the input, and the ticket is used. The same step is shown again with another ticket.
-    Refused(Problems),
-    /// The ticket is used, and nothing was changed.
-    Failed(Failure),
-    /// The run ends early.
-    Finished(Ending),
-    /// A change may have been made, and the same activity continues with another page and another ticket.
-    ActedWithin(Within),
-    /// The user has shown a method of this strength, and then this verdict applies.
-    WithFactor(Strength, Box<Self>),
+pub struct StepResult {
+    pub next: Next,
+    /// Whether the run's ticket may have been used, so that the run needs a new one.
+    pub ticket_used: bool,
+    /// The strength of the method that the user has shown in this step.
+    pub strength: Strength,
 }
 
-impl Verdict {
-    /// The verdict itself, and the strength of what the user has shown.
-    pub(crate) fn without_factor(self) -> (Self, Strength) {
-        match self {
-            Self::WithFactor(strength, verdict) => (verdict.without_factor().0, strength),
-            other => (other, Strength::Basic),
-        }
+/// Where a run goes after a step.
+pub enum Next {
+    /// To the next activity.
+    Advance(StepCompletion),
+    /// To another page of the same activity.
+    Stay(Within),
+    /// To the same page, with the errors in the input.
+    Retry(Problems),
+    /// To an error page.
+    Fail(Failure),
+    /// To its last page, early.
+    End(Ending),
+}
+
+/// How an activity was completed.
+pub enum StepCompletion {
+    /// The user has proved who they are, or agreed.
+    Passed,
+    Changed,
+    /// There was nothing to change.
+    Unchanged,
+    /// A script or command let the user continue. The run stores these values from now on.
+    Scripted(Values),
+}
+
+impl StepResult {
+    fn new(next: Next) -> Self {
+        Self { next, ticket_used: false, strength: Strength::Basic }
+    }
+
+    pub fn passed() -> Self {
+        Self::new(Next::Advance(StepCompletion::Passed))
+    }
+
+    pub fn stay(state: Within) -> Self {
+        Self::new(Next::Stay(state))
+    }
+
+    pub fn retry(problems: Problems) -> Self {
+        Self::new(Next::Retry(problems))
+    }
+
+    /// Ends the run, because the change may or may not have been made.
+    pub fn unknown() -> Self {
+        Self::new(Next::End(Ending::Unknown))
+    }
+
+    /// The result of a step that may have used the run's ticket.
+    pub fn after_ticket(next: Next) -> Self {
+        Self { ticket_used: true, ..Self::new(next) }
+    }
+
+    pub fn changed() -> Self {
+        Self::after_ticket(Next::Advance(StepCompletion::Changed))
+    }
+
+    pub fn scripted(values: Values) -> Self {
+        Self::after_ticket(Next::Advance(StepCompletion::Scripted(values)))
+    }
+
+    pub fn failed(failure: Failure) -> Self {
+        Self::after_ticket(Next::Fail(failure))
+    }
+
+    pub fn is_passed(&self) -> bool {
+        matches!(self.next, Next::Advance(StepCompletion::Passed))
     }
 }

@@ -1,7 +1,7 @@
 //! Makes one change in the directory, or runs one command, under a ticket: commit the intent, do the work, commit the outcome.
 
 use super::progress::Use;
-use super::{Context, Ending, Verdict};
+use super::{Context, StepResult};
 use crate::failure::Failure;
 use crate::locale::text;
 use crate::methods::revocation;
@@ -87,12 +87,12 @@ impl TicketEnd {
     }
 
     /// The result of a step whose user cannot correct a refusal of the directory.
-    pub fn verdict(self) -> Verdict {
+    pub fn verdict(self) -> StepResult {
         match self {
-            Self::Done(()) => Verdict::Acted,
-            Self::Unknown => Verdict::Finished(Ending::Unknown),
-            Self::Refused(error) => Verdict::Failed(error.into()),
-            Self::NotOpened(failure) => Verdict::Failed(failure),
+            Self::Done(()) => StepResult::changed(),
+            Self::Unknown => StepResult::unknown(),
+            Self::Refused(error) => StepResult::failed(error.into()),
+            Self::NotOpened(failure) => StepResult::failed(failure),
         }
     }
 }

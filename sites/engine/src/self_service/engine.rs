@@ -3,7 +3,6 @@
 use super::admission::admit;
 use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
-use super::steps::Moved;
 use super::tasks::{CONTROLLER, DOMAIN, LANGUAGE, PAGE_LANGUAGE, RequestedTask, offered};
 use super::{
     Ask, RunSummary, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep, StepState, search,
@@ -15,7 +14,7 @@ use crate::failure::problems::{Problems, Wrong};
 use crate::first_password::{self, NewAccount};
 use crate::locale::{Texts, text};
 use crate::offline::spelling::Spelled;
-use crate::run::{self, Context, Plan, Progress, ProofBasis, Stage, Subject, after_link, plan};
+use crate::run::{self, Context, Next, Plan, Progress, ProofBasis, Stage, Subject, after_link, plan};
 use crate::users::UserMatch;
 use crate::users::standing::{self, ServingPolicy};
 use crate::visitor::origin::Origin;
@@ -269,14 +268,15 @@ impl Engine {
         }
         let stage = Stage::in_state(&self.0, &state, progress, language.clone())?;
         let taking = steps::submit(&self.0, &stage, progress, visitor, form);
-        Ok(match self.guarded(&stage, progress, taking).await? {
-            Moved::On(next) => {
+        let (next, destination) = self.guarded(&stage, progress, taking).await?;
+        Ok(match destination {
+            Next::Advance(_) | Next::Stay(_) | Next::End(_) => {
                 if let Some(ending) = next.ending.filter(|_| progress.ending.is_none()) {
                     run::finish(&self.0.ports, progress, form, ending).await;
                 }
                 SelfServiceAnswer::Moved(self.keep(visitor, Some(&stage), &next).await?)
             }
-            Moved::Again(next, problems) => {
+            Next::Retry(problems) => {
                 // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
                 let is_known = self.0.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
                 let next = if is_known { next.tried() } else { next };
@@ -300,7 +300,8 @@ impl Engine {
                     shown: self.show(visitor, &next, language, Some(form)).await,
                 }
             }
-            Moved::Failed(next, failure) => {
+            Next::Fail(failure) => {
+                let failure = stage.told(progress, failure);
                 SelfServiceAnswer::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
             }
         })

@@ -6,21 +6,13 @@ use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, text};
-use crate::run::{Context, Ending, Progress, Stage, StepView, Verdict, basis, update};
+use crate::run::{
+    Context, Ending, Next, Progress, Stage, StepCompletion, StepResult, StepView, basis, update,
+};
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
-
-/// The result of a submitted step.
-pub(crate) enum Moved {
-    /// The run continues with another step or ends.
-    On(Progress),
-    /// The input has errors, and the same step is shown again.
-    Again(Progress, Problems),
-    /// The step failed after the progress changed, so the browser must store the progress.
-    Failed(Progress, Failure),
-}
 
 /// The page of the present step. `form` is the last input, if the step is shown again.
 pub(crate) async fn show(
@@ -35,88 +27,90 @@ pub(crate) async fn show(
     activity::show(&context, present(stage, progress)?, form).await
 }
 
+/// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.
 pub(crate) async fn submit(
     app: &App,
     stage: &Stage,
     progress: &Progress,
     visitor: &Visitor,
     form: &Form,
-) -> Result<Moved, Failure> {
+) -> Result<(Progress, Next), Failure> {
     let context = Context::new(app, stage, progress, visitor);
-    if progress.ending.is_some() {
+    if let Some(ending) = progress.ending {
         let problems = systems::retry(&context, form).await?;
         let next = progress.clone();
-        return Ok(if problems.is_empty() { Moved::On(next.tried()) } else { Moved::Again(next, problems) });
+        return Ok(if problems.is_empty() {
+            (next.tried(), Next::End(ending))
+        } else {
+            (next, Next::Retry(problems))
+        });
     }
     basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     if !context.is_stranger() && context.activity().is_some_and(Activity::needs_proof) {
         context.standing().await.map_err(|failure| stage.told(progress, failure))?;
     }
     let taken = if stage.has_set_password && systems::resume(&context, form).await? {
-        Ok(Verdict::Acted)
+        Ok(StepResult::changed())
     } else {
         activity::submit(&context, present(stage, progress)?, form).await
     };
-    let verdict = match taken {
-        Ok(verdict) => verdict,
+    let result = match taken {
+        Ok(result) => result,
         Err(failure) if stops_one_method(&context, &failure) && !visitor.is_program() => {
             let mut problems = Problems::default();
             let ends = |until| Key("method-locked").with("ends", text::lock_ends(until, app.ports.now()));
             problems.add("", failure.until.map_or_else(|| failure.what(), ends));
-            Verdict::Again(problems)
+            StepResult::retry(problems)
         }
         Err(failure) => {
             let again = stage.after_failure(progress.clone(), &failure);
-            let failure = stage.told(progress, failure);
             return if again.position == progress.position {
-                Err(failure)
+                Err(stage.told(progress, failure))
             } else {
-                Ok(Moved::Failed(again, failure))
+                Ok((again, Next::Fail(failure)))
             };
         }
     };
-    let (verdict, strength) = verdict.without_factor();
-    if matches!((&verdict, stage.present(progress)), (Verdict::Acted, Some(Activity::EditProfile(_)))) {
-        context.claimant().remember_browser(&app.ports, stage.config(), &[GuessableMethod::Questions]).await;
+    let updated = apply_result(&context, stage, visitor, form, &result).await?;
+    Ok((updated, result.next))
+}
+
+/// The run's progress after a step with this result.
+async fn apply_result(
+    context: &Context<'_>,
+    stage: &Stage,
+    visitor: &Visitor,
+    form: &Form,
+    result: &StepResult,
+) -> Result<Progress, Failure> {
+    let mut progress = context.progress.having_shown(result.strength);
+    if result.ticket_used {
+        progress = progress.with_next_ticket();
     }
-    let mut next = progress.having_shown(strength);
-    let mut moved = match verdict {
-        Verdict::WithFactor(..) => return Err(Failure::internal("a verdict is still wrapped")),
-        Verdict::ActedWithin(within) => Moved::On(Progress { within, ..next.with_next_ticket() }),
-        Verdict::Passed => {
-            next.update |= update::is_due(&context).await;
-            Moved::On(on(&context, stage, next, visitor).await)
+    match &result.next {
+        Next::Retry(_) => return Ok(progress),
+        Next::Fail(failure) => return Ok(stage.after_failure(progress, failure)),
+        Next::Stay(within) => progress.within = within.clone(),
+        Next::End(ending) => progress.ending = Some(*ending),
+        Next::Advance(completion) => {
+            match completion {
+                StepCompletion::Passed => progress.update |= update::is_due(context).await,
+                StepCompletion::Scripted(values) => progress.values = values.clone(),
+                StepCompletion::Changed if matches!(context.activity(), Some(Activity::EditProfile(_))) => {
+                    let methods = [GuessableMethod::Questions];
+                    context.claimant().remember_browser(&context.app.ports, stage.config(), &methods).await;
+                }
+                StepCompletion::Changed | StepCompletion::Unchanged => {}
+            }
+            progress = on(context, stage, progress, visitor).await;
+            if matches!(completion, StepCompletion::Unchanged) {
+                progress.ending = progress.ending.map(|_| Ending::Needless);
+            }
         }
-        Verdict::Acted => Moved::On(on(&context, stage, next.with_next_ticket(), visitor).await),
-        Verdict::Needless => {
-            let mut next = on(&context, stage, next.with_next_ticket(), visitor).await;
-            next.ending = next.ending.map(|_| Ending::Needless);
-            Moved::On(next)
-        }
-        Verdict::Kept(values) => {
-            next.values = values;
-            Moved::On(on(&context, stage, next.with_next_ticket(), visitor).await)
-        }
-        Verdict::Stays(within) => {
-            next.within = within;
-            Moved::On(next)
-        }
-        Verdict::Again(problems) => Moved::Again(next, problems),
-        Verdict::Refused(problems) => Moved::Again(next.with_next_ticket(), problems),
-        Verdict::Failed(failure) => Moved::Failed(
-            stage.after_failure(next.with_next_ticket(), &failure),
-            stage.told(progress, failure),
-        ),
-        Verdict::Finished(ending) => {
-            next.ending = Some(ending);
-            Moved::On(next)
-        }
-    };
-    if let Moved::On(next) = &mut moved {
-        next.delivered = context.delivered_by(form)?;
-        basis::follow(&context, next).await;
     }
-    Ok(moved)
+    progress.delivered = context.delivered_by(form)?;
+    basis::follow(context, &mut progress).await;
+    Ok(progress)
 }
 
 /// Whether a lock leaves other methods open. Then the user stays on the page that leads to them.
