@@ -37,9 +37,7 @@ use passquorum_sites_engine::first_password::PATH as LINK_PATH;
 use passquorum_sites_engine::locale::Spoken;
 use passquorum_sites_engine::methods::openid::RETURN_PATH;
 use passquorum_sites_engine::self_service::tasks::{LANGUAGE, PAGE_LANGUAGE, RequestedTask, TASKS};
-use passquorum_sites_engine::self_service::{
-    Ask, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep,
-};
+use passquorum_sites_engine::self_service::{SearchOutcome, SelfService, ShownStep, SubmitResponse};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
 use std::sync::Arc;
@@ -96,22 +94,12 @@ pub(crate) async fn to_change_password(State(app): State<App>) -> Redirect {
 }
 
 impl Front {
-    async fn ask(&self, visit: &Visit, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        self.port.ask(&visit.visitor(), ask).await
-    }
-
     async fn enter(&self, visit: &Visit) -> Result<String, Failure> {
-        match self.ask(visit, Ask::Enter).await? {
-            SelfServiceAnswer::Entered { csrf } => Ok(csrf),
-            _ => Err(Self::other_answer()),
-        }
+        self.port.csrf_token(&visit.visitor()).await
     }
 
     async fn begin(&self, visit: &Visit, task: RequestedTask, form: Form) -> Result<KeptRun, Failure> {
-        match self.ask(visit, task.begin(with_language(form, visit))).await? {
-            SelfServiceAnswer::Begun(run) => Ok(run),
-            _ => Err(Self::other_answer()),
-        }
+        self.port.start_run(&visit.visitor(), task, with_language(form, visit)).await
     }
 
     fn to_first_step(&self, visit: &Visit, run: KeptRun) -> Result<Response, PageError> {
@@ -122,35 +110,20 @@ impl Front {
     }
 
     async fn search(&self, visit: &Visit, form: Form) -> Result<SearchOutcome, Failure> {
-        match self.ask(visit, Ask::Search { form: with_language(form, visit) }).await? {
-            SelfServiceAnswer::Searched(Searched(search)) => Ok(search),
-            _ => Err(Self::other_answer()),
-        }
+        self.port.search(&visit.visitor(), with_language(form, visit)).await
     }
 
     async fn show(&self, visit: &Visit, run: KeptRun) -> Result<Box<ShownStep>, Failure> {
         let language = visit.spoken.texts.language().clone();
-        match self.ask(visit, Ask::ShowIn { language, run }).await? {
-            SelfServiceAnswer::Shown(shown) => Ok(shown),
-            _ => Err(Self::other_answer()),
-        }
+        self.port.show_step(&visit.visitor(), language, run).await
     }
 
-    async fn submit(&self, visit: &Visit, run: KeptRun, form: Form) -> Result<SelfServiceAnswer, Failure> {
-        let form = with_language(form, visit);
-        let ask = match self.door.only() {
-            Some(task) => Ask::SubmitOnly { task, run, form },
-            None => Ask::Submit { run, form },
-        };
-        self.ask(visit, ask).await
+    async fn submit(&self, visit: &Visit, run: KeptRun, form: Form) -> Result<SubmitResponse, Failure> {
+        self.port.submit_step(&visit.visitor(), self.door.only(), run, with_language(form, visit)).await
     }
 
     /// Whether this door offers workflows that administrators defined.
     fn offers_own(&self) -> bool {
         self.door.offers(WorkflowKind::Custom)
-    }
-
-    fn other_answer() -> Failure {
-        Failure::internal("a page's request got the wrong kind of answer")
     }
 }

@@ -16,6 +16,7 @@ use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Span;
 use passquorum_raft::{Cluster, Gateway, GatewayError, MAX_STEP, Repeat, refuse};
 use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
 use passquorum_sites_engine::self_service::{Ask, SelfService, SelfServiceAnswer};
 use passquorum_sites_engine::visitor::Visitor;
 use passquorum_storage::codec::{self, Kind};
@@ -34,8 +35,8 @@ const STEPS_WITHIN: Span = Span::seconds(10);
 pub struct Voters(pub Arc<Cluster>);
 
 #[async_trait]
-impl SelfService for Voters {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+impl VoterTransport for Voters {
+    async fn send(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         let repeat = if ask.is_repeatable() { Repeat::Harmless } else { Repeat::Never };
         let bytes = Zeroizing::new(codec::encode(ASK, &(visitor, &ask)).map_err(Failure::internal)?);
         drop(ask);
@@ -115,7 +116,7 @@ impl Visitors {
         };
         self.steps.count(source, now);
         let request = visitor.request();
-        let answer = self.work.ask(&visitor.told_by(by_way_of), ask).await;
+        let answer = dispatch(&*self.work, &visitor.told_by(by_way_of), ask).await;
         if let Some(failure) = failure(&answer) {
             failure.log(request);
         }

@@ -16,6 +16,7 @@ pub mod step_json;
 mod steps;
 mod systems;
 pub mod tasks;
+pub mod wire;
 
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -27,13 +28,59 @@ use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, RestartOnEr
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
+use tasks::RequestedTask;
 
 #[async_trait]
 pub trait SelfService: Send + Sync {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure>;
+    /// The token for forms outside a run.
+    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, Failure>;
+
+    /// Starts a task for the user whom the form names.
+    async fn start_run(&self, visitor: &Visitor, task: RequestedTask, form: Form)
+    -> Result<KeptRun, Failure>;
+
+    /// Searches for the visitor's own account by name.
+    async fn search(&self, visitor: &Visitor, form: Form) -> Result<SearchOutcome, Failure>;
+
+    /// The present step of a run.
+    async fn show_step(
+        &self,
+        visitor: &Visitor,
+        language: Language,
+        run: KeptRun,
+    ) -> Result<Box<ShownStep>, Failure>;
+
+    /// Submits the present step. With `only`, a step of another task is refused.
+    async fn submit_step(
+        &self,
+        visitor: &Visitor,
+        only: Option<WorkflowKind>,
+        run: KeptRun,
+        form: Form,
+    ) -> Result<SubmitResponse, Failure>;
+
+    /// Ends a run for every copy of its cookie.
+    async fn end_run(&self, visitor: &Visitor, run: KeptRun) -> Result<(), Failure>;
 }
 
-/// A request of a visitor. The binary format counts the variants, so their order must not change.
+/// What the visitor gets for a submitted step.
+pub enum SubmitResponse {
+    /// The form belongs to another step than the present one.
+    Stale,
+    /// The run's present page follows.
+    Continue(KeptRun),
+    /// The input has errors.
+    Retry {
+        run: KeptRun,
+        problems: Problems,
+        /// The same step again, or why it cannot be shown.
+        shown: Result<Box<ShownStep>, Failure>,
+    },
+    /// The step failed. The browser must store the run, which has changed.
+    Failed { run: KeptRun, failure: Failure },
+}
+
+/// A call of [`SelfService`] on the [`wire`]. The binary format counts the variants, so their order must not change.
 #[derive(Serialize, Deserialize)]
 pub enum Ask {
     /// Get the token for the form with the user name.
@@ -76,6 +123,7 @@ impl Ask {
     }
 }
 
+/// The result of a call on the [`wire`]. The order of its variants must not change either.
 #[derive(Serialize, Deserialize)]
 pub enum SelfServiceAnswer {
     Entered {

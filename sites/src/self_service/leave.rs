@@ -11,7 +11,6 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
 use http::{HeaderMap, StatusCode, header};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::self_service::Ask;
 use passquorum_sites_engine::visitor::session::KeptRun;
 use std::sync::Arc;
 use std::time::Duration;
@@ -53,7 +52,7 @@ impl Front {
         }
         let (port, visitor) = (Arc::clone(&self.port), visit.visitor());
         let ending = tokio::spawn(async move {
-            if let Err(failure) = port.ask(&visitor, Ask::End { run }).await {
+            if let Err(failure) = port.end_run(&visitor, run).await {
                 let request = visitor.request();
                 tracing::warn!(%request, %failure, "could not end the task that a visitor left; a copy of its cookie stays valid for some minutes");
             }

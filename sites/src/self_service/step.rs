@@ -19,7 +19,7 @@ use passquorum_sites_engine::failure::problems::Problems;
 use passquorum_sites_engine::run;
 use passquorum_sites_engine::self_service::outcome::End;
 use passquorum_sites_engine::self_service::run_page::{PageContent, Part, ProofKind, RunPage};
-use passquorum_sites_engine::self_service::{SelfServiceAnswer, ShownStep};
+use passquorum_sites_engine::self_service::{ShownStep, SubmitResponse};
 use passquorum_sites_engine::visitor::Form;
 use passquorum_sites_engine::visitor::session::KeptRun;
 use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
@@ -133,9 +133,9 @@ pub(super) async fn submit(
         .await
         .map_err(|failure| may_try_again(front.door, failure))?
     {
-        SelfServiceAnswer::Elsewhere => go_on(&front, &visit, None),
-        SelfServiceAnswer::Moved(run) => go_on(&front, &visit, Some(run)),
-        SelfServiceAnswer::Again { run, problems, shown } => {
+        SubmitResponse::Stale => go_on(&front, &visit, None),
+        SubmitResponse::Continue(run) => go_on(&front, &visit, Some(run)),
+        SubmitResponse::Retry { run, problems, shown } => {
             let shown = match shown {
                 Ok(shown) => shown,
                 Err(failure) => {
@@ -147,15 +147,10 @@ pub(super) async fn submit(
             };
             Ok(with_cookie(page(&front, &visit, *shown, problems)?, cookies::set_run(run)?))
         }
-        SelfServiceAnswer::Failed { run, failure } => Ok(with_cookie(
+        SubmitResponse::Failed { run, failure } => Ok(with_cookie(
             PageError(failure.again(front.door.step())).into_response(),
             cookies::set_run(run)?,
         )),
-        SelfServiceAnswer::Entered { .. }
-        | SelfServiceAnswer::Begun(_)
-        | SelfServiceAnswer::Shown(_)
-        | SelfServiceAnswer::Searched(_)
-        | SelfServiceAnswer::Ended => Err(Front::other_answer().into()),
     }
 }
 

@@ -12,6 +12,7 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Purpose;
 use passquorum_sites::Failure;
+use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
 use passquorum_sites_engine::self_service::{Ask, SelfService, SelfServiceAnswer, StepState};
 use passquorum_sites_engine::visitor::Visitor;
 use std::sync::Arc;
@@ -34,14 +35,14 @@ impl Wire {
 }
 
 #[async_trait]
-impl SelfService for Wire {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+impl VoterTransport for Wire {
+    async fn send(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
         if self.is_cut.load(Ordering::Relaxed) {
             return Err(Failure::new(ErrorCode::NoVoter));
         }
         let sent = serde_json::to_vec(&(visitor, &ask)).unwrap();
         let (visitor, ask): (Visitor, Ask) = serde_json::from_slice(&sent).unwrap();
-        let answer = self.voter.ask(&visitor.told_by(NODE), ask).await;
+        let answer = dispatch(&*self.voter, &visitor.told_by(NODE), ask).await;
         serde_json::from_slice::<Result<SelfServiceAnswer, Failure>>(&serde_json::to_vec(&answer).unwrap())
             .unwrap()
     }
@@ -74,9 +75,9 @@ async fn a_visitor_registers_and_resets_through_a_node_that_holds_no_key() {
 struct LaterVoter(Arc<Wire>);
 
 #[async_trait]
-impl SelfService for LaterVoter {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        let SelfServiceAnswer::Shown(mut shown) = self.0.ask(visitor, ask).await? else {
+impl VoterTransport for LaterVoter {
+    async fn send(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+        let SelfServiceAnswer::Shown(mut shown) = self.0.send(visitor, ask).await? else {
             return Err(forbidden());
         };
         assert!(shown.run.activities.is_empty(), "no activity is named to another node");

@@ -14,7 +14,7 @@ use crate::locale::{Texts, text};
 use crate::offline::{CHALLENGE, COMPUTER};
 use crate::run::Progress;
 use crate::self_service::refusal::ApiRefusal;
-use crate::self_service::{Ask, SelfService as _, SelfServiceAnswer, ShownStep};
+use crate::self_service::{SelfService as _, ShownStep, SubmitResponse};
 use crate::visitor::session::KeptRun;
 use crate::visitor::{Form, Visitor, csrf};
 use passquorum_domain::config::Problem;
@@ -92,11 +92,10 @@ impl ApiUser {
         let begun = async {
             let task = RequestedTask::named(&workflow)
                 .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))?;
-            person.ask(task.begin(person.signed(form)?)).await
+            person.engine.start_run(&person.visitor, task, person.signed(form)?).await
         };
         match begun.await {
-            Ok(SelfServiceAnswer::Begun(run)) => person.show_step(run).await,
-            Ok(_) => Err(person.refusal(other_answer(), None)),
+            Ok(run) => person.show_step(run).await,
             Err(failure) => Err(person.refusal(failure, None)),
         }
     }
@@ -114,30 +113,25 @@ impl ApiUser {
             .with(LANGUAGE, None);
         let submitted = async {
             let form = person.signed(form)?;
-            person.ask(Ask::Submit { run: run.clone(), form }).await
+            person.engine.submit_step(&person.visitor, None, run.clone(), form).await
         };
         match submitted.await {
-            Ok(SelfServiceAnswer::Moved(run)) => person.show_step(run).await,
+            Ok(SubmitResponse::Continue(run)) => person.show_step(run).await,
             // The run had ended before.
-            Ok(SelfServiceAnswer::Elsewhere) => person.show_step(run).await,
-            Ok(SelfServiceAnswer::Again { run, problems, shown: Ok(shown) }) => {
+            Ok(SubmitResponse::Stale) => person.show_step(run).await,
+            Ok(SubmitResponse::Retry { run, problems, shown: Ok(shown) }) => {
                 person.turn(run, *shown, &problems)
             }
             Ok(
-                SelfServiceAnswer::Again { run, shown: Err(failure), .. }
-                | SelfServiceAnswer::Failed { run, failure },
+                SubmitResponse::Retry { run, shown: Err(failure), .. }
+                | SubmitResponse::Failed { run, failure },
             ) => Err(person.refusal(failure, Some(run))),
-            Ok(_) => Err(person.refusal(other_answer(), None)),
             Err(failure) => Err(person.refusal(failure, None)),
         }
     }
 
     fn new(app: &App, visitor: Visitor, language: Option<&Language>) -> Self {
         Self { engine: Engine(app.clone()), visitor, texts: app.texts_in(language) }
-    }
-
-    async fn ask(&self, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        self.engine.ask(&self.visitor, ask).await
     }
 
     /// Adds the CSRF token and the language, as a page would.
@@ -149,9 +143,8 @@ impl ApiUser {
 
     async fn show_step(&self, run: KeptRun) -> Result<RunPosition, ApiRefusal> {
         let language = self.texts.language().clone();
-        match self.ask(Ask::ShowIn { language, run: run.clone() }).await {
-            Ok(SelfServiceAnswer::Shown(shown)) => self.turn(run, *shown, &Problems::default()),
-            Ok(_) => Err(self.refusal(other_answer(), Some(run))),
+        match self.engine.show_step(&self.visitor, language, run.clone()).await {
+            Ok(shown) => self.turn(run, *shown, &Problems::default()),
             Err(failure) => Err(self.refusal(failure, Some(run))),
         }
     }
@@ -173,8 +166,4 @@ impl ApiUser {
         let now = self.engine.0.ports.now();
         ApiRefusal { run, ..ApiRefusal::of(&failure, self.visitor.request(), &self.texts, now) }
     }
-}
-
-fn other_answer() -> Failure {
-    Failure::internal("the engine answered a program's request with the wrong kind of answer")
 }

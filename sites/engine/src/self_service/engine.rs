@@ -5,8 +5,7 @@ use super::outcome::RetryForm;
 use super::run_page::{PageContent, ProofKind};
 use super::tasks::{CONTROLLER, DOMAIN, LANGUAGE, PAGE_LANGUAGE, RequestedTask, offered};
 use super::{
-    Ask, RunSummary, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep, StepState, search,
-    steps, systems,
+    RunSummary, SearchOutcome, SelfService, ShownStep, StepState, SubmitResponse, search, steps, systems,
 };
 use crate::app::App;
 use crate::failure::Failure;
@@ -42,74 +41,82 @@ pub struct Engine(pub App);
 
 #[async_trait]
 impl SelfService for Engine {
-    async fn ask(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        let texts = self.texts(&ask);
-        match self.answer(visitor, ask).await {
-            Ok(SelfServiceAnswer::Again { run, problems, shown }) => Ok(SelfServiceAnswer::Again {
-                run,
-                problems: problems.said_in(&texts),
-                shown: shown.map_err(|failure| failure.said_in(&texts)),
-            }),
-            Ok(SelfServiceAnswer::Failed { run, failure }) => {
-                Ok(SelfServiceAnswer::Failed { run, failure: failure.said_in(&texts) })
-            }
-            Ok(SelfServiceAnswer::Searched(Searched(SearchOutcome::Check { view, problems }))) => {
-                let problems = problems.said_in(&texts);
-                Ok(SelfServiceAnswer::Searched(Searched(SearchOutcome::Check { view, problems })))
-            }
-            Ok(other) => Ok(other),
-            Err(failure) => Err(failure.said_in(&texts)),
-        }
+    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, Failure> {
+        self.token(visitor).map_err(|failure| failure.said_in(&self.texts_in(None)))
+    }
+
+    async fn start_run(
+        &self,
+        visitor: &Visitor,
+        task: RequestedTask,
+        form: Form,
+    ) -> Result<KeptRun, Failure> {
+        let texts = self.page_texts(&form);
+        self.begin(visitor, task, &form).await.map_err(|failure| failure.said_in(&texts))
+    }
+
+    async fn search(&self, visitor: &Visitor, form: Form) -> Result<SearchOutcome, Failure> {
+        let texts = self.page_texts(&form);
+        self.check(visitor, &form).map_err(|failure| failure.said_in(&texts))?;
+        Ok(
+            match search::search(&self.0, visitor, &form).await.map_err(|failure| failure.said_in(&texts))? {
+                SearchOutcome::Check { view, problems } => {
+                    SearchOutcome::Check { view, problems: problems.said_in(&texts) }
+                }
+                other => other,
+            },
+        )
+    }
+
+    async fn show_step(
+        &self,
+        visitor: &Visitor,
+        language: Language,
+        run: KeptRun,
+    ) -> Result<Box<ShownStep>, Failure> {
+        let texts = self.texts_in(Some(&language));
+        let progress = self.read(visitor, &run).await.map_err(|failure| failure.said_in(&texts))?;
+        self.show(visitor, &progress, Some(language), None).await.map_err(|failure| failure.said_in(&texts))
+    }
+
+    async fn submit_step(
+        &self,
+        visitor: &Visitor,
+        only: Option<WorkflowKind>,
+        run: KeptRun,
+        form: Form,
+    ) -> Result<SubmitResponse, Failure> {
+        let texts = self.page_texts(&form);
+        Ok(
+            match self.submit(visitor, only, &run, &form).await.map_err(|failure| failure.said_in(&texts))? {
+                SubmitResponse::Retry { run, problems, shown } => SubmitResponse::Retry {
+                    run,
+                    problems: problems.said_in(&texts),
+                    shown: shown.map_err(|failure| failure.said_in(&texts)),
+                },
+                SubmitResponse::Failed { run, failure } => {
+                    SubmitResponse::Failed { run, failure: failure.said_in(&texts) }
+                }
+                other => other,
+            },
+        )
+    }
+
+    async fn end_run(&self, visitor: &Visitor, run: KeptRun) -> Result<(), Failure> {
+        // A run that cannot be read has expired already.
+        let Ok(progress) = self.read(visitor, &run).await else { return Ok(()) };
+        run::end(&self.0, &progress).await.map_err(|failure| failure.said_in(&self.texts_in(None)))
     }
 }
 
 impl Engine {
     /// The texts in the language of the visitor's page.
-    fn texts(&self, ask: &Ask) -> Texts {
-        let language = match ask {
-            Ask::Enter | Ask::End { .. } | Ask::Former => None,
-            Ask::ShowIn { language, .. } => Some(language.clone()),
-            Ask::Begin { form, .. }
-            | Ask::BeginCustom { form, .. }
-            | Ask::Search { form }
-            | Ask::Submit { form, .. }
-            | Ask::SubmitOnly { form, .. } => language_of(form, PAGE_LANGUAGE),
-        };
-        self.texts_in(language.as_ref())
+    fn page_texts(&self, form: &Form) -> Texts {
+        self.texts_in(language_of(form, PAGE_LANGUAGE).as_ref())
     }
 
     fn texts_in(&self, language: Option<&Language>) -> Texts {
         self.0.locales().first_of(language)
-    }
-
-    async fn answer(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        match ask {
-            Ask::Enter => Ok(SelfServiceAnswer::Entered { csrf: self.token(visitor)? }),
-            Ask::Begin { task, form } => self.begin(visitor, RequestedTask::Kind(task), &form).await,
-            Ask::BeginCustom { workflow, form } => {
-                self.begin(visitor, RequestedTask::Custom(workflow), &form).await
-            }
-            Ask::Search { form } => {
-                self.check(visitor, &form)?;
-                search::search(&self.0, visitor, &form)
-                    .await
-                    .map(|search| SelfServiceAnswer::Searched(Searched(search)))
-            }
-            Ask::Former => Err(Failure::new(ErrorCode::BadInput)),
-            Ask::ShowIn { language, run } => {
-                let progress = self.read(visitor, &run).await?;
-                self.show(visitor, &progress, Some(language), None).await.map(SelfServiceAnswer::Shown)
-            }
-            Ask::End { run } => {
-                // A run that cannot be read has expired already.
-                if let Ok(progress) = self.read(visitor, &run).await {
-                    run::end(&self.0, &progress).await?;
-                }
-                Ok(SelfServiceAnswer::Ended)
-            }
-            Ask::Submit { run, form } => self.submit(visitor, None, &run, &form).await,
-            Ask::SubmitOnly { task, run, form } => self.submit(visitor, Some(task), &run, &form).await,
-        }
     }
 
     fn token(&self, visitor: &Visitor) -> Result<String, Failure> {
@@ -141,18 +148,13 @@ impl Engine {
         Ok(KeptRun(stored::shorten(ports, SealedCookie::Progress, whole, progress.expires).await))
     }
 
-    async fn begin(
-        &self,
-        visitor: &Visitor,
-        task: RequestedTask,
-        form: &Form,
-    ) -> Result<SelfServiceAnswer, Failure> {
+    async fn begin(&self, visitor: &Visitor, task: RequestedTask, form: &Form) -> Result<KeptRun, Failure> {
         self.check(visitor, form)?;
         if let Some(code) = form.text(first_password::CODE) {
-            let texts = self.texts_in(language_of(form, PAGE_LANGUAGE).as_ref());
+            let texts = self.page_texts(form);
             let mut progress = begin_by_link(&self.0, visitor.origin(), code, &texts).await?;
             progress.language = language_of(form, LANGUAGE);
-            return Ok(SelfServiceAnswer::Begun(self.keep(visitor, None, &progress).await?));
+            return self.keep(visitor, None, &progress).await;
         }
         let (person, name) = search::chosen(&self.0, visitor.browser(), form)?.unzip();
         let asked = RequestedUser {
@@ -169,7 +171,7 @@ impl Engine {
         let mut progress = self.0.with_fixed_timing(begin(&self.0, visitor.origin(), task, &asked)).await?;
         progress.language = language_of(form, LANGUAGE);
         progress.offline = offline;
-        Ok(SelfServiceAnswer::Begun(self.keep(visitor, None, &progress).await?))
+        self.keep(visitor, None, &progress).await
     }
 
     async fn show(
@@ -236,7 +238,7 @@ impl Engine {
         only: Option<WorkflowKind>,
         run: &KeptRun,
         form: &Form,
-    ) -> Result<SelfServiceAnswer, Failure> {
+    ) -> Result<SubmitResponse, Failure> {
         self.check(visitor, form)?;
         let mut progress = self.read(visitor, run).await?;
         // A mail has the language of the page that caused it.
@@ -254,7 +256,7 @@ impl Engine {
         }
         let is_retry = progress.delivered.is_some() && form.text(systems::PASSWORD).is_some();
         if (progress.ending.is_some() && !is_retry) || step != progress.marker() {
-            return Ok(SelfServiceAnswer::Elsewhere);
+            return Ok(SubmitResponse::Stale);
         }
         let language = language_of(form, PAGE_LANGUAGE);
         let state = self.0.ports.current().await?;
@@ -264,7 +266,7 @@ impl Engine {
             if let Ok(stage) = Stage::in_state(&self.0, &state, progress, None) {
                 finished.delivered = Context::new(&self.0, &stage, progress, visitor).delivered_by(form)?;
             }
-            return Ok(SelfServiceAnswer::Moved(self.keep(visitor, None, &finished).await?));
+            return Ok(SubmitResponse::Continue(self.keep(visitor, None, &finished).await?));
         }
         let stage = Stage::in_state(&self.0, &state, progress, language.clone())?;
         let taking = steps::submit(&self.0, &stage, progress, visitor, form);
@@ -274,7 +276,7 @@ impl Engine {
                 if let Some(ending) = next.ending.filter(|_| progress.ending.is_none()) {
                     run::finish(&self.0.ports, progress, form, ending).await;
                 }
-                SelfServiceAnswer::Moved(self.keep(visitor, Some(&stage), &next).await?)
+                SubmitResponse::Continue(self.keep(visitor, Some(&stage), &next).await?)
             }
             Next::Retry(problems) => {
                 // In the previous release all forms of a step have the same id, and errors are shown in the answer to the form.
@@ -290,11 +292,11 @@ impl Engine {
                     None
                 };
                 if let Some(told) = told {
-                    return Ok(SelfServiceAnswer::Moved(self.keep(visitor, Some(&stage), &told).await?));
+                    return Ok(SubmitResponse::Continue(self.keep(visitor, Some(&stage), &told).await?));
                 }
                 // Even if the step cannot be shown again, the browser must learn that a ticket was used.
                 let run = self.keep(visitor, Some(&stage), &next).await?;
-                SelfServiceAnswer::Again {
+                SubmitResponse::Retry {
                     run,
                     problems,
                     shown: self.show(visitor, &next, language, Some(form)).await,
@@ -302,7 +304,7 @@ impl Engine {
             }
             Next::Fail(failure) => {
                 let failure = stage.told(progress, failure);
-                SelfServiceAnswer::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
+                SubmitResponse::Failed { run: self.keep(visitor, Some(&stage), &next).await?, failure }
             }
         })
     }

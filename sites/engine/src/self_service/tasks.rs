@@ -1,9 +1,7 @@
 //! The tasks of the Self-Service site, and the fields of the form that begins one.
 
-use super::Ask;
 use crate::failure::Failure;
 use crate::locale::text;
-use crate::visitor::Form;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
@@ -35,14 +33,6 @@ impl RequestedTask {
     pub fn named(name: &str) -> Option<Self> {
         let ready = TASKS.iter().find(|(_, known)| *known == name).map(|(kind, _)| Self::Kind(*kind));
         ready.or_else(|| name.parse().ok().map(Self::Custom))
-    }
-
-    /// The request that starts the task.
-    pub fn begin(self, form: Form) -> Ask {
-        match self {
-            Self::Kind(task) => Ask::Begin { task, form },
-            Self::Custom(workflow) => Ask::BeginCustom { workflow, form },
-        }
     }
 
     /// The workflow of a policy for this task.
