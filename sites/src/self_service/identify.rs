@@ -70,17 +70,24 @@ pub(super) fn task(front: &Front, slug: &str) -> Result<RequestedTask, Failure> 
     RequestedTask::named(slug).filter(is_offered).ok_or_else(|| Failure::new(ErrorCode::NotFound))
 }
 
+/// What the visitor has entered.
+struct NameInput<'a> {
+    name: &'a str,
+    domain: &'a str,
+}
+
 async fn page(
     front: &Front,
     visit: &Visit,
-    (task, slug): (RequestedTask, String),
-    (name, domain): (&str, &str),
+    task: RequestedTask,
+    slug: String,
+    input: NameInput<'_>,
     problems: Problems,
     computer: Computer,
 ) -> Result<IdentifyPage, Failure> {
     let config = front.app.ports.local_config().ok_or(Rejection::NoRealm)?;
     let (policy, workflow) = offered(&config, task)?;
-    let asked = AskedFor::by(&config, domain);
+    let asked = AskedFor::by(&config, input.domain);
     let csrf = front.enter(visit).await?;
     let title = visit.said(&workflow.name, &workflow.names);
     Ok(IdentifyPage {
@@ -93,7 +100,7 @@ async fn page(
         description: visit.said(&workflow.description, &workflow.descriptions),
         slug,
         problems,
-        name: name.to_owned(),
+        name: input.name.to_owned(),
         asked,
         computer,
     })
@@ -110,7 +117,7 @@ pub(super) async fn show(
     let entered = Form::from(entered);
     let [name, domain] = ["name", DOMAIN].map(|field| entered.text(field).unwrap_or(""));
     let status = view::status_with(&problems);
-    let page = page(&front, &visit, (task, slug), (name, domain), problems, computer).await;
+    let page = page(&front, &visit, task, slug, NameInput { name, domain }, problems, computer).await;
     view::render_as(status, &page.map_err(|failure| failure.again(front.door.home()))?)
 }
 
@@ -146,7 +153,8 @@ pub(super) async fn submit(
         if let Some(told) = flash::wrong(&front.app, &visit, &Wrong { problems: problems.clone(), entered }) {
             return Ok(told);
         }
-        let page = page(&front, &visit, (task, slug), (&shown, domain), problems, computer).await?;
+        let page =
+            page(&front, &visit, task, slug, NameInput { name: &shown, domain }, problems, computer).await?;
         return view::render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
     }
     let run = front.begin(&visit, task, form).await.map_err(|failure| failure.again(front.door.home()))?;

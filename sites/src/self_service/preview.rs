@@ -31,7 +31,8 @@ pub(crate) fn pages(workflow: &Workflow) -> usize {
 
 /// Draws one page, counted from 0.
 pub(crate) fn page(
-    (app, visit): (&App, &Visit),
+    app: &App,
+    visit: &Visit,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     number: usize,
@@ -86,7 +87,7 @@ pub(crate) fn page(
             typed: run.typed,
             marker: run.marker,
             form: activity::form(view, texts),
-            ways_out: proof.map(|proof| WaysOut::of(app, visit, EntryPoint::Browser, (workflow.kind, proof))),
+            ways_out: proof.map(|proof| WaysOut::of(app, visit, EntryPoint::Browser, workflow.kind, proof)),
             problems: Problems::default(),
         }),
         None => {

@@ -49,7 +49,9 @@ impl SearchPage {
 async fn page(
     front: &Front,
     visit: &Visit,
-    (slug, name, computer): (String, &str, Computer),
+    slug: String,
+    name: &str,
+    computer: Computer,
     problems: Problems,
     stage: Stage,
 ) -> Result<Response, PageError> {
@@ -74,7 +76,7 @@ pub(super) async fn show(
 ) -> Result<Response, PageError> {
     task(&front, &slug)?;
     must_be_on(&front)?;
-    page(&front, &visit, (slug, "", computer), Problems::default(), Stage::Asked).await
+    page(&front, &visit, slug, "", computer, Problems::default(), Stage::Asked).await
 }
 
 pub(super) async fn submit(
@@ -86,11 +88,11 @@ pub(super) async fn submit(
     task(&front, &slug)?;
     must_be_on(&front)?;
     let typed: String = form.text("name").unwrap_or("").chars().take(PersonQuery::MAX).collect();
-    let about = (slug, typed.as_str(), Computer::in_form(&form));
+    let computer = Computer::in_form(&form);
     let mut problems = Problems::default();
     if PersonQuery::parse(form.text("name").unwrap_or("")).is_err() {
         problems.add("name", text::SEARCH_INVALID);
-        return page(&front, &visit, about, problems, Stage::Asked).await;
+        return page(&front, &visit, slug, &typed, computer, problems, Stage::Asked).await;
     }
     let searched = front.search(&visit, form).await.map_err(|failure| failure.again(front.door.home()))?;
     let stage = match searched {
@@ -104,5 +106,5 @@ pub(super) async fn submit(
             Stage::Asked
         }
     };
-    page(&front, &visit, about, problems, stage).await
+    page(&front, &visit, slug, &typed, computer, problems, stage).await
 }

@@ -51,7 +51,8 @@ impl WaysOut {
         app: &App,
         visit: &Visit,
         door: EntryPoint,
-        (present, proof): (WorkflowKind, ProofKind),
+        present: WorkflowKind,
+        proof: ProofKind,
     ) -> Self {
         let is_way_out = |kind: WorkflowKind| match kind {
             WorkflowKind::ForgotPassword => ![kind, WorkflowKind::UnlockAccount].contains(&present),
@@ -187,7 +188,7 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
     match at {
         PageContent::Step { mut form, problems: earlier, csrf, proof } => {
             add_passcode_link(front, visit, &mut form);
-            let ways_out = proof.map(|proof| WaysOut::of(&front.app, visit, front.door, (kind, proof)));
+            let ways_out = proof.map(|proof| WaysOut::of(&front.app, visit, front.door, kind, proof));
             let problems = if problems.is_empty() { earlier } else { problems };
             let page = Page::with_token(&front.app, visit, Site::SelfService, name, csrf);
             let waiting = Waiting { action: visit.tab.onto(front.door.step().to_owned()), marker };

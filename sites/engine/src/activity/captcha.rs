@@ -185,15 +185,9 @@ fn view(settings: Captcha, challenge: String, terms: (u8, u8)) -> StepView {
 }
 
 /// The form takes a proof of work or the answer to a question. Either is enough.
-pub(super) fn form(
-    challenge: String,
-    bits: u8,
-    (one, other): (u8, u8),
-    pause: u32,
-    texts: &Texts,
-) -> StepForm {
+pub(super) fn form(challenge: String, bits: u8, terms: (u8, u8), pause: u32, texts: &Texts) -> StepForm {
     const SUM: &str = "sum";
-    let question = texts.say(&Key("captcha-sum").with("one", one).with("other", other));
+    let question = texts.say(&Key("captcha-sum").with("one", terms.0).with("other", terms.1));
     let wait = (pause > 0).then(|| texts.say(&Key("captcha-pause").with("count", pause)));
     let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
     let work = InputKind::Work { challenge: challenge.clone(), bits, instead: SUM.to_owned() };

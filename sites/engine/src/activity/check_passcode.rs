@@ -60,7 +60,7 @@ impl ActivityHandler for PasscodeAuthentication {
         let (source, secret) = hashed(context, &typed).await?;
         let by = |subject, secret| Action::SpendPasscode { subject, secret };
         let result =
-            spend(context, "passcode", text::WRONG_PASSCODE, (secret, typed.guessable_as()), by).await?;
+            spend(context, "passcode", text::WRONG_PASSCODE, secret, typed.guessable_as(), by).await?;
         if result.is_passed() {
             // The user may have become privileged after the assignment.
             if source == PasscodeSource::Helpdesk {

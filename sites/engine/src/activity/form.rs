@@ -49,7 +49,7 @@ pub fn form(view: StepView, texts: &Texts) -> StepForm {
             form
         }
         StepView::PrivateAddress { typed, sent: true, digits, minutes, .. } => {
-            private_address::code_form(typed, (digits, minutes), texts)
+            private_address::code_form(typed, digits, minutes, texts)
         }
         StepView::PrivateAddress { present, typed, optional, .. } => {
             private_address::form(present, typed, optional, texts)

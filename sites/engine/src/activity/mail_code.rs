@@ -183,7 +183,7 @@ pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &T
     let to = texts.say(to);
     if sent {
         let another = Button::new(SEND, texts.text("send-another-code"));
-        return with_code(KIND, Key("mail-code-sent-to"), to, (digits, minutes), texts, [another]);
+        return with_code(KIND, Key("mail-code-sent-to"), to, digits, minutes, texts, [another]);
     }
     StepForm::new(KIND, texts.text("mail-code-title"), texts)
         .saying(Paragraph::about(texts.text("mail-code-to"), to))
@@ -196,7 +196,8 @@ pub(super) fn with_code(
     kind: &str,
     sent_to: Key,
     address: String,
-    (digits, minutes): (u8, u64),
+    digits: u8,
+    minutes: u64,
     texts: &Texts,
     further: impl IntoIterator<Item = Button>,
 ) -> StepForm {
@@ -293,8 +294,8 @@ pub(super) async fn take(
         true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },
         false => |subject, secret| Action::SpendMailCode { subject, secret },
     };
-    let code = (secret(context, &typed, proof)?, Some(GuessableMethod::EmailCode));
-    spend(context, "code", text::WRONG_CODE, code, by).await
+    let code = secret(context, &typed, proof)?;
+    spend(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), by).await
 }
 
 /// The keyed hash under which a code is stored. The same digits give another hash in another run.

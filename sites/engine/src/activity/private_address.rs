@@ -146,10 +146,10 @@ pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts
 }
 
 /// The form that asks for the code that was sent to the address.
-pub(super) fn code_form(to: String, code: (u8, u64), texts: &Texts) -> StepForm {
+pub(super) fn code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
     let another = Button::new(mail_code::SEND, texts.text("send-another-code"));
     let other = Button::new(OTHER, texts.text("private-other"));
-    mail_code::with_code(KIND, Key("private-sent-to"), to, code, texts, [another, other])
+    mail_code::with_code(KIND, Key("private-sent-to"), to, digits, minutes, texts, [another, other])
 }
 
 /// Handles the first page: the user types an address or removes the present one.

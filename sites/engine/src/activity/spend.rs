@@ -21,7 +21,8 @@ pub(super) async fn spend(
     context: &Context<'_>,
     field: &'static str,
     wrong: Key,
-    (code, method): (KeyedHash, Option<GuessableMethod>),
+    code: KeyedHash,
+    method: Option<GuessableMethod>,
     by: fn(KeyedHash, KeyedHash) -> Action,
 ) -> Result<StepResult, Failure> {
     let ports = &context.app.ports;

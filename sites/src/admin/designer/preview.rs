@@ -35,5 +35,5 @@ pub(super) fn page(
     if let Some(texts) = dry_run::spoken(context, fields) {
         visit.spoken.texts = texts;
     }
-    preview::page((&context.app, &visit), &subject.policy, draft, number, bar)
+    preview::page(&context.app, &visit, &subject.policy, draft, number, bar)
 }
