@@ -15,7 +15,6 @@ mod confirm;
 pub mod custom;
 mod edit_profile;
 mod enable_account;
-mod form;
 mod hooks;
 mod kinds;
 mod mail_code;
@@ -27,19 +26,21 @@ mod reset_password;
 mod restart;
 pub mod script;
 mod spend;
+mod step_view;
 mod subscribe;
 mod unlock_account;
 
 pub use captcha::Check;
 pub(crate) use choose_method::used_recovery_code;
-pub use form::form;
 pub use kinds::{blank, kinds};
+pub use step_view::{StepView, form};
 
 use crate::configuration::settings::Setting;
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, StepResult, StepView, Values, update};
+use crate::run::{Context, StepResult, Values, update};
 use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::directory::UserRecord;
@@ -76,10 +77,15 @@ pub(crate) trait ActivityHandler: Sync {
 
     /// The content of its page. `form` is the last input, if the page is shown again. This counts, sends and changes
     /// nothing.
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure>;
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        form: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure>;
 
     /// A preview of its page, which needs no user and reads nothing. None if it has no page.
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView>;
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm>;
 
     /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::carry_out`].
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure>;
@@ -206,16 +212,14 @@ pub(crate) async fn show(
     context: &Context<'_>,
     activity: &Activity,
     form: Option<&Form>,
-) -> Result<StepView, Failure> {
-    let said = match activity.around() {
-        Some(around) => hooks::before_page(context, around).await?,
-        None => Vec::new(),
-    };
-    Ok(hooks::saying(said, handler(activity).show(context, form).await?))
+    texts: &Texts,
+) -> Result<StepForm, Failure> {
+    let said = hooks::before_page(context, activity.around()).await?;
+    Ok(hooks::saying(said, handler(activity).show(context, form, texts).await?))
 }
 
 /// A preview of an activity's page.
-pub fn example(activity: &Activity, sample: &Sample<'_>) -> Option<StepView> {
+pub fn example(activity: &Activity, sample: &Sample<'_>) -> Option<StepForm> {
     Some(hooks::example(activity, handler(activity).example(sample)?))
 }
 

@@ -32,7 +32,7 @@ pub use plan::plan;
 pub use progress::Ending;
 pub use progress::ProofBasis;
 pub use progress::{Detour, Plan, Progress, Subject, Within};
-pub use step::{CustomField, Next, ProfileSlot, SlotKind, StepCompletion, StepResult, StepView};
+pub use step::{Next, StepCompletion, StepResult};
 pub use ticket::{
     TicketEnd, Ticketed, TicketedChange, aside, ask_first, carry_out, taking_away, under_ticket,
 };

@@ -18,9 +18,10 @@ mod systems;
 pub mod tasks;
 pub mod wire;
 
+use crate::activity::StepView;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::run::{Ending, Progress, Stage, StepView};
+use crate::run::{Ending, Progress, Stage};
 use crate::visitor::session::KeptRun;
 use crate::visitor::{Form, Visitor};
 use async_trait::async_trait;

@@ -80,13 +80,13 @@ pub(crate) fn page(
         marker: String::new(),
     };
     match step {
-        Some((_, view)) => view::render(&StepPage {
+        Some((_, form)) => view::render(&StepPage {
             page: shell(name.into()),
             parts,
             action: String::new(),
             typed: run.typed,
             marker: run.marker,
-            form: activity::form(view, texts),
+            form,
             ways_out: proof.map(|proof| WaysOut::of(app, visit, EntryPoint::Browser, workflow.kind, proof)),
             problems: Problems::default(),
         }),

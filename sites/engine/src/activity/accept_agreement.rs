@@ -5,7 +5,7 @@ use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult, StepView};
+use crate::run::{Context, StepResult};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -29,17 +29,23 @@ impl ActivityHandler for AcceptAgreement {
         Some(Key("part-agreement"))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        Ok(view(&filled(context, self).await?))
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        _: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        Ok(form(split_paragraphs(&filled(context, self).await?), texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(view(&self.filled(sample.language, |parameter| match parameter {
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        let text = self.filled(sample.language, |parameter| match parameter {
             AgreementParameter::AccountName => "jdoe".to_owned(),
             AgreementParameter::DisplayName => "Jane Doe".to_owned(),
             AgreementParameter::WorkflowName => sample.workflow.to_owned(),
             AgreementParameter::OrganisationName => sample.organisation.to_owned(),
-        })))
+        });
+        Some(form(split_paragraphs(&text), sample.texts))
     }
 
     async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -52,10 +58,10 @@ impl ActivityHandler for AcceptAgreement {
     }
 }
 
-fn view(text: &str) -> StepView {
+pub(super) fn split_paragraphs(text: &str) -> Vec<String> {
     let text = text.replace("\r\n", "\n");
     let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
-    StepView::Agreement { paragraphs: paragraphs.map(str::to_owned).collect() }
+    paragraphs.map(str::to_owned).collect()
 }
 
 pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
@@ -64,7 +70,7 @@ pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
     StepForm { text: paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }
 
-async fn filled(context: &Context<'_>, settings: &AcceptAgreement) -> Result<String, Failure> {
+pub(super) async fn filled(context: &Context<'_>, settings: &AcceptAgreement) -> Result<String, Failure> {
     let record = match context.user().filter(|_| context.has_proved()) {
         Some(user) => Some(context.directory(user).await?.read(user).await?),
         None => None,

@@ -7,7 +7,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::profiles::profile_store::{self, Stored};
-use crate::run::{Context, StepResult, StepView, count_typed, task_changed};
+use crate::run::{Context, StepResult, count_typed, task_changed};
 use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
@@ -45,13 +45,17 @@ impl ActivityHandler for QuestionAuthentication {
         Some(Key("part-questions"))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        let profile = stored(context).await?.profile();
-        Ok(StepView::Questions { texts: sheet(context, self, profile.as_ref())?.texts })
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        _: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        Ok(form(&load_questions(context, self).await?, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Questions { texts: example(self, &sample.policy.qa, sample.language) })
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(&example(self, &sample.policy.qa, sample.language), sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -107,6 +111,14 @@ impl ActivityHandler for QuestionAuthentication {
         let passes = sheet(context, self, profile.as_ref())?.places.is_some_and(|places| !places.is_empty());
         Ok((!passes).then_some(NOT_REGISTERED))
     }
+}
+
+pub(super) async fn load_questions(
+    context: &Context<'_>,
+    settings: &QuestionAuthentication,
+) -> Result<Vec<String>, Failure> {
+    let profile = stored(context).await?.profile();
+    Ok(sheet(context, settings, profile.as_ref())?.texts)
 }
 
 pub(super) fn form(questions: &[String], texts: &Texts) -> StepForm {

@@ -12,7 +12,7 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::ports::Ports;
-use crate::run::{Context, StepResult, StepView};
+use crate::run::{Context, StepResult};
 use crate::visitor::Form;
 use crate::visitor::origin::Origin;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
@@ -62,12 +62,18 @@ impl ActivityHandler for Captcha {
         Some(Key("part-captcha"))
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        Check::of_step(context, *self).view(form)
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        let challenge = Check::of_step(context, *self).page_challenge(input)?;
+        Ok(form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(view(*self, "example".to_owned(), (3, 4)))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -91,14 +97,14 @@ pub struct Check<'a> {
     pub draw: Box<Draw<'a>>,
 }
 
-struct Challenge {
+pub(super) struct Challenge {
     made_at: Timestamp,
-    text: String,
-    terms: (u8, u8),
+    pub(super) text: String,
+    pub(super) terms: (u8, u8),
 }
 
 impl<'a> Check<'a> {
-    fn of_step(context: &'a Context<'_>, settings: Captcha) -> Self {
+    pub(super) fn of_step(context: &'a Context<'_>, settings: Captcha) -> Self {
         let place = u32::try_from(context.progress.position).unwrap_or(u32::MAX);
         let ports = &context.app.ports;
         let draw = move |purpose: &str| context.progress.draw(ports, purpose, place);
@@ -131,17 +137,13 @@ impl<'a> Check<'a> {
         self.settings.pause.0.checked_sub(waited.0).filter(|left| *left > 0).map(Span)
     }
 
-    /// The page of the check. It keeps the form's challenge until the delay is over, and otherwise has a new one.
-    pub fn view(&self, form: Option<&Form>) -> Result<StepView, Failure> {
+    /// The form's challenge until the delay is over, and otherwise a new one.
+    pub(super) fn page_challenge(&self, form: Option<&Form>) -> Result<Challenge, Failure> {
         let kept = match form {
             Some(form) => self.given(form)?.filter(|kept| self.left(kept).is_some()),
             None => None,
         };
-        let challenge = match kept {
-            Some(kept) => kept,
-            None => self.made_at(self.ports.now())?,
-        };
-        Ok(view(self.settings, challenge.text, challenge.terms))
+        kept.map_or_else(|| self.made_at(self.ports.now()), Ok)
     }
 
     /// Returns the errors in the answer. Empty if the visitor passes.
@@ -179,9 +181,8 @@ impl Challenge {
     }
 }
 
-fn view(settings: Captcha, challenge: String, terms: (u8, u8)) -> StepView {
-    let pause = u32::try_from(settings.pause.0.div_ceil(1000)).unwrap_or(u32::MAX);
-    StepView::Captcha { challenge, bits: settings.difficulty, terms, pause }
+pub(super) fn pause_seconds(settings: Captcha) -> u32 {
+    u32::try_from(settings.pause.0.div_ceil(1000)).unwrap_or(u32::MAX)
 }
 
 /// The form takes a proof of work or the answer to a question. Either is enough.

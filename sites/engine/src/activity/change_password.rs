@@ -7,10 +7,11 @@ use super::check_password::{self, Checked};
 use super::{ActivityHandler, Sample, hooks, new_password};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::{Key, text};
+use crate::locale::{Key, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{Context, StepResult, StepView, under_ticket};
+use crate::run::{Context, StepResult, under_ticket};
 use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::ChangePassword;
@@ -38,18 +39,16 @@ impl ActivityHandler for ChangePassword {
         Some("Would change the password.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        let rules = match context.user().filter(|_| {
-            context.has_proved() && (new_password::has_password_policies(context) || context.delivers())
-        }) {
-            Some(_) => new_password::rules_for(context).await?,
-            None => UserRules::before_proof(context.config(), context.policy()?),
-        };
-        rules.can_check(context.app).await?;
-        new_password::page(context, true, &rules).await
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        _: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        new_password::page(context, true, &page_rules(context).await?, texts).await
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
         Some(new_password::example(true, sample))
     }
 
@@ -93,4 +92,16 @@ impl ActivityHandler for ChangePassword {
         let ticketed = delivery.after(under_ticket(context, TicketKind::Change, work).await?);
         hooks::execute_ticketed(context, ticketed, |end| new_password::verdict(end, reuse)).await
     }
+}
+
+/// The rules that the page may show.
+pub(super) async fn page_rules(context: &Context<'_>) -> Result<UserRules, Failure> {
+    let rules = match context.user().filter(|_| {
+        context.has_proved() && (new_password::has_password_policies(context) || context.delivers())
+    }) {
+        Some(_) => new_password::rules_for(context).await?,
+        None => UserRules::before_proof(context.config(), context.policy()?),
+    };
+    rules.can_check(context.app).await?;
+    Ok(rules)
 }

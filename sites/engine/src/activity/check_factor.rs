@@ -3,11 +3,12 @@
 use super::{ActivityHandler, Sample};
 use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
-use crate::locale::Key;
+use crate::locale::{Key, Texts};
 use crate::methods;
 use crate::methods::{MethodOutcome, method};
-use crate::run::{Context, StepResult, StepView, Within};
+use crate::run::{Context, StepResult, Within};
 use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{FactorAuthentication, Strength};
 
@@ -40,13 +41,13 @@ impl ActivityHandler for FactorAuthentication {
         Some(Key("part-methods"))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, context: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
         let method = method(&self.factor, &context.config().general.factors)?;
-        method.form(&context.claim(&self.factor)).await.map(StepView::Drawn)
+        method.form(&context.claim(&self.factor)).await
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Drawn(method(&self.factor, sample.factors).ok()?.preview(sample.texts)))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(method(&self.factor, sample.factors).ok()?.preview(sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {

@@ -9,7 +9,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
-use crate::run::{Context, StepResult, StepView, Subject, basis};
+use crate::run::{Context, StepResult, Subject, basis};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -42,12 +42,12 @@ impl ActivityHandler for PasscodeAuthentication {
         Some("Would use up the passcode.".to_owned())
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        Ok(StepView::Passcode)
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+        Ok(form(texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Passcode)
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {

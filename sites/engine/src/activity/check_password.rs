@@ -5,7 +5,7 @@ use crate::attempt::Counted;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult, StepView, count_typed};
+use crate::run::{Context, StepResult, count_typed};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -32,12 +32,12 @@ impl ActivityHandler for PasswordAuthentication {
         Some(Key("part-password"))
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        Ok(StepView::Password)
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+        Ok(form(texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Password)
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {

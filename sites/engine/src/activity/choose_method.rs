@@ -11,7 +11,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::methods;
 use crate::methods::factor_status::FactorStatus;
-use crate::run::{Context, StepResult, StepView, Within};
+use crate::run::{Context, StepResult, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -42,13 +42,18 @@ impl ActivityHandler for AuthenticationMethods {
         Some(Key("part-methods"))
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
         if let Some((_, method)) = chosen(context, self) {
-            let view = handler(&method.activity()).show(context, form).await?;
-            return Ok(StepView::Chosen(Box::new(view)));
+            let page = handler(&method.activity()).show(context, input, texts).await?;
+            return Ok(with_way_back(page, texts));
         }
         if is_first_release(context) {
-            return Ok(StepView::Methods { offered: self.offered.clone() });
+            return Ok(form(&self.offered, texts));
         }
         let (texts, has_passed) = (context.texts(), context.progress.within.passed != 0);
         let mut form = choice(&offers(context, self).await?, &context.config().general.factors, &texts);
@@ -63,11 +68,11 @@ impl ActivityHandler for AuthenticationMethods {
             };
             form.text.push(texts.say(&needed.with("count", self.needs.missing(&[]))).into());
         }
-        Ok(StepView::Drawn(form))
+        Ok(form)
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Drawn(choice(&remaining::all(&self.offered), sample.factors, sample.texts)))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(choice(&remaining::all(&self.offered), sample.factors, sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -122,7 +127,10 @@ fn is_first_release(context: &Context<'_>) -> bool {
     context.app.ports.consensus.local().level() < FeatureLevel::SEVENTH
 }
 
-fn chosen<'m>(context: &Context<'_>, methods: &'m AuthenticationMethods) -> Option<OfferedMethod<'m>> {
+pub(super) fn chosen<'m>(
+    context: &Context<'_>,
+    methods: &'m AuthenticationMethods,
+) -> Option<OfferedMethod<'m>> {
     let place = context.progress.within.method?;
     Some((place, methods.offered.get(usize::from(place))?))
 }

@@ -6,7 +6,7 @@ use super::{ActivityHandler, Sample};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts};
-use crate::run::{Context, CustomField, Next, StepResult, StepView, TicketEnd, under_ticket};
+use crate::run::{Context, Next, StepResult, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Choice, Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -16,6 +16,7 @@ use passquorum_domain::policy::workflow::{
 };
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::language::Language;
+use serde::{Deserialize, Serialize};
 
 #[async_trait]
 impl ActivityHandler for CustomActivity {
@@ -40,13 +41,17 @@ impl ActivityHandler for CustomActivity {
         Some(format!("Would run the command {command} on the node."))
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        let script = Script::of(context, &self.script, &self.reads).await?;
-        Ok(view(self, context.language(), script.before_page().await?, form))
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        Ok(form(load_form(context, self, input).await?, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        Some(view(self, sample.language, Vec::new(), None))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(own_form(self, sample.language, Vec::new(), None), sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -90,15 +95,24 @@ pub struct OwnForm {
     pub called: Vec<Vec<String>>,
 }
 
-fn view(
+/// A field of such a form. Nodes exchange it, so its serialized form must not change.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct CustomField {
+    /// The name under which the form sends it.
+    pub name: String,
+    pub control: FormControl,
+    /// The value that the user entered before.
+    pub entered: String,
+}
+
+/// The form with the texts of its script.
+pub(super) async fn load_form(
+    context: &Context<'_>,
     settings: &CustomActivity,
-    language: Option<&Language>,
-    shown: Vec<String>,
-    form: Option<&Form>,
-) -> StepView {
-    let OwnForm { title, paragraphs, fields, called } = own_form(settings, language, shown, form);
-    let form = StepView::Custom { title, paragraphs, fields };
-    if called.iter().all(Vec::is_empty) { form } else { StepView::Called(called, Box::new(form)) }
+    input: Option<&Form>,
+) -> Result<OwnForm, Failure> {
+    let script = Script::of(context, &settings.script, &settings.reads).await?;
+    Ok(own_form(settings, context.language(), script.before_page().await?, input))
 }
 
 /// Builds the form in a language and fills in the last input, except secrets.

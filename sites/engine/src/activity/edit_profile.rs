@@ -8,7 +8,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Texts, text};
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered};
-use crate::run::{Context, ProfileSlot, SlotKind, StepResult, StepView, TicketEnd, under_ticket};
+use crate::run::{Context, StepResult, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{
     Button, Choice, Field, Group, InputKind, Legend, Paragraph, StepForm, Typing,
@@ -24,6 +24,7 @@ use passquorum_domain::ports::DirectoryReason;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::language::Language;
+use serde::{Deserialize, Serialize};
 
 #[async_trait]
 impl ActivityHandler for EditProfile {
@@ -58,42 +59,23 @@ impl ActivityHandler for EditProfile {
         Some("Would store the new security questions and answers.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
         if let Some(page) = confirm::page(context).await? {
-            return Ok(StepView::Drawn(page));
+            return Ok(page);
         }
         let qa = &context.policy()?.qa;
-        let mut slots = slots(qa, context.language());
-        match form {
-            Some(form) => {
-                for (index, slot) in slots.iter_mut().enumerate() {
-                    slot.chosen = form.text(&format!("question-{index}")).unwrap_or("").to_owned();
-                }
-            }
-            None => {
-                let user = context.known_user()?;
-                let held = context.directory(user).await?.read_profile(user).await?;
-                let profile = profile_store::open(&context.app.ports, user, &held).profile();
-                if let Some(profile) = profile {
-                    keep_choices(&mut slots, &profile);
-                }
-            }
-        }
-        Ok(StepView::Profile {
-            slots,
-            min_answer: qa.min_answer_length,
-            min_question: qa.min_question_length,
-        })
+        Ok(form(load_slots(context, qa, input).await?, qa.min_answer_length, qa.min_question_length, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
         // The page of a user who registers for the first time.
         let qa = &sample.policy.qa;
-        Some(StepView::Profile {
-            slots: slots(qa, sample.language),
-            min_answer: qa.min_answer_length,
-            min_question: qa.min_question_length,
-        })
+        Some(form(slots(qa, sample.language), qa.min_answer_length, qa.min_question_length, sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -137,6 +119,53 @@ impl ActivityHandler for EditProfile {
     fn shows_again(&self, field: &str) -> bool {
         field.starts_with("question-")
     }
+}
+
+/// One question and answer of the registration form. Nodes exchange it, so its serialized form must not change.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct ProfileSlot {
+    pub kind: SlotKind,
+    /// The question that the user chose or wrote before: an id or a text.
+    pub chosen: String,
+    /// Whether the helpdesk may see the answer.
+    #[serde(default)]
+    pub is_kept: bool,
+}
+
+/// Where a slot's question comes from.
+#[derive(Debug, Serialize, Deserialize)]
+pub enum SlotKind {
+    /// The policy prescribes it.
+    Mandatory(Question),
+    /// The user chooses one of these.
+    Optional(Vec<Question>),
+    /// The user writes it.
+    Own,
+}
+
+/// The slots with the questions of the last input, or else those of the profile.
+pub(super) async fn load_slots(
+    context: &Context<'_>,
+    qa: &QaPolicy,
+    form: Option<&Form>,
+) -> Result<Vec<ProfileSlot>, Failure> {
+    let mut slots = slots(qa, context.language());
+    match form {
+        Some(form) => {
+            for (index, slot) in slots.iter_mut().enumerate() {
+                slot.chosen = form.text(&format!("question-{index}")).unwrap_or("").to_owned();
+            }
+        }
+        None => {
+            let user = context.known_user()?;
+            let held = context.directory(user).await?.read_profile(user).await?;
+            let profile = profile_store::open(&context.app.ports, user, &held).profile();
+            if let Some(profile) = profile {
+                keep_choices(&mut slots, &profile);
+            }
+        }
+    }
+    Ok(slots)
 }
 
 /// The form, empty, with the questions in one language.

@@ -15,9 +15,8 @@
 
 use super::script::{FormInput, Script, refusal, refused};
 use crate::failure::Failure;
-use crate::run::{
-    Context, Next, StepCompletion, StepResult, StepView, TicketEnd, Ticketed, Values, ask_first,
-};
+use crate::run::{Context, Next, StepCompletion, StepResult, TicketEnd, Ticketed, Values, ask_first};
+use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
 use passquorum_domain::policy::workflow::{Activity, Hooks};
 use passquorum_domain::ports::ExtensionError;
@@ -31,20 +30,25 @@ async fn script<'a>(context: &'a Context<'_>, around: &'a Hooks) -> Result<Scrip
 }
 
 /// The texts that the script adds to the page. Fails if the script refuses the user.
-pub(super) async fn before_page(context: &Context<'_>, around: &Hooks) -> Result<Vec<String>, Failure> {
+pub(super) async fn before_page(
+    context: &Context<'_>,
+    around: Option<&Hooks>,
+) -> Result<Vec<String>, Failure> {
+    let Some(around) = around else { return Ok(Vec::new()) };
     script(context, around).await?.before_page().await
 }
 
 /// Adds the script's texts to a page.
-pub(super) fn saying(said: Vec<String>, view: StepView) -> StepView {
-    if said.is_empty() { view } else { StepView::Said(said, Box::new(view)) }
+pub(super) fn saying(said: Vec<String>, mut page: StepForm) -> StepForm {
+    page.text.extend(said.into_iter().map(Into::into));
+    page
 }
 
 /// Adds a placeholder for the script's texts to a preview.
-pub(super) fn example(activity: &Activity, view: StepView) -> StepView {
+pub(super) fn example(activity: &Activity, page: StepForm) -> StepForm {
     let has_script = activity.around().is_some_and(|around| !around.script.trim().is_empty());
     let said = has_script.then(|| "The text that the script of this activity shows appears here.".to_owned());
-    saying(said.into_iter().collect(), view)
+    saying(said.into_iter().collect(), page)
 }
 
 /// Runs the script but not the command, and returns the values that the run would store.

@@ -16,7 +16,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts, text};
 use crate::notify;
 use crate::profiles::profile_store::Stored;
-use crate::run::{Context, StepResult, StepView, Within, task_changed};
+use crate::run::{Context, StepResult, Within, task_changed};
 use crate::users::decoy;
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
@@ -92,17 +92,19 @@ impl ActivityHandler for MailCodeAuthentication {
         Some(format!("Would send a code to {to}."))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        let to = match (in_words(self.to), context.language()) {
-            (Some(words), Some(language)) => words.said_in(&context.app.texts_in(Some(language))),
-            (Some(words), None) => words,
-            (None, _) => masked(context).await?.into(),
-        };
-        Ok(view(*self, to, context.progress.within.code_sent))
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        _: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        let to = describe_address(context, self.to).await?;
+        Ok(form(&to, context.progress.within.code_sent, self.digits, life_minutes(*self), texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(view(*self, in_words(self.to).unwrap_or_else(|| "j***@example.com".into()), false))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        let to = in_words(self.to).unwrap_or_else(|| "j***@example.com".into());
+        Some(form(&to, false, self.digits, life_minutes(*self), sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -174,8 +176,17 @@ impl Proof<'_> {
     }
 }
 
-fn view(settings: MailCodeAuthentication, to: Message, sent: bool) -> StepView {
-    StepView::MailCode { to, sent, digits: settings.digits, minutes: settings.life.0.div_ceil(60_000) }
+/// The masked address, or a description of it.
+pub(super) async fn describe_address(context: &Context<'_>, to: CodeAddress) -> Result<Message, Failure> {
+    Ok(match (in_words(to), context.language()) {
+        (Some(words), Some(language)) => words.said_in(&context.app.texts_in(Some(language))),
+        (Some(words), None) => words,
+        (None, _) => masked(context).await?.into(),
+    })
+}
+
+pub(super) fn life_minutes(settings: MailCodeAuthentication) -> u64 {
+    settings.life.0.div_ceil(60_000)
 }
 
 pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {

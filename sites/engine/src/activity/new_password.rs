@@ -7,7 +7,7 @@ use crate::failure::problems::Problems;
 use crate::locale::{Key, Message, Texts, text};
 use crate::passwords::wording::Reader;
 use crate::passwords::{UserRules, wording};
-use crate::run::{Context, Next, StepResult, StepView, TicketEnd};
+use crate::run::{Context, Next, StepResult, TicketEnd};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, RuleText, StepForm, Typing};
 use passquorum_domain::authentication::secret::Password;
@@ -63,39 +63,64 @@ pub(super) async fn page(
     context: &Context<'_>,
     ask_current: bool,
     rules: &UserRules,
-) -> Result<StepView, Failure> {
-    let shows_names = context.config().general.personal_data == PersonalData::Shown;
+    texts: &Texts,
+) -> Result<StepForm, Failure> {
+    if let Some(page) = detailed_page(context, ask_current, rules).await? {
+        return Ok(page);
+    }
+    let basic = for_first_release(&context.policy()?.password_rules, rules.domain());
+    Ok(form(ask_current, &basic, &forbidden_names(context, &basic, rules), texts))
+}
+
+/// That page, if it has more to show than a list of [`PasswordRule`]s can express.
+pub(super) async fn detailed_page(
+    context: &Context<'_>,
+    ask_current: bool,
+    rules: &UserRules,
+) -> Result<Option<StepForm>, Failure> {
     // Only a user who has proved who they are learns where they have accounts.
     let accounts = if rules.domain().is_some() { context.connected_accounts().await? } else { &[] };
     let systems: Vec<_> =
         accounts.iter().filter(|one| one.is_found()).map(|one| one.system.label.clone()).collect();
     let is_unreadable = rules.domain().is_some_and(|domain| domain.source == RulesSource::Unreadable);
     let has_further = rules.domain().is_some_and(|domain| !domain.further.is_empty());
-    if has_password_policies(context) || !systems.is_empty() || is_unreadable || has_further {
-        let texts = context.texts();
-        let mut lines = rules.lines(reader(ask_current), shows_names, &texts);
-        let has_more = rules.domain().is_none() || is_unreadable;
-        lines.extend(has_more.then(|| RuleText { text: texts.text("rule-more"), check: None }));
-        let mut form = with_lines(ask_current, lines, &texts);
-        form.text.extend(
-            (!systems.is_empty()).then(|| Paragraph { items: systems, ..texts.text("systems-ahead").into() }),
-        );
-        return Ok(StepView::Drawn(form));
+    if !has_password_policies(context) && systems.is_empty() && !is_unreadable && !has_further {
+        return Ok(None);
     }
-    let carried = for_first_release(&context.policy()?.password_rules, rules.domain());
-    let requirements = carried.iter().flat_map(|rule| Rule::from(rule).requirements());
-    let owner = Some(rules.owner()).filter(|_| shows_names);
+    let texts = context.texts();
+    let mut lines = rules.lines(reader(ask_current), shows_names(context), &texts);
+    let has_more = rules.domain().is_none() || is_unreadable;
+    lines.extend(has_more.then(|| RuleText { text: texts.text("rule-more"), check: None }));
+    let mut form = with_lines(ask_current, lines, &texts);
+    form.text.extend(
+        (!systems.is_empty()).then(|| Paragraph { items: systems, ..texts.text("systems-ahead").into() }),
+    );
+    Ok(Some(form))
+}
+
+fn shows_names(context: &Context<'_>) -> bool {
+    context.config().general.personal_data == PersonalData::Shown
+}
+
+/// The user's names that the `basic` rules forbid, if the page may show them.
+pub(super) fn forbidden_names(
+    context: &Context<'_>,
+    basic: &[PasswordRule],
+    rules: &UserRules,
+) -> Vec<String> {
+    let requirements = basic.iter().flat_map(|rule| Rule::from(rule).requirements());
+    let owner = Some(rules.owner()).filter(|_| shows_names(context));
     let names = requirements.filter_map(|requirement| match requirement.standalone(owner)? {
         Requirement::NoWords(names) => Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>()),
         _ => None,
     });
-    Ok(StepView::NewPassword { ask_current, names: names.flatten().collect(), rules: carried })
+    names.flatten().collect()
 }
 
-/// A preview of that page.
-pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepView {
+/// A preview of the page.
+pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepForm {
     let rules = for_first_release(&sample.policy.password_rules, None);
-    StepView::NewPassword { ask_current, rules, names: Vec::new() }
+    form(ask_current, &rules, &[], sample.texts)
 }
 
 /// The page for the rules of a management policy, and the names that the password must not contain.

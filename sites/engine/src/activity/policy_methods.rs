@@ -3,8 +3,10 @@
 
 use super::{ActivityHandler, Sample, no_page};
 use crate::failure::Failure;
-use crate::run::{Context, StepResult, StepView};
+use crate::locale::Texts;
+use crate::run::{Context, StepResult};
 use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
 
@@ -22,11 +24,11 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         "Asks for the methods on the policy's Methods tab."
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
         None
     }
 
@@ -49,11 +51,11 @@ impl ActivityHandler for RegisterPolicyMethods {
         "Lets the user register the methods on the policy's Methods tab, until they can pass a reset."
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
         None
     }
 

@@ -16,7 +16,7 @@ use crate::methods::guard::{ChangePermit, Clearance};
 use crate::notify;
 use crate::profiles::kept_answers;
 use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::run::{Context, StepResult, StepView, Within, aside, taking_away};
+use crate::run::{Context, StepResult, Within, aside, taking_away};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
@@ -71,31 +71,35 @@ impl ActivityHandler for RegisterPrivateAddress {
         Some("Would send a code to the address that the user enters, and then store the address.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        if let Some(mut page) = confirm::page(context).await? {
-            if may_keep(context, self).await? {
-                page.buttons.push(Button::new(KEEP, context.texts().text("confirm-skip")));
-            }
-            return Ok(StepView::Drawn(page));
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        if let Some(page) = confirmation_page(context, self).await? {
+            return Ok(page);
         }
         if let Some(address) = &context.progress.within.address {
-            return Ok(view(self, None, address.as_str(), true));
+            let code = MailCodeAuthentication::default();
+            return Ok(code_form(
+                address.as_str().to_owned(),
+                code.digits,
+                mail_code::life_minutes(code),
+                texts,
+            ));
         }
-        let present = present_address(context).await?;
-        let typed = form.and_then(|form| form.text(ADDRESS)).unwrap_or("");
-        Ok(view(self, present.map(|address| address.masked()), typed, false))
+        Ok(form(masked_address(context).await?, input_address(input), !self.required, texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(view(self, None, "", false))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(None, String::new(), !self.required, sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
         // before the script's other phases and the command run.
-        if let Some(around) = &self.around {
-            hooks::before_page(context, around).await?;
-        }
+        hooks::before_page(context, self.around.as_deref()).await?;
         if form.text(KEEP).is_some() && may_keep(context, self).await? {
             return nothing(context).await;
         }
@@ -115,10 +119,24 @@ impl ActivityHandler for RegisterPrivateAddress {
     }
 }
 
-fn view(settings: &RegisterPrivateAddress, present: Option<String>, typed: &str, sent: bool) -> StepView {
-    let MailCodeAuthentication { digits, life, .. } = MailCodeAuthentication::default();
-    let (typed, minutes) = (typed.to_owned(), life.0.div_ceil(60_000));
-    StepView::PrivateAddress { present, typed, sent, optional: !settings.required, digits, minutes }
+/// The page on which the user shows a factor first, if they must.
+pub(super) async fn confirmation_page(
+    context: &Context<'_>,
+    settings: &RegisterPrivateAddress,
+) -> Result<Option<StepForm>, Failure> {
+    let Some(mut page) = confirm::page(context).await? else { return Ok(None) };
+    if may_keep(context, settings).await? {
+        page.buttons.push(Button::new(KEEP, context.texts().text("confirm-skip")));
+    }
+    Ok(Some(page))
+}
+
+pub(super) async fn masked_address(context: &Context<'_>) -> Result<Option<String>, Failure> {
+    Ok(present_address(context).await?.map(|address| address.masked()))
+}
+
+pub(super) fn input_address(input: Option<&Form>) -> String {
+    input.and_then(|form| form.text(ADDRESS)).unwrap_or("").to_owned()
 }
 
 const KIND: &str = "RegisterPrivateAddress";

@@ -10,13 +10,13 @@ use super::{ActivityHandler, Sample, handler};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::Key;
+use crate::locale::{Key, Texts};
 use crate::methods;
 use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::{ChangePermit, Clearance};
 use crate::methods::method_mails::Owner;
 use crate::methods::{MethodOutcome, credential_changes, credentials};
-use crate::run::{Context, Detour, Next, StepCompletion, StepResult, StepView, Within};
+use crate::run::{Context, Detour, Next, StepCompletion, StepResult, Within};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
@@ -73,7 +73,7 @@ impl ActivityHandler for RegisterMethods {
         Some("Would store the methods that the user adds, and remove those that they remove.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, context: &Context<'_>, form: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
         let (texts, factors) = (context.texts(), &context.config().general.factors);
         let (detour, ways) = match (context.clearance().await?, registering(context)) {
             (Clearance::Confirm(ways), _) => (confirm::factor_page(context, &ways).await?, Some(ways)),
@@ -83,20 +83,19 @@ impl ActivityHandler for RegisterMethods {
                 (Some(page.filled_from(form)), None)
             }
             (Clearance::Granted(_), Some(Registration::Activity(activity))) => {
-                (Some(super::form(handler(&activity).show(context, form).await?, &texts)), None)
+                (Some(handler(&activity).show(context, form, &texts).await?), None)
             }
         };
         let Some(mut page) = detour else {
             let overview = MethodOverview::read(context, self).await?;
-            return Ok(StepView::Drawn(overview.form(ways.as_deref(), factors, &texts)));
+            return Ok(overview.form(ways.as_deref(), factors, &texts));
         };
         page.buttons.push(Button::new(BACK, texts.text("methods-back")));
-        Ok(StepView::Drawn(StepForm { kind: methods::REGISTRATION.to_owned(), ..page }))
+        Ok(StepForm { kind: methods::REGISTRATION.to_owned(), ..page })
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
-        self.part()
-            .map(|_| StepView::Drawn(MethodOverview::empty(self).form(None, sample.factors, sample.texts)))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        self.part().map(|_| MethodOverview::empty(self).form(None, sample.factors, sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {

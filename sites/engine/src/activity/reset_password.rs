@@ -5,11 +5,11 @@ use crate::configuration::settings::{Entry, Setting, setting};
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::first_password;
-use crate::locale::{Key, Message};
+use crate::locale::{Key, Message, Texts};
 use crate::offline;
 use crate::offline::{Asker, CHALLENGE, COMPUTER, OfflineChallenge, PendingResponse, Prepared};
-use crate::passwords::Accepted;
-use crate::run::{Context, StepResult, StepView, TicketEnd, under_ticket};
+use crate::passwords::{Accepted, UserRules};
+use crate::run::{Context, StepResult, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Field, Group, Legend, StepForm, Typing};
 use async_trait::async_trait;
@@ -71,18 +71,21 @@ impl ActivityHandler for ResetPassword {
         Some(format!("Would set the new password{unlocks}{then}."))
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>) -> Result<StepView, Failure> {
-        permit(context).await?;
-        let rules = new_password::rules_for(context).await?;
-        rules.can_check(context.app).await?;
-        let page = new_password::page(context, false, &rules).await?;
-        Ok(match &context.progress.offline {
-            Some(asked) => StepView::Drawn(for_computer(self, context, page, asked).filled_from(form)),
-            None => page,
-        })
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        input: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        let rules = page_rules(context).await?;
+        let Some(challenge) = &context.progress.offline else {
+            return new_password::page(context, false, &rules, texts).await;
+        };
+        let page = new_password::page(context, false, &rules, &context.texts()).await?;
+        Ok(for_computer(self, context, page, challenge).filled_from(input))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
         Some(new_password::example(false, sample))
     }
 
@@ -121,6 +124,14 @@ impl ActivityHandler for ResetPassword {
     fn shows_again(&self, field: &str) -> bool {
         [COMPUTER, CHALLENGE].contains(&field)
     }
+}
+
+/// The rules that the page shows. Fails if the user may not choose a password now.
+pub(super) async fn page_rules(context: &Context<'_>) -> Result<UserRules, Failure> {
+    permit(context).await?;
+    let rules = new_password::rules_for(context).await?;
+    rules.can_check(context.app).await?;
+    Ok(rules)
 }
 
 /// Calculates the response for the user's computer, if there is one. A repeated form or a refused challenge ends the step.
@@ -204,11 +215,10 @@ async fn asked(
 fn for_computer(
     settings: &ResetPassword,
     context: &Context<'_>,
-    page: StepView,
+    mut form: StepForm,
     asked: &OfflineChallenge,
 ) -> StepForm {
     let texts = context.texts();
-    let mut form = super::form(page, &texts);
     if !is_offline(settings, context) {
         return form.saying(texts.text("offline-not-for-you").into());
     }

@@ -2,8 +2,10 @@
 
 use super::{ActivityHandler, Sample, no_page};
 use crate::failure::Failure;
-use crate::run::{Context, StepResult, StepView};
+use crate::locale::Texts;
+use crate::run::{Context, StepResult};
 use crate::visitor::Form;
+use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::RestartOnError;
@@ -26,11 +28,11 @@ impl ActivityHandler for RestartOnError {
         Some("Would return to the first step if a later activity fails.".to_owned())
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
+    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
         None
     }
 

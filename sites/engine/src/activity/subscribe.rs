@@ -5,7 +5,7 @@ use super::{ActivityHandler, Sample, hooks};
 use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult, StepView};
+use crate::run::{Context, StepResult};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragraph, StepForm};
 use async_trait::async_trait;
@@ -62,14 +62,17 @@ impl ActivityHandler for SubscribeToNotifications {
         Some("Would store the chosen notifications.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        context.known_user()?;
-        let off = context.app.ports.current().await?.turned_off(context.subject());
-        Ok(view(self, |event| off.contains(&event)))
+    async fn show(
+        &self,
+        context: &Context<'_>,
+        _: Option<&Form>,
+        texts: &Texts,
+    ) -> Result<StepForm, Failure> {
+        Ok(form(&load_choices(context, self).await?, &mandatory_events(self), texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(view(self, |_| false))
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(&choices(self, |_| false), &mandatory_events(self), sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
@@ -88,12 +91,26 @@ impl ActivityHandler for SubscribeToNotifications {
     }
 }
 
-/// The page for a user who has turned off the notifications that `is_off` selects.
-fn view(settings: &SubscribeToNotifications, is_off: impl Fn(NotificationEvent) -> bool) -> StepView {
-    let may_turn_off = |event: &NotificationEvent| settings.offered.contains(event);
-    let (offered, always): (Vec<_>, Vec<_>) = NotificationEvent::ALL.into_iter().partition(may_turn_off);
-    let offered = offered.into_iter().map(|event| (event, !is_off(event))).collect();
-    StepView::Notifications { offered, always }
+pub(super) async fn load_choices(
+    context: &Context<'_>,
+    settings: &SubscribeToNotifications,
+) -> Result<Vec<(NotificationEvent, bool)>, Failure> {
+    context.known_user()?;
+    let off = context.app.ports.current().await?.turned_off(context.subject());
+    Ok(choices(settings, |event| off.contains(&event)))
+}
+
+/// The notifications that users may turn off, and whether each is on.
+fn choices(
+    settings: &SubscribeToNotifications,
+    is_off: impl Fn(NotificationEvent) -> bool,
+) -> Vec<(NotificationEvent, bool)> {
+    let offered = NotificationEvent::ALL.into_iter().filter(|event| settings.offered.contains(event));
+    offered.map(|event| (event, !is_off(event))).collect()
+}
+
+pub(super) fn mandatory_events(settings: &SubscribeToNotifications) -> Vec<NotificationEvent> {
+    NotificationEvent::ALL.into_iter().filter(|event| !settings.offered.contains(event)).collect()
 }
 
 pub(super) fn form(

@@ -4,7 +4,7 @@
 use super::{ActivityHandler, Sample, hooks};
 use crate::failure::Failure;
 use crate::locale::{Key, Texts};
-use crate::run::{Context, Next, StepCompletion, StepResult, StepView, TicketEnd, under_ticket};
+use crate::run::{Context, Next, StepCompletion, StepResult, TicketEnd, under_ticket};
 use crate::visitor::Form;
 use crate::visitor::step_form::{Button, StepForm};
 use async_trait::async_trait;
@@ -36,12 +36,12 @@ impl ActivityHandler for UnlockAccount {
         Some(format!("Would unlock the account.{needless}"))
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>) -> Result<StepView, Failure> {
-        Ok(StepView::Unlock)
+    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+        Ok(form(texts))
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepView> {
-        Some(StepView::Unlock)
+    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+        Some(form(sample.texts))
     }
 
     async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {

@@ -5,8 +5,10 @@ use crate::activity;
 use crate::app::App;
 use crate::app::script_runs::ScriptRun;
 use crate::failure::Failure;
-use crate::run::{Context, Progress, Stage, StepView, Subject, UserState, after_passcode, plan, update};
+use crate::locale::Texts;
+use crate::run::{Context, Progress, Stage, Subject, UserState, after_passcode, plan, update};
 use crate::visitor::Visitor;
+use crate::visitor::step_form::StepForm;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::{Activity, Workflow};
@@ -23,7 +25,7 @@ pub struct Tried {
     /// Whether the run skips it because the user does not need it.
     pub left_out: bool,
     /// The page that the user would see. None if the activity has no page.
-    pub view: Option<Result<StepView, Failure>>,
+    pub view: Option<Result<StepForm, Failure>>,
     /// Why the user could not pass it with any input.
     pub obstacle: Option<String>,
     /// The runs of its script, one for each phase.
@@ -48,7 +50,7 @@ pub struct DryRunRequest<'a> {
     pub begins: bool,
 }
 
-pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>, Failure> {
+pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Result<Vec<Tried>, Failure> {
     // The output of scripts goes to this administrator only, not into the list of users' runs.
     let app = &app.with_own_runs();
     let ports = &app.ports;
@@ -92,7 +94,7 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>) -> Result<Vec<Tried>,
         // These calls only read. Attempts, mails and changes happen only when a step is submitted.
         let view = match &activity {
             Activity::RestartOnError(_) => None,
-            shown => Some(activity::show(&context, shown, None).await),
+            shown => Some(activity::show(&context, shown, None, texts).await),
         };
         let obstacle = match &view {
             Some(Err(failure)) => Some(why(failure)),

@@ -182,13 +182,15 @@ impl Engine {
         form: Option<&Form>,
     ) -> Result<Box<ShownStep>, Failure> {
         let stage = Stage::of(&self.0, progress, language).await?;
+        let texts = self.texts_in(stage.language());
         let step = match progress.ending {
             Some(ending) => StepState::Ended(ending),
             None => {
                 stage.admits(progress)?;
                 let wrong = progress.within.wrong.as_ref();
                 let entered = wrong.map(|wrong| Form::from(wrong.entered.clone()));
-                let showing = steps::show(&self.0, &stage, progress, visitor, form.or(entered.as_ref()));
+                let showing =
+                    steps::show(&self.0, &stage, progress, visitor, form.or(entered.as_ref()), &texts);
                 let view = self.guarded(&stage, progress, showing).await?;
                 StepState::Open { view, csrf: self.token(visitor)? }
             }
@@ -198,8 +200,7 @@ impl Engine {
         if !self.0.ports.is_at(FeatureLevel::SEVENTH) {
             return Ok(Box::new(shown));
         }
-        let (texts, run) =
-            (self.texts_in(stage.language()), RunSummary { activities: Vec::new(), ..shown.run.clone() });
+        let run = RunSummary { activities: Vec::new(), ..shown.run.clone() };
         let wrong = progress.within.wrong.as_ref().map(|wrong| wrong.problems.clone()).unwrap_or_default();
         let mut page = shown.in_words(&texts)?;
         match &mut page.at {

@@ -3,7 +3,7 @@
 
 use super::admission::admit;
 use super::tasks::PERSON;
-use crate::activity::Check;
+use crate::activity::{Check, StepView};
 use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
@@ -41,11 +41,14 @@ pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<
     };
     let check = Check { ports, origin, settings: Captcha::default(), draw: Box::new(draw) };
     if form.text("challenge").is_none() {
-        return Ok(SearchOutcome::Check { view: check.view(None)?, problems: Problems::default() });
+        return Ok(SearchOutcome::Check {
+            view: StepView::for_captcha(&check, None)?,
+            problems: Problems::default(),
+        });
     }
     let problems = check.judge(form).await?;
     if !problems.is_empty() {
-        return Ok(SearchOutcome::Check { view: check.view(Some(form))?, problems });
+        return Ok(SearchOutcome::Check { view: StepView::for_captcha(&check, Some(form))?, problems });
     }
     admit(app, &state, config, origin)?;
     let note = format!("{typed:?} from {origin}");

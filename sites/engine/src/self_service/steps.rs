@@ -1,14 +1,12 @@
 //! The workflow engine: computes the next step from the activities, the progress and the input.
 
 use super::systems;
-use crate::activity;
+use crate::activity::{self, StepView};
 use crate::app::App;
 use crate::failure::Failure;
 use crate::failure::problems::Problems;
-use crate::locale::{Key, text};
-use crate::run::{
-    Context, Ending, Next, Progress, Stage, StepCompletion, StepResult, StepView, basis, update,
-};
+use crate::locale::{Key, Texts, text};
+use crate::run::{Context, Ending, Next, Progress, Stage, StepCompletion, StepResult, basis, update};
 use crate::visitor::{Form, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
@@ -21,10 +19,11 @@ pub(crate) async fn show(
     progress: &Progress,
     visitor: &Visitor,
     form: Option<&Form>,
+    texts: &Texts,
 ) -> Result<StepView, Failure> {
     let context = Context::new(app, stage, progress, visitor);
     basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
-    activity::show(&context, present(stage, progress)?, form).await
+    StepView::for_step(&context, present(stage, progress)?, form, texts).await
 }
 
 /// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.

@@ -155,6 +155,8 @@ async fn found(
     let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
     let facts = facts(context, subject, draft, serving, (record, hash)).await?;
     let begins = facts.iter().all(|(_, stops)| !stops);
+    let language = texts.as_ref().map(|texts| texts.language().clone());
+    let texts = texts.unwrap_or_else(Texts::english);
     let steps = match serving.filter(|serving| serving.id == subject.policy.id) {
         None => Vec::new(),
         Some(serving) => {
@@ -165,20 +167,19 @@ async fn found(
                 user: &record.user,
                 subject: hash,
                 typed: name.to_string(),
-                language: texts.as_ref().map(|texts| texts.language().clone()),
+                language,
                 visitor: context.visit.visitor(),
                 begins,
             };
-            rehearse(&context.app, trial).await?
+            rehearse(&context.app, trial, &texts).await?
         }
     };
-    let texts = texts.unwrap_or_else(Texts::english);
     Ok(Found::One(Box::new(PersonReport {
         dn: record.dn.to_string(),
         domain: connection.alias.clone(),
         facts,
         mails: mails(&config, &subject.policy, draft.notices, record, &steps),
-        steps: steps.into_iter().map(|tried| step(tried, record, &texts)).collect(),
+        steps: steps.into_iter().map(|tried| step(tried, record)).collect(),
     })))
 }
 
@@ -223,16 +224,12 @@ async fn facts(
     Ok(facts)
 }
 
-fn step(tried: Tried, record: &UserRecord, texts: &Texts) -> Step {
+fn step(tried: Tried, record: &UserRecord) -> Step {
     Step {
         label: activity::label(&tried.activity),
         reached: tried.reached,
         left_out: tried.left_out,
-        shows: tried
-            .view
-            .and_then(Result::ok)
-            .map(|view| shown(activity::form(view, texts)))
-            .unwrap_or_default(),
+        shows: tried.view.and_then(Result::ok).map(shown).unwrap_or_default(),
         prints: tried.script.iter().flat_map(prints).collect(),
         would: activity::effect(&tried.activity, record).filter(|_| !tried.left_out),
         obstacle: tried.obstacle,
