@@ -150,7 +150,9 @@ impl Connection {
     /// Binds as a user on a separate connection to the same server.
     pub(crate) async fn bind_as(
         &self,
-        (address, names, tls): (&Address, &Names, &Arc<ClientConfig>),
+        address: &Address,
+        names: &Names,
+        tls: &Arc<ClientConfig>,
         name: &str,
         password: &str,
     ) -> Result<(LdapResult, Self), Fault> {
@@ -270,7 +272,7 @@ impl Connection {
         ldap.with_search_options(SearchOptions::new().sizelimit(limit));
         let answer = tokio::time::timeout(
             self.left(),
-            collect((&mut ldap, self.schema), base, scope, filter, attributes, limit),
+            collect(&mut ldap, self.schema, base, scope, filter, attributes, limit),
         );
         let Ok(Ok((entries, result))) = answer.await else { return Err(Fault::NotDone) };
         let is_full =
@@ -292,7 +294,7 @@ impl Connection {
     ) -> Result<SearchPage, Fault> {
         let mut ldap = self.ldap.clone();
         ldap.with_controls(RawControl { crit: true, ..PagedResults { size, cookie }.into() });
-        let answer = collect((&mut ldap, self.schema), base, Scope::Subtree, filter, attributes, size);
+        let answer = collect(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, size);
         let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, answer).await else {
             return Err(Fault::NotDone);
         };
@@ -387,7 +389,8 @@ impl Connection {
 /// Reads a search to its end. Gives up when the controller sends more than the search asked for. Drops references to
 /// other servers.
 async fn collect(
-    (ldap, schema): (&mut Ldap, &'static Schema),
+    ldap: &mut Ldap,
+    schema: &'static Schema,
     base: &str,
     scope: Scope,
     filter: &str,

@@ -72,7 +72,8 @@ pub(crate) fn pinned(
     let first = first.into_iter().collect();
     pool::open(
         connection,
-        (settings, &Schema::ACTIVE_DIRECTORY),
+        settings,
+        &Schema::ACTIVE_DIRECTORY,
         first,
         ReadOnly::PassedOver,
         names,

@@ -67,7 +67,8 @@ pub fn open(
     let open = |servers, read_only| {
         pool::open(
             connection,
-            (settings, dialect.schema()),
+            settings,
+            dialect.schema(),
             servers,
             read_only,
             Arc::clone(&names),
@@ -114,7 +115,7 @@ impl UserPages for Pages {
         if let Some(first) = self.first.take() {
             return Ok(Some(first));
         }
-        let page = self.list.next((self.connection, &self.dc)).await;
+        let page = self.list.next(self.connection, &self.dc).await;
         page.map_err(|fault| error::of_fault(&self.dc, "list users", fault))
     }
 }
@@ -183,7 +184,7 @@ impl Directory for Ldaps {
         self.pool
             .run("search users", Prefer::First, |lease| async move {
                 let origin = Origin { connection: self.connection, dc: lease.dc() };
-                find::search(self.dialect, &lease.connection, origin, &self.base, (query, shown), most).await
+                find::search(self.dialect, &lease.connection, origin, &self.base, query, shown, most).await
             })
             .await
     }
@@ -439,7 +440,7 @@ impl Directory for Ldaps {
             let mut list =
                 List::begin(self.dialect, &lease.connection, &self.base, listing, &self.attributes).await?;
             // The first page is read here, where the pool can still try another controller.
-            let first = list.next((self.connection, lease.dc())).await?;
+            let first = list.next(self.connection, lease.dc()).await?;
             Ok(Pages { connection: self.connection, dc: lease.dc().to_owned(), list, first })
         });
         Ok(Box::new(begin.await?))

@@ -100,7 +100,7 @@ impl ControllerLease<'_> {
         password: &str,
     ) -> Result<(LdapResult, Connection), Fault> {
         let Pool { roster, tls, .. } = self.pool;
-        self.connection.bind_as((&self.controller.address, roster.names(), tls), name, password).await
+        self.connection.bind_as(&self.controller.address, roster.names(), tls, name, password).await
     }
 }
 
@@ -349,7 +349,8 @@ pub(crate) fn servers(
 /// Opens a pool for these servers with the settings of a domain connection.
 pub(crate) fn open(
     connection: ConnectionId,
-    (settings, schema): (&LdapsSettings, &'static Schema),
+    settings: &LdapsSettings,
+    schema: &'static Schema,
     servers: Vec<Server>,
     read_only: ReadOnly,
     names: Arc<Names>,

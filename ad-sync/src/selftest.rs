@@ -22,8 +22,13 @@ use test_objects::TestObjects;
 
 /// Characters. A record that differs is printed whole.
 const MAX_OBSERVED: usize = 1000;
-const SET_UP: (&str, &str) = ("set-up", "the test's users and groups are created");
-const CLEAN_UP: (&str, &str) = ("clean-up", "no object of a self-test is left");
+const SET_UP: CheckLabel = CheckLabel { name: "set-up", expected: "the test's users and groups are created" };
+const CLEAN_UP: CheckLabel = CheckLabel { name: "clean-up", expected: "no object of a self-test is left" };
+
+struct CheckLabel {
+    name: &'static str,
+    expected: &'static str,
+}
 
 /// A domain connection, as [`ldaps::open`] takes it.
 pub struct TestedDomain<'a> {
@@ -42,7 +47,8 @@ struct Reporter<'a> {
 }
 
 impl Reporter<'_> {
-    async fn report(&mut self, (check, expected): (&str, &str), checked: Result<Finding, Violation>) {
+    async fn report(&mut self, label: CheckLabel, checked: Result<Finding, Violation>) {
+        let CheckLabel { name: check, expected } = label;
         let (outcome, expected, observed) = match checked {
             Ok(Finding::Passed(observed)) => (SelfTestOutcome::Passed, expected, observed),
             Ok(Finding::Skipped(why)) => (SelfTestOutcome::Skipped, expected, why.to_owned()),
@@ -105,7 +111,8 @@ impl TestedDomain<'_> {
     ) -> Result<Arc<Pool>, DirectoryError> {
         pool::open(
             self.connection,
-            (settings, kinds::of(settings.kind).schema()),
+            settings,
+            kinds::of(settings.kind).schema(),
             servers,
             ReadOnly::PassedOver,
             Arc::clone(&self.names),
@@ -136,7 +143,7 @@ impl TestedDomain<'_> {
                 return Ok(());
             }
             Err(error) => {
-                reporter.report(SET_UP, Err(test_objects::failure(SET_UP.1, &error))).await;
+                reporter.report(SET_UP, Err(test_objects::failure(SET_UP.expected, &error))).await;
                 // Each further try of a wrong password would count towards that account's lockout.
                 reporter.goes_on &= error.reason != DirectoryReason::BindRefused;
                 return Ok(());
@@ -150,11 +157,12 @@ impl TestedDomain<'_> {
                     format!("; {left} objects of an earlier run were deleted")
                 };
                 reporter.report(SET_UP, Ok(Finding::Passed(format!("created on {kind}{earlier}")))).await;
-                self.run_checks(own, (&fixture, &passwords), reporter).await;
+                self.run_checks(own, &fixture, &passwords, reporter).await;
             }
             Err(violation) => reporter.report(SET_UP, Err(violation)).await,
         }
-        let removed = objects.remove_all().await.map_err(|error| test_objects::failure(CLEAN_UP.1, &error));
+        let removed =
+            objects.remove_all().await.map_err(|error| test_objects::failure(CLEAN_UP.expected, &error));
         reporter
             .report(CLEAN_UP, removed.map(|count| Finding::Passed(format!("{count} objects deleted"))))
             .await;
@@ -164,7 +172,8 @@ impl TestedDomain<'_> {
     async fn run_checks(
         &self,
         pool: Arc<Pool>,
-        (fixture, passwords): (&Fixture, &PasswordSource),
+        fixture: &Fixture,
+        passwords: &PasswordSource,
         reporter: &mut Reporter<'_>,
     ) {
         let directory = ldaps::over(self.connection, self.settings, self.attributes.clone(), pool);
@@ -180,7 +189,7 @@ impl TestedDomain<'_> {
                 Ok(Finding::Skipped("the connection has failed"))
             };
             is_connected &= place > 0 || checked.is_ok();
-            reporter.report((check.name, check.expected), checked).await;
+            reporter.report(CheckLabel { name: check.name, expected: check.expected }, checked).await;
         }
     }
 }

@@ -217,7 +217,7 @@ async fn let_in(
                     reads && request.uri().query().is_some_and(|query| query.starts_with("saved="));
                 if route.needs_fresh_proof
                     && !is_report
-                    && let Some(response) = fresh::demand(app, &visit, (&staff, &rights), route).await
+                    && let Some(response) = fresh::demand(app, &visit, &staff, &rights, route).await
                 {
                     return response;
                 }

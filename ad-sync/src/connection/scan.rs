@@ -15,8 +15,11 @@ impl Connection {
     /// Up to `most` entries below `base` that match the filter and are wanted. After `limit` it returns those that it has.
     pub(crate) async fn scan(
         &self,
-        (base, filter, attributes): (&str, &str, &[&str]),
-        (most, limit): (i32, Duration),
+        base: &str,
+        filter: &str,
+        attributes: &[&str],
+        most: i32,
+        limit: Duration,
         is_wanted: impl Fn(&Entry) -> bool,
     ) -> Result<Vec<Entry>, Fault> {
         let (end, enough) = (Instant::now() + limit, usize::try_from(most).unwrap_or_default());
@@ -27,7 +30,7 @@ impl Connection {
             let mut ldap = self.ldap.clone();
             ldap.with_controls(RawControl { crit: true, ..PagedResults { size: most, cookie }.into() });
             ldap.with_search_options(SearchOptions::new().timelimit(i32::try_from(left).unwrap_or(i32::MAX)));
-            let answer = collect((&mut ldap, self.schema), base, Scope::Subtree, filter, attributes, most);
+            let answer = collect(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, most);
             let Ok(Ok((entries, result))) = tokio::time::timeout(self.left(), answer).await else {
                 return Err(Fault::NotDone);
             };

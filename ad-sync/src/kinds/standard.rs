@@ -191,7 +191,7 @@ impl Dialect for Standard {
         origin: Origin<'_>,
         question: &RightsQuestion<'_>,
     ) -> Result<RightsReport, Fault> {
-        rights::check((self, self.0), connection, origin, question).await
+        rights::check(self, self.0, connection, origin, question).await
     }
 }
 

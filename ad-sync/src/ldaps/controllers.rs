@@ -62,7 +62,8 @@ impl Controllers {
         let servers = pool::servers(connection, settings)?;
         let pool = pool::open(
             connection,
-            (settings, &Schema::ACTIVE_DIRECTORY),
+            settings,
+            &Schema::ACTIVE_DIRECTORY,
             servers,
             ReadOnly::PassedOver,
             Arc::clone(&names),

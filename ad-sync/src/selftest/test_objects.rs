@@ -19,7 +19,7 @@ const PREFIX: &str = "pqtest-";
 const MARK: &str = "Created by passquorum directory selftest, which also deletes it.";
 /// No email is delivered there (RFC 2606).
 const MAIL_DOMAIN: &str = "selftest.invalid";
-const CREATED: &str = super::SET_UP.1;
+const CREATED: &str = super::SET_UP.expected;
 
 pub(super) struct TestObjects<'a> {
     /// Bound as the account that creates them.

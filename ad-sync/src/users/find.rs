@@ -55,7 +55,8 @@ pub(crate) async fn search(
     connection: &Connection,
     origin: Origin<'_>,
     base: &DistinguishedName,
-    (query, shown): (&PersonQuery, &[&'static str]),
+    query: &PersonQuery,
+    shown: &[&'static str],
     most: u32,
 ) -> Result<Vec<Candidate>, Fault> {
     let mut attributes: BTreeSet<&str> = record_attributes(dialect).iter().chain(shown).copied().collect();
@@ -67,7 +68,7 @@ pub(crate) async fn search(
         let is_meant = |entry: &Entry| digits.is_none() || query.matches(|attribute| entry.text(attribute));
         let (attributes, limit) =
             (Vec::from_iter(attributes), Duration::from_millis(PersonQuery::SCAN_LIMIT.0));
-        connection.scan((base.as_str(), &filter, &attributes), (most, limit), is_meant).await?
+        connection.scan(base.as_str(), &filter, &attributes, most, limit, is_meant).await?
     } else {
         // Reads one page, since Samba ignores the size limit of a search.
         connection.page(base.as_str(), &filter, &Vec::from_iter(attributes), most, Vec::new()).await?.entries

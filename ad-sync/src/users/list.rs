@@ -98,7 +98,8 @@ impl List {
     /// The next page; `None` after the last.
     pub(crate) async fn next(
         &mut self,
-        origin: (ConnectionId, &str),
+        connection: ConnectionId,
+        dc: &str,
     ) -> Result<Option<Vec<ListedUser>>, Fault> {
         let cookie = match std::mem::replace(&mut self.place, ListPosition::End) {
             ListPosition::Begin => Vec::new(),
@@ -134,7 +135,7 @@ impl List {
             users
                 .iter()
                 .zip(states)
-                .filter_map(|(user, state)| listed(user, state, origin, &self.searched))
+                .filter_map(|(user, state)| listed(user, state, connection, dc, &self.searched))
                 .collect(),
         ))
     }
@@ -164,7 +165,8 @@ fn searched_value(entry: &Entry, name: &str) -> Option<String> {
 fn listed(
     entry: &Entry,
     state: AccountState,
-    (connection, dc): (ConnectionId, &str),
+    connection: ConnectionId,
+    dc: &str,
     searched: &[&'static str],
 ) -> Option<ListedUser> {
     let read = || {

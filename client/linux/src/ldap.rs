@@ -36,9 +36,9 @@ impl Tickets {
         let accounts = principals.filter(|(name, _)| name.ends_with('$') && !name.contains('/'));
         let own =
             accounts.max_by_key(|(_, realm)| domain.is_some_and(|domain| domain.eq_ignore_ascii_case(realm)));
-        let own = own
+        let (account, realm) = own
             .ok_or_else(|| remedy(io::Error::other(format!("{keytab} has no key of a computer account"))))?;
-        let tickets = Self::new(own, None)?;
+        let tickets = Self::new(account, realm, None)?;
         let cache = Some(tickets.folder.path().join("tickets").into());
         Ok(Self { cache, keytab: Some(keytab.to_owned()), ..tickets })
     }
@@ -53,10 +53,11 @@ impl Tickets {
         let none = || {
             Failure::Offline("the user has no Kerberos ticket; log on while the domain is reachable".into())
         };
-        Ok(Self::new(principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?, cache)?)
+        let (account, realm) = principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?;
+        Ok(Self::new(account, realm, cache)?)
     }
 
-    fn new((account, realm): (&str, &str), cache: Option<OsString>) -> io::Result<Self> {
+    fn new(account: &str, realm: &str, cache: Option<OsString>) -> io::Result<Self> {
         let mut folder = tempfile::Builder::new();
         let folder = folder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700)).tempdir()?;
         fs::write(folder.path().join("krb5.conf"), KERBEROS)?;

@@ -75,7 +75,7 @@ impl Filler {
             (CredentialKind::RecoveryCodes, "", Value::Null, Credential::CODES),
         ] {
             let (id, added) = (CredentialId(fresh_uuid(&*self.env.entropy)), self.env.clock.now());
-            let content = credentials::seal(&self.keyring, subject, id, (name.to_owned(), secret));
+            let content = credentials::seal(&self.keyring, subject, id, name.to_owned(), secret);
             let (content, codes) = (content.map_err(|failure| failure.to_string())?, random_hashes(codes));
             let credential =
                 Credential { id, kind, content, added, last_used: None, counter: 0, drift: 0, codes };

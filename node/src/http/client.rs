@@ -123,14 +123,15 @@ impl Server {
         headers: HeaderMap,
         body: Vec<u8>,
     ) -> Result<Answer, SendError> {
-        self.send(Method::POST, (authority, path), headers, body).await
+        self.send(Method::POST, authority, path, headers, body).await
     }
 
     /// The same with any method.
     pub(crate) async fn send(
         &self,
         method: Method,
-        (authority, path): (&str, &str),
+        authority: &str,
+        path: &str,
         headers: HeaderMap,
         body: Vec<u8>,
     ) -> Result<Answer, SendError> {

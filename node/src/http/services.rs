@@ -66,7 +66,7 @@ async fn ask(request: HttpRequest, proxy: Option<&OutgoingProxy>) -> Result<Http
         let (name, value) = field.ok_or_else(|| unreachable(format!("the header {name} is not valid")))?;
         fields.insert(name, value);
     }
-    let mut answer = match server.send(method, (url.authority(), &url.path()), fields, body.to_vec()).await {
+    let mut answer = match server.send(method, url.authority(), &url.path(), fields, body.to_vec()).await {
         Ok(answer) => answer,
         Err(SendError::Unreachable(error)) => return Err(unreachable(error)),
         Err(SendError::Untrusted(error)) => return Err(ServiceError::Untrusted(error.to_string())),

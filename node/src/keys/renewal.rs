@@ -242,9 +242,9 @@ impl Renewal {
         let certificate = self.source.renew_certificate(key.signing_request()?, actor).await?;
         let pair = key.certified(&certificate, &self.folder)?;
         // An unusable certificate is refused before it replaces the working pair.
-        let usable = self.prepare(&pair)?;
+        let (for_peers, for_site) = self.prepare(&pair)?;
         pair.save(&self.folder)?;
-        self.put_in_use(usable);
+        self.put_in_use(for_peers, for_site);
         let valid = pair.valid;
         *plan = RenewalPlan::of(valid, entropy);
         tracing::info!(ends_at_ms = valid.until.0, "renewed the node's certificate");
@@ -260,7 +260,8 @@ impl Renewal {
         let key = NewTlsKey::generate()?;
         let certificate = self.source.certify_itself(&key.signing_request()?)?;
         let pair = key.certified(&certificate, &self.folder)?;
-        self.put_in_use(self.prepare(&pair)?);
+        let (for_peers, for_site) = self.prepare(&pair)?;
+        self.put_in_use(for_peers, for_site);
         // Each failed attempt signs a new one. If the clock is wrong now, the next certificate has the right dates.
         *plan = RenewalPlan::OVERDUE;
         tracing::warn!(
@@ -276,7 +277,7 @@ impl Renewal {
         Ok((for_peers, for_site))
     }
 
-    fn put_in_use(&self, (for_peers, for_site): (RenewedCertificate, Arc<CertifiedKey>)) {
+    fn put_in_use(&self, for_peers: RenewedCertificate, for_site: Arc<CertifiedKey>) {
         self.peers.put_in_use(for_peers);
         self.site.put_in_use(for_site);
     }

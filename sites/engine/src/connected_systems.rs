@@ -113,7 +113,8 @@ impl SystemAccount {
     pub(crate) async fn set(
         self,
         ports: &Ports,
-        (user, new): (&UserRef, &Password),
+        user: &UserRef,
+        new: &Password,
         may_have_it: bool,
     ) -> Result<(), SystemError> {
         let account = self.account?;
@@ -189,7 +190,7 @@ pub(crate) async fn account(
         let value = identifying_value(ports, config, system, user).await?;
         Ok(match &system.target {
             SystemTarget::Ldap(target) => {
-                Account::Ldap(Box::new(ldap::find(ports, config, target, (user, &value)).await?))
+                Account::Ldap(Box::new(ldap::find(ports, config, target, user, &value).await?))
             }
             SystemTarget::Scim(target) => Account::Scim(scim::find(ports, target, &value).await?),
         })

@@ -145,14 +145,16 @@ pub(crate) async fn open<'s>(
         return Err(Failure::new(ErrorCode::Forbidden).saying(when));
     }
     let user = UserRef { connection: terms.connection, guid: code.0, dc: String::new() };
-    Ok((still_new(ports, state, (&user, subject), held, &note).await?, secret))
+    Ok((still_new(ports, state, &user, subject, held, &note).await?, secret))
 }
 
 /// Uses a link up, right before its password is set. `request` is the same throughout a run, so the user can try another password.
 pub(crate) async fn spend(
     ports: &Ports,
-    (user, subject): (&UserRef, KeyedHash),
-    (secret, request): (KeyedHash, RequestId),
+    user: &UserRef,
+    subject: KeyedHash,
+    secret: KeyedHash,
+    request: RequestId,
     note: &str,
 ) -> Result<(), Failure> {
     let state = ports.current().await?;
@@ -166,7 +168,7 @@ pub(crate) async fn spend(
         };
     }
     let held = state.passcode(subject, ports.now()).filter(|held| held.is(&secret, ports.now()));
-    still_new(ports, &state, (user, subject), held.ok_or_else(void)?, note).await?;
+    still_new(ports, &state, user, subject, held.ok_or_else(void)?, note).await?;
     let (spend, detail) = (Action::SpendPasscode { subject, secret }, Some(ports.seal_detail(note)?));
     match ports.commit_as(request, Actor::User(subject), spend, detail).await {
         Err(failure) if failure.code == ErrorCode::TokenInvalid => Err(void()),
@@ -177,7 +179,8 @@ pub(crate) async fn spend(
 async fn still_new<'s>(
     ports: &Ports,
     state: &'s State,
-    (user, subject): (&UserRef, KeyedHash),
+    user: &UserRef,
+    subject: KeyedHash,
     link: &Passcode,
     note: &str,
 ) -> Result<NewAccount<'s>, Failure> {

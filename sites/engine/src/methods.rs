@@ -29,7 +29,7 @@ pub(crate) mod staff_passcode;
 pub mod trial;
 
 pub use claim::{Claim, FactorOwner, Position};
-pub(crate) use provider::send_text;
+pub(crate) use provider::{TextMessage, send_text};
 
 use crate::failure::Failure;
 use crate::failure::problems::Problems;

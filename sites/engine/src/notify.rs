@@ -139,9 +139,11 @@ impl Notice {
     pub fn by_helpdesk(
         config: &Arc<RealmConfig>,
         policy: &ManagementPolicy,
-        (user, subject): (&UserRef, KeyedHash),
+        user: &UserRef,
+        subject: KeyedHash,
         actor: Actor,
-        (task, done): (&str, MailTemplate),
+        task: &str,
+        done: MailTemplate,
     ) -> Option<Self> {
         config.general.mail.as_ref()?;
         let notices = policy.notices;
@@ -232,20 +234,24 @@ impl Letter {
             && let Some(to_user) = to_user
             && let Some(to) = address(record)
         {
-            let words = (to_user, notice.language.as_ref(), &values);
-            queue_or_log(ports, settings, actor(), to, Some(notice.subject), words).await;
+            let draft = EmailDraft { template: to_user, language: notice.language.as_ref(), values: &values };
+            queue_or_log(ports, settings, actor(), to, Some(notice.subject), draft).await;
         }
         if notice.notices.user
             && result.is_ok()
             && let Some(former) = notice.former.clone()
         {
-            let words = (MailTemplate::PrivateAddressChanged, notice.language.as_ref(), &values);
-            queue_or_log(ports, settings, actor(), former, Some(notice.subject), words).await;
+            let draft = EmailDraft {
+                template: MailTemplate::PrivateAddressChanged,
+                language: notice.language.as_ref(),
+                values: &values,
+            };
+            queue_or_log(ports, settings, actor(), former, Some(notice.subject), draft).await;
         }
         if notice.notices.administrators {
             for to in &settings.administrators {
-                let words = (to_administrators, None, &values);
-                queue_or_log(ports, settings, actor(), to.clone(), Some(notice.subject), words).await;
+                let draft = EmailDraft { template: to_administrators, language: None, values: &values };
+                queue_or_log(ports, settings, actor(), to.clone(), Some(notice.subject), draft).await;
             }
         }
     }
@@ -256,11 +262,13 @@ pub async fn helped(
     ports: &Ports,
     actor: Actor,
     policy: &ManagementPolicy,
-    (record, subject): (&UserRecord, KeyedHash),
-    what: (&str, MailTemplate),
+    record: &UserRecord,
+    subject: KeyedHash,
+    task: &str,
+    done: MailTemplate,
 ) {
     let Some(config) = ports.local_config() else { return };
-    if let Some(notice) = Notice::by_helpdesk(&config, policy, (&record.user, subject), actor, what) {
+    if let Some(notice) = Notice::by_helpdesk(&config, policy, &record.user, subject, actor, task, done) {
         Letter { notice, record: record.clone() }.queue(ports, Ok(())).await;
     }
 }
@@ -273,7 +281,8 @@ pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &
     let Some(to) = address(owner) else { return };
     let subject = users::subject(ports, &owner.user).ok();
     let values = about(ports, owner, task);
-    queue_or_log(ports, settings, actor, to, subject, (MailTemplate::PasswordReset, None, &values)).await;
+    let draft = EmailDraft { template: MailTemplate::PasswordReset, language: None, values: &values };
+    queue_or_log(ports, settings, actor, to, subject, draft).await;
 }
 
 /// Whether a user gets this kind of notification: they have not turned it off, or cannot.
@@ -291,17 +300,26 @@ pub fn wants_reminders(ports: &Ports, policy: &ManagementPolicy, subject: KeyedH
     wants(ports, subject, NotificationEvent::Reminders, &policy.optional_notifications())
 }
 
+pub struct EmailRecipient<'a> {
+    pub record: &'a UserRecord,
+    pub address: MailAddress,
+    pub language: Option<&'a Language>,
+}
+
 /// Writes and seals an invitation or reminder with this id.
 pub fn reminder(
     ports: &Ports,
     settings: &MailSettings,
-    (record, to, language): (&UserRecord, MailAddress, Option<&Language>),
-    (id, template, expires): (MailId, MailTemplate, Option<Timestamp>),
+    recipient: EmailRecipient<'_>,
+    id: MailId,
+    template: MailTemplate,
+    expires: Option<Timestamp>,
 ) -> Result<Sealed, Failure> {
+    let EmailRecipient { record, address, language } = recipient;
     let values = expires
         .into_iter()
         .fold(about(ports, record, ""), |values, at| values.with_time(Parameter::Expires, at));
-    written_as(id, ports, settings, to, (template, language, &values))
+    written_as(id, ports, settings, address, EmailDraft { template, language, values: &values })
 }
 
 /// The first language in a user's `preferredLanguage`, which is written like `Accept-Language` (RFC 2798, 2.7).
@@ -315,19 +333,23 @@ pub async fn preferred_language(matched: &DirectoryMatch) -> Result<Option<Langu
 pub fn code(
     ports: &Ports,
     settings: &MailSettings,
-    (record, to): (&UserRecord, &MailAddress),
-    (template, task, language): (MailTemplate, &str, Option<&Language>),
+    recipient: EmailRecipient<'_>,
+    template: MailTemplate,
+    task: &str,
     code: &MailCodeText,
 ) -> Result<SealedMail, Failure> {
+    let EmailRecipient { record, address, language } = recipient;
     let values = about(ports, record, task).with(Parameter::Code, code.expose());
-    let (id, content) = written(ports, settings, to.clone(), (template, language, &values))?;
+    let (id, content) =
+        written(ports, settings, address, EmailDraft { template, language, values: &values })?;
     Ok(SealedMail { id, content })
 }
 
 /// Writes a mail that tests the mail servers.
 pub fn test(ports: &Ports, settings: &MailSettings, to: MailAddress) -> Result<(MailId, Action), Failure> {
     let values = everywhere(ports);
-    compose(ports, settings, to, None, (MailTemplate::Test, None, &values), TEST_LIFE)
+    let draft = EmailDraft { template: MailTemplate::Test, language: None, values: &values };
+    compose(ports, settings, to, None, draft, TEST_LIFE)
 }
 
 /// The mail address of a user, if the directory has a valid one.
@@ -356,7 +378,13 @@ pub(crate) fn about(ports: &Ports, record: &UserRecord, task: &str) -> Parameter
         .with(Parameter::Task, task)
 }
 
-pub(crate) type Words<'a> = (MailTemplate, Option<&'a Language>, &'a Parameters);
+/// An email before its template is filled in.
+#[derive(Clone, Copy)]
+pub(crate) struct EmailDraft<'a> {
+    pub(crate) template: MailTemplate,
+    pub(crate) language: Option<&'a Language>,
+    pub(crate) values: &'a Parameters,
+}
 
 async fn queue_or_log(
     ports: &Ports,
@@ -364,14 +392,14 @@ async fn queue_or_log(
     actor: Actor,
     to: MailAddress,
     subject: Option<KeyedHash>,
-    words: Words<'_>,
+    draft: EmailDraft<'_>,
 ) {
     let queued = async {
-        let (id, action) = compose(ports, settings, to, subject, words, QueuedMail::NOTICE_LIFE)?;
+        let (id, action) = compose(ports, settings, to, subject, draft, QueuedMail::NOTICE_LIFE)?;
         ports.commit(actor, action).await.map(|_| id)
     };
     if let Err(failure) = queued.await {
-        tracing::warn!(%failure, mail = words.0.name(), "a mail could not be queued");
+        tracing::warn!(%failure, mail = draft.template.name(), "a mail could not be queued");
     }
 }
 
@@ -381,10 +409,10 @@ fn compose(
     settings: &MailSettings,
     to: MailAddress,
     subject: Option<KeyedHash>,
-    words: Words<'_>,
+    draft: EmailDraft<'_>,
     life: Span,
 ) -> Result<(MailId, Action), Failure> {
-    let (id, content) = written(ports, settings, to, words)?;
+    let (id, content) = written(ports, settings, to, draft)?;
     Ok((id, Action::QueueMail { id, subject, content, not_after: ports.now().plus(life) }))
 }
 
@@ -392,10 +420,10 @@ fn written(
     ports: &Ports,
     settings: &MailSettings,
     to: MailAddress,
-    words: Words<'_>,
+    draft: EmailDraft<'_>,
 ) -> Result<(MailId, Sealed), Failure> {
     let id = MailId(fresh_uuid(&*ports.entropy));
-    Ok((id, written_as(id, ports, settings, to, words)?))
+    Ok((id, written_as(id, ports, settings, to, draft)?))
 }
 
 pub(crate) fn written_as(
@@ -403,11 +431,11 @@ pub(crate) fn written_as(
     ports: &Ports,
     settings: &MailSettings,
     to: MailAddress,
-    (template, language, values): Words<'_>,
+    draft: EmailDraft<'_>,
 ) -> Result<Sealed, Failure> {
     let written_at = ports.now();
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
-    let words = words((&config.general, settings), template, language, values);
+    let words = words(&config.general, settings, draft.template, draft.language, draft.values);
     let mail = Mail {
         to,
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),

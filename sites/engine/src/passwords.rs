@@ -71,7 +71,8 @@ impl UserRules {
         config: &RealmConfig,
         serving: Option<&ManagementPolicy>,
         directory: &dyn Directory,
-        (record, domain): (UserRecord, DomainPasswordRules),
+        record: UserRecord,
+        domain: DomainPasswordRules,
     ) -> Result<Self, DirectoryError> {
         let choice = choice(config, directory, &record).await?;
         let mut rules = Self::chosen(config, serving, choice);
@@ -159,12 +160,13 @@ impl UserRules {
     pub async fn judge(
         &self,
         app: &App,
-        (new, present): (&Password, Option<&Password>),
+        new: &Password,
+        present: Option<&Password>,
         language: Option<&Language>,
         problems: &mut Problems,
     ) -> Result<Option<Accepted>, Failure> {
         let record = self.known.as_ref().map(|(record, _)| record);
-        let mut accepted = Accepted::of(app, self, record, (new, present)).await?;
+        let mut accepted = Accepted::of(app, self, record, new, present).await?;
         let by_choice = record.filter(|record| present.is_some() && !record.status.must_change_password);
         let age = by_choice.and_then(|record| record.password_set).map(|set| app.ports.now().since(set));
         let facts = Facts {

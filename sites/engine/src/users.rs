@@ -89,7 +89,7 @@ pub async fn find(
     config: &RealmConfig,
     name: &LoginName,
 ) -> Result<UserMatch, DirectoryError> {
-    find_in(ports, config, (name, None), &used_connections(config)).await
+    find_in(ports, config, name, None, &used_connections(config)).await
 }
 
 /// The same for a name that a visitor typed, preferably at the domain controller that their computer uses.
@@ -116,13 +116,13 @@ async fn find_typed(
     near: Option<&ClientController>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
-    let exact = find_in(ports, config, (name, near), used).await?;
+    let exact = find_in(ports, config, name, near, used).await?;
     let normalized = name.normalize_blanks();
     if normalized == *name {
         return Ok(exact);
     }
     // Also after a match, so that the time does not show who exists.
-    let fallback = find_in(ports, config, (&normalized, near), used).await?;
+    let fallback = find_in(ports, config, &normalized, near, used).await?;
     Ok(if matches!(exact, UserMatch::Nobody) { fallback } else { exact })
 }
 
@@ -142,7 +142,8 @@ fn staff_connections(config: &RealmConfig) -> impl Iterator<Item = ConnectionId>
 async fn find_in(
     ports: &Ports,
     config: &RealmConfig,
-    (name, near): (&LoginName, Option<&ClientController>),
+    name: &LoginName,
+    near: Option<&ClientController>,
     used: &BTreeSet<ConnectionId>,
 ) -> Result<UserMatch, DirectoryError> {
     let named: Vec<_> = match name.domain() {

@@ -79,7 +79,7 @@ impl ProviderClient {
     /// Sends the message, and returns the provider's reference. `usual` applies if the provider has no message of its own.
     pub async fn start(&self, values: &Values, code: &str, usual: &str) -> Result<String, ProviderError> {
         let (request, message) = (&self.provider.start, self.message(values, code, usual));
-        let answer = self.ask(request, values, (code, &message)).await?;
+        let answer = self.ask(request, values, code, &message).await?;
         match answer.is_accepted {
             Some(true) if request.reference.is_empty() => Ok(String::new()),
             Some(true) => {
@@ -97,13 +97,13 @@ impl ProviderClient {
     /// Whether the user has approved. None while they have not decided.
     pub async fn poll(&self, values: &Values) -> Result<Option<bool>, ProviderError> {
         let request = self.provider.poll.as_ref().ok_or(ProviderError::Settings)?;
-        Ok(self.ask(request, values, ("", "")).await?.is_accepted)
+        Ok(self.ask(request, values, "", "").await?.is_accepted)
     }
 
     /// Whether the provider accepts a typed code.
     pub async fn check(&self, values: &Values, code: &str) -> Result<bool, ProviderError> {
         let request = self.provider.check.as_ref().ok_or(ProviderError::Settings)?;
-        let answer = self.ask(request, values, (code, "")).await?;
+        let answer = self.ask(request, values, code, "").await?;
         let otherwise = request.refused.is_empty().then_some(false);
         answer.is_accepted.or(otherwise).ok_or(ProviderError::Unmatched(answer.status))
     }
@@ -127,9 +127,10 @@ impl ProviderClient {
         &self,
         request: &ProviderRequest,
         values: &Values,
-        texts: (&str, &str),
+        code: &str,
+        message: &str,
     ) -> Result<Answer, ProviderError> {
-        let response = self.send(request, || self.request(request, values, texts)).await?;
+        let response = self.send(request, || self.request(request, values, code, message)).await?;
         let (status, is_good) = (response.status, (200..300).contains(&response.status));
         let is_listed = request.statuses.contains(&status.to_string());
         if (300..400).contains(&status) {
@@ -187,7 +188,8 @@ impl ProviderClient {
         &self,
         request: &ProviderRequest,
         values: &Values,
-        (code, message): (&str, &str),
+        code: &str,
+        message: &str,
     ) -> Result<HttpRequest, ProviderError> {
         let provider = &self.provider;
         let value = |parameter| match parameter {

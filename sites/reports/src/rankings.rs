@@ -46,16 +46,16 @@ fn helper(entry: &Entry) -> Option<KeyedHash> {
 }
 
 pub(crate) async fn operators(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    rank(history, roster, table, ("Operator", HELP), helper).await
+    rank(history, roster, table, "Operator", HELP, helper).await
 }
 
 pub(crate) async fn most_helped(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    rank(history, roster, table, ("User", HELP), |entry| helper(entry).and(entry.subject)).await
+    rank(history, roster, table, "User", HELP, |entry| helper(entry).and(entry.subject)).await
 }
 
 pub(crate) async fn most_locked(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
     let failed = |entry: &Entry| entry.subject.filter(|_| entry.outcome == EventOutcome::Failure);
-    rank(history, roster, table, ("User", LOCKS), failed).await
+    rank(history, roster, table, "User", LOCKS, failed).await
 }
 
 /// Counts each entry for the person whom `whose` returns.
@@ -63,7 +63,8 @@ async fn rank<const N: usize>(
     history: &dyn History,
     roster: &UserList<'_>,
     table: &mut Table,
-    (who, counters): (&str, [Counter; N]),
+    who: &str,
+    counters: [Counter; N],
     whose: fn(&Entry) -> Option<KeyedHash>,
 ) -> Done {
     let mut events: Vec<_> = counters.iter().flat_map(|(_, events)| events.iter().copied()).collect();

@@ -91,7 +91,8 @@ async fn form_page(
         }
     };
     let problems: Vec<_> = problems.iter().map(linked).collect();
-    let mut tasks: Vec<_> = state.bulk_tasks().map(|task| Summary::of(&context.app.ports, task)).collect();
+    let mut tasks: Vec<_> =
+        state.bulk_tasks().map(|(id, task)| Summary::of(&context.app.ports, id, task)).collect();
     tasks.sort_by_key(|summary| std::cmp::Reverse(summary.task.requested.at));
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     render_as(
@@ -116,8 +117,7 @@ pub(super) async fn submit(context: AdminContext, Checked(form): Checked) -> Res
     let Some(asked) = form::read(&mut fields, &config) else {
         return form_page(&context, sections, &fields.take_problems()).await;
     };
-    let found =
-        bulk_task::dry_run(ports, &context.staff, asked.connection, (&asked.selection, asked.measures));
+    let found = bulk_task::dry_run(ports, &context.staff, asked.connection, &asked.selection, asked.measures);
     let found = match found.await {
         Err(failure) if failure.code == ErrorCode::BadInput => {
             let problem = Problem { field: String::new(), message: failure.what().to_string() };
@@ -129,7 +129,7 @@ pub(super) async fn submit(context: AdminContext, Checked(form): Checked) -> Res
     let confirmed = fields.raw(ID).parse::<Uuid>().ok().filter(|_| fields.raw(STAGE) == "start");
     if let Some(form) = confirmed.filter(|_| fields.raw(SEEN) == digest && !found.users.is_empty()) {
         let id =
-            bulk_task::request(ports, (&context.staff, &context.rights), form, &found, &asked.reason).await?;
+            bulk_task::request(ports, &context.staff, &context.rights, form, &found, &asked.reason).await?;
         return Ok(Redirect::to(&task::address(id)).into_response());
     }
     let note = format!("dry run of a bulk task by {}: {}", context.staff.display_name, found.selected);

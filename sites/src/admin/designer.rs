@@ -361,10 +361,10 @@ pub(super) async fn press(
     }
     match press {
         Press::Preview(number) => preview::page(&context, &subject, &draft.workflow, &fields, number),
-        Press::Rehearse => rehearse(&context, &subject, &draft, place, (edit, fields)).await,
+        Press::Rehearse => rehearse(&context, &subject, &draft, place, edit, fields).await,
         Press::Save => {
             edit.problems.extend(draft::problems(&draft.workflow));
-            save(&context, &subject, &draft, place, (edit, fields)).await
+            save(&context, &subject, &draft, place, edit, fields).await
         }
         Press::Copy(digest, place) => {
             let copied = Elsewhere::of(&subject, &context.rights).copy_of(digest);
@@ -398,7 +398,8 @@ async fn rehearse(
     subject: &Subject,
     draft: &Draft,
     place: usize,
-    (edit, fields): (Edit, Fields),
+    edit: Edit,
+    fields: Fields,
 ) -> Result<Response, PageError> {
     let with_draft = subject.config.with(edit.change);
     let mut problems = draft::problems(&draft.workflow);
@@ -410,7 +411,7 @@ async fn rehearse(
     match (with_draft, tester) {
         (Ok(config), Ok(name)) if problems.is_empty() => {
             context.permit(&subject.config, &config).await?;
-            dry_run::page(context, subject, &draft.workflow, &fields, (config, name)).await
+            dry_run::page(context, subject, &draft.workflow, &fields, config, name).await
         }
         (with_draft, _) => {
             problems.extend(draft::located(with_draft.err().unwrap_or_default(), place));
@@ -431,7 +432,8 @@ async fn save(
     subject: &Subject,
     draft: &Draft,
     place: usize,
-    (mut edit, fields): (Edit, Fields),
+    mut edit: Edit,
+    fields: Fields,
 ) -> Result<Response, PageError> {
     let note = format!("Workflow {} of {}", draft.workflow.name, subject.policy.name);
     let spread = Elsewhere::of(subject, &context.rights).spread(draft, &mut edit);
@@ -440,7 +442,7 @@ async fn save(
         Verdict::Back => page(context, subject, draft, Shown { revision: edit.base, ..Shown::default() }),
         Verdict::Unconfirmed(mut outlook) => {
             outlook.warnings.extend(spread.warnings);
-            confirm::page(context, (PART, &subject.path()), &note, (edit.base, outlook), fields.sent())
+            confirm::page(context, PART, &subject.path(), &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(mut problems) => {
             problems.retain(|problem| !spread.repeats(problem));

@@ -230,7 +230,7 @@ pub(super) async fn remove(
         Verdict::Back => editor.show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let places: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();

@@ -169,13 +169,15 @@ async fn confirmation(
         _ => offer,
     };
     let outlook = context.outlook(present, &kept.config).await?;
-    page_of(context, (format!("Revision {wanted}"), wanted), (present.revision, outlook), offer, notice)
+    page_of(context, format!("Revision {wanted}"), wanted, present.revision, outlook, offer, notice)
 }
 
 fn page_of(
     context: &AdminContext,
-    (title, wanted): (String, Revision),
-    (current, outlook): (Revision, EditPreview),
+    title: String,
+    wanted: Revision,
+    current: Revision,
+    outlook: EditPreview,
     offer: Offer,
     notice: Notice,
 ) -> Result<Response, PageError> {
@@ -212,7 +214,7 @@ async fn undoing(
         Err(error) => (offer.refused(&error, error.problems()), EditPreview::default()),
     };
     let title = format!("Undo revision {wanted}");
-    page_of(context, (title, wanted), (present.revision, outlook), offer, notice)
+    page_of(context, title, wanted, present.revision, outlook, offer, notice)
 }
 
 /// Shows what undoing a revision would change.

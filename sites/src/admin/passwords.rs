@@ -214,7 +214,7 @@ async fn propose_removal(
         Verdict::Back => editor.show(context, context.config().await?.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(_) | Verdict::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();

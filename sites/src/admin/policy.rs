@@ -171,7 +171,7 @@ pub(super) async fn remove(
         Verdict::Back => editor(policy, &config, &context.app).show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{PART}/{}/remove", policy.id);
-            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();

@@ -37,7 +37,7 @@ pub(super) async fn send(
     let (user, settings) = sending::find(&app.ports, &name).await?;
     let (config, mut problems) = (app.ports.current_config().await?, Problems::default());
     let Some(order) =
-        LinkOrder::read((&config, &settings), (&to, valid_from.as_deref()), language, &mut problems)
+        LinkOrder::read(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
     else {
         let first = problems.all().first().map(|(field, why)| (field.as_str(), Texts::english().say(why)));
         let (field, why) = first.unwrap_or_default();

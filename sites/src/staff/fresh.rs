@@ -21,7 +21,8 @@ use std::collections::BTreeMap;
 pub(super) async fn demand(
     app: &App,
     visit: &Visit,
-    (staff, rights): (&Staff, &Rights),
+    staff: &Staff,
+    rights: &Rights,
     route: &Route,
 ) -> Option<Response> {
     if route.method == Method::GET {

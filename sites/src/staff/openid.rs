@@ -38,7 +38,7 @@ pub(crate) async fn leave(
     // The Admin site has asked for a fresh proof. A session from any other trip is as old as the one at the issuer.
     let is_fresh = site == Site::Admin && cookies::return_path(&visit.cookies).is_some();
     let (trip, link) =
-        AuthorizationRequest::begin(&app, visit.browser, (site, name), is_fresh).await.map_err(again)?;
+        AuthorizationRequest::begin(&app, visit.browser, site, name, is_fresh).await.map_err(again)?;
     let waiting = Waiting { action: format!("{}/openid", sign_in_path(site)), marker: String::new() };
     let link = waiting.link(&app, &visit, &link).map_err(again)?;
     Ok(go_to(&link, Some(cookies::strict(cookie(site), trip.text()?))))

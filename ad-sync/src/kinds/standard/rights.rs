@@ -37,7 +37,8 @@ pub(super) async fn may_write(
 }
 
 pub(super) async fn check(
-    (dialect, server): (&dyn Dialect, &dyn StandardServer),
+    dialect: &dyn Dialect,
+    server: &dyn StandardServer,
     connection: &Connection,
     origin: Origin<'_>,
     question: &RightsQuestion<'_>,

@@ -80,7 +80,8 @@ mod tests {
             texts: Vec::new(),
         };
         let said = words(
-            (&RealmConfig::empty().general, &settings),
+            &RealmConfig::empty().general,
+            &settings,
             MailTemplate::Test,
             None,
             &Parameters::examples("Corp", "https://a.example"),

@@ -63,7 +63,7 @@ impl ActivityHandler for ChangePassword {
         // A refusal before the proof costs no attempt, but it may use only rules that hold for every name.
         if !new_password::has_password_policies(context) {
             let rules = UserRules::before_proof(context.config(), context.policy()?);
-            rules.judge(context.app, (&new, None), context.language(), &mut problems).await?;
+            rules.judge(context.app, &new, None, context.language(), &mut problems).await?;
         }
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
@@ -79,7 +79,7 @@ impl ActivityHandler for ChangePassword {
         new_password::may_choose(context).await?;
         let rules = new_password::rules_for(context).await?;
         let Some(accepted) =
-            rules.judge(context.app, (&new, Some(&current)), context.language(), &mut problems).await?
+            rules.judge(context.app, &new, Some(&current), context.language(), &mut problems).await?
         else {
             return Ok(StepResult::retry(problems));
         };

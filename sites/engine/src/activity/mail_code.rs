@@ -267,10 +267,17 @@ pub(super) async fn send(
     ports.entropy.fill(&mut random);
     let code = MailCodeText::made_of(random, settings.digits);
     let mail = match to {
-        Some(to) => {
+        Some((record, address)) => {
             let language = context.progress.language.as_ref();
-            let about = (proof.template(), context.task_name(language), language);
-            Some(notify::code(ports, servers, to, about, &code)?)
+            let recipient = notify::EmailRecipient { record, address: address.clone(), language };
+            Some(notify::code(
+                ports,
+                servers,
+                recipient,
+                proof.template(),
+                context.task_name(language),
+                &code,
+            )?)
         }
         None => None,
     };

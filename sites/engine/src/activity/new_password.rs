@@ -36,9 +36,9 @@ pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
 pub(super) async fn rules_for(context: &Context<'_>) -> Result<UserRules, Failure> {
     let directory = context.directory(context.known_user()?).await?;
     let owner = context.password_owner().await?;
-    let known =
-        (owner.record.clone(), with_their_rules(owner.rules.clone(), context.connected_accounts().await?));
-    Ok(UserRules::of(context.config(), Some(context.policy()?), &*directory, known).await?)
+    let record = owner.record.clone();
+    let domain = with_their_rules(owner.rules.clone(), context.connected_accounts().await?);
+    Ok(UserRules::of(context.config(), Some(context.policy()?), &*directory, record, domain).await?)
 }
 
 /// Fails for an account with *User cannot change password*.

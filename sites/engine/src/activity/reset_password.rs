@@ -159,14 +159,14 @@ async fn judge_password(
     problems: &mut Problems,
 ) -> Result<Option<Accepted>, Failure> {
     let rules = new_password::rules_for(context).await?;
-    rules.judge(context.app, (new, None), context.language(), problems).await
+    rules.judge(context.app, new, None, context.language(), problems).await
 }
 
 /// Spends the link for a first password, if the run began with one.
 async fn spend_link(context: &Context<'_>, user: &UserRef) -> Result<(), Failure> {
     let ports = &context.app.ports;
-    if let Some(link) = context.progress.link_use(ports)? {
-        first_password::spend(ports, (user, context.subject()), link, &context.note()).await?;
+    if let Some((secret, request)) = context.progress.link_use(ports)? {
+        first_password::spend(ports, user, context.subject(), secret, request, &context.note()).await?;
     }
     Ok(())
 }

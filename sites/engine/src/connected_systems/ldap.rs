@@ -39,7 +39,8 @@ pub(super) async fn find(
     ports: &Ports,
     config: &RealmConfig,
     target: &LdapTarget,
-    (user, value): (&UserRef, &str),
+    user: &UserRef,
+    value: &str,
 ) -> Result<LdapAccount, SystemError> {
     let (directory, attribute) = (ports.directories.open(target.connection).await?, target.attribute);
     let record = match directory.find(&by_value(attribute, value)).await? {

@@ -159,7 +159,8 @@ impl ScimClient {
     async fn search(
         &self,
         endpoint: &str,
-        (attribute, value): (&str, &str),
+        attribute: &str,
+        value: &str,
         wanted: &str,
     ) -> Result<Vec<Resource>, SystemError> {
         let filter = encoded(&format!("{attribute} eq {}", serde_json::Value::from(value)));
@@ -188,14 +189,14 @@ impl ScimClient {
     }
 
     async fn users(&self, attribute: ScimAttribute, value: &str) -> Result<Vec<Resource>, SystemError> {
-        self.search("Users", (attribute.name(), value), "userName,externalId,active,groups").await
+        self.search("Users", attribute.name(), value, "userName,externalId,active,groups").await
     }
 
     /// Their ids. A group that was renamed must not let its members in.
     async fn excluded_groups(&self, target: &ScimTarget) -> Result<BTreeSet<String>, SystemError> {
         let mut ids = BTreeSet::new();
         for name in &target.excluded_groups {
-            let groups = self.search("Groups", ("displayName", name), "displayName").await?;
+            let groups = self.search("Groups", "displayName", name, "displayName").await?;
             if groups.is_empty() {
                 return Err(unusable(format!("the excluded group {name:?} does not exist")));
             }
@@ -214,7 +215,7 @@ impl ScimClient {
             }
             let some = members.split_off(members.len().saturating_sub(8));
             let asked: Vec<_> =
-                some.iter().map(|id| self.search("Groups", ("members.value", id), "displayName")).collect();
+                some.iter().map(|id| self.search("Groups", "members.value", id, "displayName")).collect();
             let above = try_join_all(asked).await?.into_iter().flatten().map(|group| group.id);
             members.extend(above.filter(|id| all.insert(id.clone())));
         }

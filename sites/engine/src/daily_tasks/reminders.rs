@@ -191,7 +191,7 @@ async fn judged(
         DailyTask::PasswordExpiry(_) if ends > ports.now() && plan.reminds_of(rule, ends) => {
             Some(MailTemplate::PasswordExpiry)
         }
-        DailyTask::Registration(_) => called(ports, plan, (policy, rule), matched, person).await?,
+        DailyTask::Registration(_) => called(ports, plan, policy, rule, matched, person).await?,
         DailyTask::PasswordExpiry(_)
         | DailyTask::Statistics
         | DailyTask::Leavers(_)
@@ -206,8 +206,8 @@ async fn judged(
     let expires = (template == MailTemplate::PasswordExpiry).then_some(ends);
     let id = task.mail(plan.number, person.subject);
     let language = notify::preferred_language(matched).await?;
-    let content =
-        notify::reminder(ports, settings, (record, to, language.as_ref()), (id, template, expires))?;
+    let recipient = notify::EmailRecipient { record, address: to, language: language.as_ref() };
+    let content = notify::reminder(ports, settings, recipient, id, template, expires)?;
     let latest = ports.now().plus(QueuedMail::LONGEST);
     let not_after = expires.map_or(latest, |expires| expires.min(latest));
     Ok(Seen::Due(TaskMail { subject: person.subject, content, not_after }))
@@ -230,7 +230,8 @@ async fn is_left_out(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bo
 async fn called(
     ports: &Ports,
     plan: &TaskPlan,
-    (policy, rule): (&ManagementPolicy, &ReminderRule),
+    policy: &ManagementPolicy,
+    rule: &ReminderRule,
     matched: &DirectoryMatch,
     person: &ReminderCandidate,
 ) -> Result<Option<MailTemplate>, DirectoryError> {

@@ -40,7 +40,7 @@ pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Fail
             if ports.current().await?.mail(id).is_some() {
                 continue;
             }
-            let mail = written(ports, (&config, settings), (id, to), &query, &table);
+            let mail = written(ports, &config, settings, id, to, &query, &table);
             let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(Failure::internal)?);
             let content = ports.vault.seal(Purpose::Mail, id.0.as_bytes(), &clear)?;
             ports
@@ -60,8 +60,10 @@ pub(super) async fn mail(ports: &Ports, run: &TaskRun) -> Result<TaskCount, Fail
 
 fn written(
     ports: &Ports,
-    (config, settings): (&RealmConfig, &MailSettings),
-    (id, to): (MailId, &MailAddress),
+    config: &RealmConfig,
+    settings: &MailSettings,
+    id: MailId,
+    to: &MailAddress,
     query: &Query,
     table: &Table,
 ) -> Mail {

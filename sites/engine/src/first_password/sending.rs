@@ -6,8 +6,8 @@ use crate::failure::Failure;
 use crate::failure::problems::Problems;
 use crate::locale::Key;
 use crate::methods::exchanges::Exchanges;
-use crate::methods::{passcodes, send_text};
-use crate::notify;
+use crate::methods::{TextMessage, passcodes, send_text};
+use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
 use passquorum_domain::authentication::mail_code::SealedMail;
@@ -50,8 +50,10 @@ pub struct LinkOrder {
 impl LinkOrder {
     /// Reads what the sender has typed. Returns none if that has problems.
     pub fn read(
-        (config, settings): (&RealmConfig, &FirstPasswordSettings),
-        (to, day): (&str, Option<&str>),
+        config: &RealmConfig,
+        settings: &FirstPasswordSettings,
+        to: &str,
+        day: Option<&str>,
         language: Option<Language>,
         problems: &mut Problems,
     ) -> Option<Self> {
@@ -139,10 +141,14 @@ pub async fn send(
                 .with(Parameter::Link, &link)
                 .with_time(Parameter::ValidFrom, from)
                 .with_time(Parameter::Expires, until);
-            let words = (MailTemplate::FirstPassword, order.language.as_ref(), &values);
+            let draft = EmailDraft {
+                template: MailTemplate::FirstPassword,
+                language: order.language.as_ref(),
+                values: &values,
+            };
             Some(SealedMail {
                 id: MailId(id),
-                content: notify::written_as(MailId(id), ports, settings, to.clone(), words)?,
+                content: notify::written_as(MailId(id), ports, settings, to.clone(), draft)?,
             })
         }
         (Destination::Email(_), None) => return Err(Failure::bad_input(Key("link-no-mail-server"))),
@@ -158,9 +164,9 @@ pub async fn send(
             .with("organisation", config.general.organisation.clone())
             .with("from", from)
             .with("link", factors::Parameter::Code.written().to_owned());
-        let message = (link, message, app.texts_in(order.language.as_ref()));
+        let message = TextMessage { secret: link, message, texts: app.texts_in(order.language.as_ref()) };
         let exchanges = Exchanges { ports, subject, actor: sender.actor.clone(), note, until };
-        let sent = send_text(app, (&exchanges, ExchangeId(id)), provider, number, message).await;
+        let sent = send_text(app, &exchanges, ExchangeId(id), provider, number, message).await;
         withdraw_unsent(ports, &sender, subject, sent).await?;
     }
     Ok(SentLink { account: record.account.clone(), to: order.address(), valid_from, valid_until })

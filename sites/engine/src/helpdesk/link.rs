@@ -9,8 +9,8 @@ use crate::locale::{Key, Message};
 use crate::visitor::Form;
 
 pub(super) fn read(form: &Form, user: &PersonStatus, problems: &mut Problems) -> Option<LinkOrder> {
-    let typed = (form.text(TO).unwrap_or(""), form.text(VALID_FROM));
-    LinkOrder::read((&user.config, &user.policy.first_password), typed, None, problems)
+    let to = form.text(TO).unwrap_or("");
+    LinkOrder::read(&user.config, &user.policy.first_password, to, form.text(VALID_FROM), None, problems)
 }
 
 pub(super) async fn send(help: &Help<'_>, order: LinkOrder) -> Result<Message, Failure> {

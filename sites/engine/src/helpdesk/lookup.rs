@@ -184,8 +184,9 @@ async fn status_of(
         if policy.helpdesk.must_change == MustChange::OperatorChooses {
             status.connected = connected_systems::accounts(ports, config, policy, &record.user).await;
         }
-        let known = (status.record.clone(), connected_systems::with_their_rules(domain, &status.connected));
-        status.rules = Some(UserRules::of(config, Some(policy), &**directory, known).await?);
+        let domain = connected_systems::with_their_rules(domain, &status.connected);
+        status.rules =
+            Some(UserRules::of(config, Some(policy), &**directory, status.record.clone(), domain).await?);
     }
     Ok(status)
 }

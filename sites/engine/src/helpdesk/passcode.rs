@@ -39,9 +39,9 @@ impl PasscodeOptions {
     /// Reads the form. Fails if the user's policy has no task that takes a passcode.
     pub fn read(form: &Form, user: &PersonStatus) -> Result<Self, Failure> {
         let lengths = PasscodeText::LEAST as u64..=PasscodeText::MAX_LENGTH as u64;
-        let length = number(form, ("length", Key("passcode-characters")), lengths)?;
+        let length = number(form, "length", Key("passcode-characters"), lengths)?;
         let life = Span::hours(match form.text("hours") {
-            Some(_) => number(form, ("hours", Key("passcode-hours")), 1..=user.max_passcode_hours())?,
+            Some(_) => number(form, "hours", Key("passcode-hours"), 1..=user.max_passcode_hours())?,
             None => user.default_passcode_hours(),
         });
         if !user.policy.takes_passcodes() {
@@ -53,7 +53,8 @@ impl PasscodeOptions {
 
 fn number(
     form: &Form,
-    (field, label): (&str, Key),
+    field: &str,
+    label: Key,
     bounds: std::ops::RangeInclusive<u64>,
 ) -> Result<u64, Failure> {
     let number = form.text(field).and_then(|text| text.trim().parse().ok());
@@ -81,8 +82,9 @@ pub(crate) async fn assign(
     if !holds {
         return Err(Failure::new(ErrorCode::TicketUsed));
     }
-    let what = ("Helpdesk: assign passcode", MailTemplate::PasscodeAssigned);
-    notify::helped(ports, actor, &user.policy, (&user.record, subject), what).await;
+    let task = "Helpdesk: assign passcode";
+    notify::helped(ports, actor, &user.policy, &user.record, subject, task, MailTemplate::PasscodeAssigned)
+        .await;
     shown.passcode = Some(Given { text: passcode.text.grouped(), until });
     Ok(Key("passcode-assigned").with("until", until))
 }

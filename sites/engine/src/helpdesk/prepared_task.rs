@@ -34,7 +34,9 @@ impl PreparedTask {
     /// Reads the input of a task from the form. Returns none if the form has errors.
     pub async fn read(
         task: HelpdeskTask,
-        (context, form, user): (&OperatorContext, &Form, &PersonStatus),
+        context: &OperatorContext,
+        form: &Form,
+        user: &PersonStatus,
         problems: &mut Problems,
     ) -> Result<Option<Self>, Failure> {
         Ok(Some(match task {
@@ -75,7 +77,7 @@ impl PreparedTask {
 pub async fn act(context: &OperatorContext, form: &Form, task: HelpdeskTask) -> HelpdeskOutcome {
     let user = context.helped(form, task, None).await?;
     let mut problems = Problems::default();
-    let Some(errand) = PreparedTask::read(task, (context, form, &user), &mut problems).await? else {
+    let Some(errand) = PreparedTask::read(task, context, form, &user, &mut problems).await? else {
         let code =
             if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
         let entered = [TO, VALID_FROM].map(|field| (field, form.text(field).unwrap_or("").to_owned())).into();

@@ -90,7 +90,7 @@ impl NewPassword {
         let accepted = if is_made || matches!(offline, Some(Prepared::Repeated(_))) {
             Some(Accepted::default())
         } else {
-            rules.judge(&context.app, (&new, None), Some(context.texts.language()), problems).await?
+            rules.judge(&context.app, &new, None, Some(context.texts.language()), problems).await?
         };
         let must_change = match user.policy.helpdesk.must_change {
             MustChange::Always => true,

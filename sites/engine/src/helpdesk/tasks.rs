@@ -50,8 +50,17 @@ pub(crate) async fn lift_lock(help: &Help<'_>) -> Result<Message, Failure> {
     let detail = Some(ports.seal_detail(&context.note(user))?);
     match ports.commit_with(actor.clone(), Action::LiftLock(user.subject), detail).await {
         Ok(_) => {
-            let what = ("Helpdesk: unlock profile", MailTemplate::LockLifted);
-            notify::helped(ports, actor, &user.policy, (&user.record, user.subject), what).await;
+            let task = "Helpdesk: unlock profile";
+            notify::helped(
+                ports,
+                actor,
+                &user.policy,
+                &user.record,
+                user.subject,
+                task,
+                MailTemplate::LockLifted,
+            )
+            .await;
             Ok(Key("lock-lifted").into())
         }
         Err(failure) if failure.code == ErrorCode::NotFound => Ok(NO_LOCK.into()),
@@ -148,8 +157,16 @@ impl Help<'_> {
     ) -> Result<(TicketId, Ticketed<T>), Failure> {
         let Known { kind, task, mail } = known;
         let Self { context, user, .. } = self;
-        let (whom, actor) = ((&user.record.user, user.subject), context.staff.actor());
-        let notice = Notice::by_helpdesk(&user.config, &user.policy, whom, actor, (task, mail));
+        let actor = context.staff.actor();
+        let notice = Notice::by_helpdesk(
+            &user.config,
+            &user.policy,
+            &user.record.user,
+            user.subject,
+            actor,
+            task,
+            mail,
+        );
         let change = TicketedChange { notice, ..self.ticketed_change(kind, context.note(user))? };
         let ports = context.app.ports.clone();
         Ok((change.ticket, Box::pin(async move { carry_out(&ports, change, work).await })))

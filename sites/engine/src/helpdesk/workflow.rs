@@ -71,7 +71,7 @@ pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome
     let code = if problems.is_empty() { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
     let mut errands = Vec::new();
     for task in order_of(&workflow) {
-        let errand = PreparedTask::read(task, (context, form, &user), &mut problems).await?;
+        let errand = PreparedTask::read(task, context, form, &user, &mut problems).await?;
         errands.extend(errand.map(|errand| (task, errand)));
     }
     if !problems.is_empty() {
@@ -97,7 +97,7 @@ pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome
             return Err(intake_form::for_the_ticket(failure));
         }
         let mut shown = OneTimeSecrets::default();
-        let run = in_order(&own, &sent, (workflow.id, ticket), errands, &mut shown).await;
+        let run = in_order(&own, &sent, workflow.id, ticket, errands, &mut shown).await;
         let end = run.stopped.clone().map_or(Ok(()), Err);
         drop(tell.send(Ok((run, shown))));
         end
@@ -144,7 +144,8 @@ fn not_begun(user: PersonStatus, failure: Failure) -> HelpdeskOutcome {
 async fn in_order(
     context: &OperatorContext,
     form: &Form,
-    (id, ticket): (WorkflowId, TicketId),
+    id: WorkflowId,
+    ticket: TicketId,
     errands: Vec<(HelpdeskTask, PreparedTask)>,
     shown: &mut OneTimeSecrets,
 ) -> WorkflowReport {

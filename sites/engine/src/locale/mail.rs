@@ -30,7 +30,8 @@ pub fn own_or_built_in(
 /// A mail in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
 /// languages that the realm offers.
 pub fn words(
-    (general, settings): (&GeneralSettings, &MailSettings),
+    general: &GeneralSettings,
+    settings: &MailSettings,
     template: MailTemplate,
     wanted: Option<&Language>,
     values: &Parameters,

@@ -57,9 +57,7 @@ impl Dialogue for AppCode {
         };
         // The same digits are another guess in the next time step.
         let moment = totp::step_at(now).to_string();
-        claim
-            .spend(Some(GuessableMethod::App), (CODE, text::WRONG_CODE), (typed.expose(), &moment), find)
-            .await
+        claim.spend(Some(GuessableMethod::App), CODE, text::WRONG_CODE, typed.expose(), &moment, find).await
     }
 }
 

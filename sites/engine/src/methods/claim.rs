@@ -194,8 +194,10 @@ impl<'a> Claim<'a> {
     pub(super) async fn spend(
         &self,
         method: Option<GuessableMethod>,
-        (field, wrong): (&str, Key),
-        (typed, moment): (&str, &str),
+        field: &str,
+        wrong: Key,
+        typed: &str,
+        moment: &str,
         find: impl FnOnce(&State) -> Option<(CredentialId, CredentialUse)>,
     ) -> Result<MethodOutcome, Failure> {
         let ports = &self.app.ports;

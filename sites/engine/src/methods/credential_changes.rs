@@ -45,17 +45,17 @@ pub(super) async fn add<T: Serialize>(
 ) -> Result<MethodOutcome, Failure> {
     let New { kind, name, secret, counter, drift, codes } = new;
     let (ports, subject, id) = (&claim.app.ports, claim.subject, claim.new_credential()?);
-    let content = credentials::seal(&*ports.vault, subject, id, (name, secret))?;
+    let content = credentials::seal(&*ports.vault, subject, id, name, secret)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
     let user = claim.user.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
     identity::reserve_key(ports, claim.config, user, subject).await?;
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
     let owner = Owner { user, subject, policy, language: Some(claim.texts.language()) };
-    let notice = (MailTemplate::MethodAdded, &*format!("Add method: {kind}"));
-    let mails = method_mails::write(ports, &owner, (id, kind), notice).await?;
-    let change = (subject, CredentialChange::Add(credential), mails);
-    match commit(ports, permit, claim.command("add", &[])?, change, &claim.note).await {
+    let task = format!("Add method: {kind}");
+    let mails = method_mails::write(ports, &owner, id, kind, MailTemplate::MethodAdded, &task).await?;
+    let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails };
+    match commit(ports, permit, claim.command("add", &[])?, update, &claim.note).await {
         Err(failure) if failure.code == ErrorCode::TooLarge => {
             return Ok(MethodOutcome::wrong("", Key("credentials-full")));
         }
@@ -74,12 +74,14 @@ pub(super) async fn add<T: Serialize>(
 pub async fn remove(
     ports: &Ports,
     permit: &ChangePermit,
-    (subject, id): (KeyedHash, CredentialId),
+    subject: KeyedHash,
+    id: CredentialId,
     mails: Vec<SealedMail>,
     note: &str,
 ) -> Result<bool, Failure> {
     let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
-    match commit(ports, permit, request, (subject, CredentialChange::Remove(id), mails), note).await {
+    let update = CredentialUpdate { subject, change: CredentialChange::Remove(id), mails };
+    match commit(ports, permit, request, update, note).await {
         Ok(()) => {
             passcodes::end_unrevoked(ports, permit.actor(), subject).await;
             Ok(true)
@@ -89,13 +91,20 @@ pub async fn remove(
     }
 }
 
+struct CredentialUpdate {
+    subject: KeyedHash,
+    change: CredentialChange,
+    mails: Vec<SealedMail>,
+}
+
 async fn commit(
     ports: &Ports,
     permit: &ChangePermit,
     request: RequestId,
-    (subject, change, mails): (KeyedHash, CredentialChange, Vec<SealedMail>),
+    update: CredentialUpdate,
     note: &str,
 ) -> Result<(), Failure> {
+    let CredentialUpdate { subject, change, mails } = update;
     let (action, left) = match change {
         change if ports.is_at(FeatureLevel::EIGHTH) => {
             (Action::ChangeCredential { subject, by: permit.run(), change, mails }, Vec::new())
@@ -121,6 +130,6 @@ pub async fn remove_and_notify(
         Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),
         _ => format!("Administrator: remove method: {kind}"),
     };
-    let mails = method_mails::write(ports, owner, (id, kind), (MailTemplate::MethodRemoved, &task)).await?;
-    remove(ports, permit, (owner.subject, id), mails, note).await
+    let mails = method_mails::write(ports, owner, id, kind, MailTemplate::MethodRemoved, &task).await?;
+    remove(ports, permit, owner.subject, id, mails, note).await
 }

@@ -31,7 +31,8 @@ pub fn seal<T: Serialize>(
     vault: &dyn Vault,
     subject: KeyedHash,
     id: CredentialId,
-    (name, secret): (String, T),
+    name: String,
+    secret: T,
 ) -> Result<Sealed, Failure> {
     let clear = Zeroizing::new(serde_json::to_vec(&Content { name, secret }).map_err(Failure::internal)?);
     Ok(vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?)

@@ -61,7 +61,7 @@ impl Exchanges<'_> {
         let (ports, subject, note) = (self.ports.clone(), self.subject, self.note.clone());
         tokio::spawn(async move {
             let result = work.await;
-            if let Err(failure) = end(&ports, (subject, id, kind), result, &note).await {
+            if let Err(failure) = end(&ports, subject, id, kind, result, &note).await {
                 tracing::warn!(%failure, "could not commit the result of an exchange with an outside service");
             }
         });
@@ -108,7 +108,9 @@ fn no_result() -> Failure {
 
 async fn end<T: Serialize>(
     ports: &Ports,
-    (subject, id, kind): (KeyedHash, ExchangeId, ExchangeKind),
+    subject: KeyedHash,
+    id: ExchangeId,
+    kind: ExchangeKind,
     result: Result<T, String>,
     note: &str,
 ) -> Result<(), Failure> {

@@ -78,12 +78,13 @@ impl Dialogue for OutsideIdentity<'_> {
             Err(refused) => return Ok(MethodOutcome::wrong("", refused.key())),
         };
         let counted = claim.count(None, &grant.values()).await?;
-        let exchange = (&claim.exchanges(), claim.exchange("identity", &grant.values())?);
+        let exchanges = claim.exchanges();
+        let id = claim.exchange("identity", &grant.values())?;
         // A proof needs no groups, so it must not fail for them.
         let issuer = Issuer { groups_claim: None, ..self.0.issuer.clone() };
         let mut at = self.0;
         at.issuer = &issuer;
-        let value = match at.redeem(claim.app, exchange, grant, |identity| identity.value).await? {
+        let value = match at.redeem(claim.app, &exchanges, id, grant, |identity| identity.value).await? {
             Ok(value) => value,
             Err(Refused::Away) => return Ok(MethodOutcome::wrong("", Refused::Away.key())),
             Err(refused) => return claim.failed(&counted, "", refused.key()).await,

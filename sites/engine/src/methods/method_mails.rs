@@ -6,7 +6,7 @@
 use super::credentials;
 use crate::failure::Failure;
 use crate::locale::Locales;
-use crate::notify::{Words, about, address, preferred_language, written_as};
+use crate::notify::{EmailDraft, about, address, preferred_language, written_as};
 use crate::ports::Ports;
 use crate::users;
 use passquorum_domain::authentication::credential::CredentialKind;
@@ -36,8 +36,10 @@ pub struct Owner<'a> {
 pub(super) async fn write(
     ports: &Ports,
     owner: &Owner<'_>,
-    (id, kind): (CredentialId, CredentialKind),
-    (event, task): (MailTemplate, &str),
+    id: CredentialId,
+    kind: CredentialKind,
+    event: MailTemplate,
+    task: &str,
 ) -> Result<Vec<SealedMail>, Failure> {
     let config = ports.local_config();
     let notices = owner.policy.map_or_else(Notices::default, |policy| policy.notices);
@@ -50,17 +52,23 @@ pub(super) async fn write(
         .in_realm(general)
         .first_of(owner.language.into_iter().chain([&settings.language]));
     let values = about(ports, &record, task).with(Parameter::Method, &texts.text(credentials::title(kind).0));
-    let to_user = address(&record).filter(|_| notices.user).map(|to| (to, (event, owner.language, &values)));
+    let to_user = address(&record)
+        .filter(|_| notices.user)
+        .map(|to| (to, EmailDraft { template: event, language: owner.language, values: &values }));
     let administrators = settings.administrators.iter().filter(|_| notices.administrators);
-    let to_administrators =
-        administrators.map(|to| (to.clone(), (MailTemplate::AdministratorDone, None, &values)));
-    let sealed = |(to, words): (MailAddress, Words<'_>)| {
-        let named = format!("passquorum mail {} {} {id} {to}", event.name(), words.0.name());
+    let to_administrators = administrators.map(|to| {
+        (
+            to.clone(),
+            EmailDraft { template: MailTemplate::AdministratorDone, language: None, values: &values },
+        )
+    });
+    let sealed = |(to, draft): (MailAddress, EmailDraft<'_>)| {
+        let named = format!("passquorum mail {} {} {id} {to}", event.name(), draft.template.name());
         let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, named.as_bytes())?;
         let id = MailId(
             uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
         );
-        Ok(SealedMail { id, content: written_as(id, ports, settings, to, words)? })
+        Ok(SealedMail { id, content: written_as(id, ports, settings, to, draft)? })
     };
     to_user.into_iter().chain(to_administrators).map(sealed).collect()
 }
@@ -94,8 +102,9 @@ pub(crate) async fn write_all_removed(
         .with(Parameter::Method, &texts.text("credentials-all"))
         .with_time(Parameter::Time, removed_at);
     let id = MailId::of_a_task(fresh_uuid(&*ports.entropy).into_bytes());
-    let content =
-        written_as(id, ports, settings, to, (MailTemplate::MethodRemoved, language.as_ref(), &values))?;
+    let draft =
+        EmailDraft { template: MailTemplate::MethodRemoved, language: language.as_ref(), values: &values };
+    let content = written_as(id, ports, settings, to, draft)?;
     Ok(Some(SealedMail { id, content }))
 }
 

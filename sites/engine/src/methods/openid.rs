@@ -132,7 +132,8 @@ impl<'s> RealmIssuer<'s> {
     pub(crate) async fn redeem<T: Serialize + DeserializeOwned + Send + 'static>(
         self,
         app: &App,
-        (exchanges, id): (&Exchanges<'_>, ExchangeId),
+        exchanges: &Exchanges<'_>,
+        id: ExchangeId,
         grant: Grant,
         keep: impl FnOnce(Identity) -> T + Send + 'static,
     ) -> Result<Result<T, Refused>, Failure> {

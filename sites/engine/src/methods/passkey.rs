@@ -77,7 +77,7 @@ impl Dialogue for Passkeys {
             let (id, counter) = signed.inspect_err(|error| log(claim, *error)).ok()?;
             Some((id, CredentialUse::Signature { counter }))
         };
-        claim.spend(None, ("", Key("passkey-wrong")), (response, ""), find).await
+        claim.spend(None, "", Key("passkey-wrong"), response, "", find).await
     }
 }
 

@@ -9,7 +9,7 @@ mod sending;
 
 pub(super) use recipient::Recipient;
 pub(super) use sending::Sent;
-pub(crate) use sending::send_text;
+pub(crate) use sending::{TextMessage, send_text};
 
 use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
 use crate::failure::Failure;

@@ -56,7 +56,7 @@ impl Dialogue for RecoveryCode {
             let set = state.credentials(claim.subject).find(|credential| credential.has_code(code))?;
             Some((set.id, CredentialUse::RecoveryCode(code)))
         };
-        claim.spend(None, (CODE, Key("wrong-recovery-code")), (typed.expose(), ""), find).await
+        claim.spend(None, CODE, Key("wrong-recovery-code"), typed.expose(), "", find).await
     }
 }
 

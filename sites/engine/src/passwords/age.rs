@@ -38,7 +38,8 @@ pub async fn ends(
 pub fn end_of_listed(
     ports: &Ports,
     config: &RealmConfig,
-    (listed, subject): (&ListedUser, KeyedHash),
+    listed: &ListedUser,
+    subject: KeyedHash,
     belongs_to: &[DistinguishedName],
 ) -> Option<Timestamp> {
     let choice = config.password_policies_of(listed.user.connection, belongs_to);

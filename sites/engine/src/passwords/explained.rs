@@ -61,8 +61,9 @@ pub async fn explain(ports: &Ports, name: &LoginName) -> Result<RulesExplanation
     let DirectoryMatch { record, directory } = serving.map_or(&matches.first, |(_, matched)| matched);
     let (domain, ages) =
         tokio::try_join!(directory.password_rules(&record.user), directory.password_ages(&record.user))?;
-    let known = ((**record).clone(), domain.clone());
-    let rules = UserRules::of(&config, serving.map(|(policy, _)| policy), &**directory, known).await?;
+    let serving_policy = serving.map(|(policy, _)| policy);
+    let rules =
+        UserRules::of(&config, serving_policy, &**directory, (**record).clone(), domain.clone()).await?;
 
     let mut remarks = Vec::new();
     let is_windows =

@@ -37,7 +37,8 @@ impl Accepted {
         app: &App,
         rules: &UserRules,
         record: Option<&UserRecord>,
-        (new, present): (&Password, Option<&Password>),
+        new: &Password,
+        present: Option<&Password>,
     ) -> Result<Self, Failure> {
         let Some(record) = record else { return Ok(Self::default()) };
         let subject = users::subject(&app.ports, &record.user)?;

@@ -54,7 +54,8 @@ pub fn in_words(measures: Measures) -> Vec<String> {
 /// looked at.
 pub async fn request(
     ports: &Ports,
-    (staff, rights): (&Staff, &Rights),
+    staff: &Staff,
+    rights: &Rights,
     form: Uuid,
     found: &DryRun,
     reason: &str,
@@ -154,7 +155,8 @@ fn user_in(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
 pub async fn names(
     ports: &Ports,
     state: &State,
-    (id, task): (BulkTaskId, &BulkTask),
+    id: BulkTaskId,
+    task: &BulkTask,
     places: &[u32],
 ) -> Result<Vec<String>, Failure> {
     let all = users(ports, state, id)?;

@@ -435,7 +435,7 @@ async fn count_in(
                     unit: listed.dn.parent(),
                     policy: policy.map(|policy| policy.id),
                     registration: status.registration(),
-                    password_expires: age::end_of_listed(ports, config, (&listed, subject), &belonging.to),
+                    password_expires: age::end_of_listed(ports, config, &listed, subject, &belonging.to),
                     seen: now,
                 });
             }

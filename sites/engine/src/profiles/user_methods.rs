@@ -229,9 +229,10 @@ pub async fn assign_passcode(
     let passcode = NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::USUAL)?;
     let (until, action) = (ports.now().plus(life), passcode.assignment(ports, record, life));
     ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
-    let what = ("Administrator: assign passcode", MailTemplate::PasscodeAssigned);
+    let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
-        notify::helped(ports, actor.clone(), policy, (record, subject), what).await;
+        notify::helped(ports, actor.clone(), policy, record, subject, task, MailTemplate::PasscodeAssigned)
+            .await;
     }
     Ok(UserPasscode { user: name, passcode: passcode.text.grouped().to_string(), until })
 }

@@ -109,7 +109,7 @@ impl Delivery {
         let actor = self.actor.clone();
         let task = self.task.clone();
         let work = async move {
-            let result = account.set(&ports, (&user, &password), tries.may_have_it).await;
+            let result = account.set(&ports, &user, &password, tries.may_have_it).await;
             // Within the ticket's task, so that closing the browser does not prevent the email.
             if result.is_ok()
                 && let Some(owner) = other_owner

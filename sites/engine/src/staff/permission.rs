@@ -86,7 +86,8 @@ impl Rights {
     pub fn permit_activity(
         &self,
         activity: &Activity,
-        (policy, workflow): (&ManagementPolicy, &Workflow),
+        policy: &ManagementPolicy,
+        workflow: &Workflow,
     ) -> bool {
         let is_theirs = self.permit(Permission::EditPolicy, Some(policy.id));
         self.are_full() || (is_theirs && policy.is_open_to(activity, workflow))

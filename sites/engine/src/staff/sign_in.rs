@@ -164,7 +164,9 @@ fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, V
 /// A visitor who signs in as this user. `dialogue` is the random id of the sign-in.
 fn claimant(
     ports: &Ports,
-    (visitor, site, dialogue): (&Visitor, Site, Uuid),
+    visitor: &Visitor,
+    site: Site,
+    dialogue: Uuid,
     subject: KeyedHash,
     policy: Option<PolicyId>,
 ) -> Result<Claimant, VaultError> {

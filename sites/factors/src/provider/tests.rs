@@ -43,7 +43,7 @@ fn a_call_spells_its_code_and_carries_the_account() {
     };
     let message = client.message(&values, "123", "%PASS% %CODE%");
     assert_eq!(*message, "%PASS% 1, 2, 3");
-    let request = client.request(&client.provider.start, &values, ("123", &message)).unwrap();
+    let request = client.request(&client.provider.start, &values, "123", &message).unwrap();
     assert_eq!(request.url.path(), "/2010-04-01/Accounts/AC1/Calls.json");
     assert_eq!(*request.headers[1].1, "Basic QUMxOmtleQ==");
     let fields: Vec<_> = form_urlencoded::parse(&request.body).map(|(_, value)| value).collect();

@@ -32,7 +32,7 @@ pub(super) struct Summary {
 }
 
 impl Summary {
-    pub(super) fn of(ports: &Ports, (id, task): (BulkTaskId, &BulkTask)) -> Self {
+    pub(super) fn of(ports: &Ports, id: BulkTaskId, task: &BulkTask) -> Self {
         let decisions = [
             ("Requested", Some(&task.requested)),
             ("Approved", task.approved.as_ref()),
@@ -124,11 +124,11 @@ pub(in crate::admin) async fn show(
     let all: Vec<u32> =
         if only_problems { task.problems.keys().copied().collect() } else { (0..task.plan.users).collect() };
     let places: Vec<u32> = all.iter().skip(first).take(ROWS).copied().collect();
-    let names = bulk_task::names(ports, &state, (id, task), &places).await?;
+    let names = bulk_task::names(ports, &state, id, task, &places).await?;
     let problems = places.iter().map(|place| task.problems.get(place).cloned().unwrap_or_default());
     let only = if only_problems { "only=problems&" } else { "" };
     let from = |first: usize| format!("{}?{only}from={first}", address(id));
-    let summary = Summary::of(ports, (id, task));
+    let summary = Summary::of(ports, id, task);
     let may_approve = summary.status == BulkStatus::AwaitsApproval
         && context.rights.are_full()
         && task.requested.by != context.staff.actor();
@@ -155,7 +155,8 @@ pub(in crate::admin) async fn progress(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
-    render(&Progress { summary: Summary::of(ports, find(&state, &id)?) })
+    let (id, task) = find(&state, &id)?;
+    render(&Progress { summary: Summary::of(ports, id, task) })
 }
 
 pub(in crate::admin) async fn approve(

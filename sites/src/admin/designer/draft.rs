@@ -38,12 +38,12 @@ impl Draft {
         let at = place.unwrap_or(last).min(last);
         let label = activity::label(&activity);
         let origin = ActivityOrigin::unsaved(&activity);
-        self.put(at, (activity, origin));
+        self.put(at, activity, origin);
         let told = format!("Added “{label}” at position {} of {}.", at + 1, last + 1);
         ButtonEffect { at: Some(at), told }
     }
 
-    fn put(&mut self, place: usize, (activity, origin): (Activity, ActivityOrigin)) {
+    fn put(&mut self, place: usize, activity: Activity, origin: ActivityOrigin) {
         self.workflow.activities.insert(place, activity);
         self.origins.insert(place, origin);
     }
@@ -114,9 +114,9 @@ pub fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect> {
     match press {
         Press::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
         Press::Move { from, to } if from < last && to < last && from != to => {
-            let moved = draft.take(from);
-            let told = format!("Moved “{}” to position {} of {last}.", activity::label(&moved.0), to + 1);
-            draft.put(to, moved);
+            let (moved, origin) = draft.take(from);
+            let told = format!("Moved “{}” to position {} of {last}.", activity::label(&moved), to + 1);
+            draft.put(to, moved, origin);
             Some(ButtonEffect { at: Some(to), told })
         }
         Press::Remove(place) if place < last => {

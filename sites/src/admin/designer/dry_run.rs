@@ -98,10 +98,11 @@ pub(super) async fn page(
     subject: &Subject,
     draft: &Workflow,
     fields: &Fields,
-    (config, name): (RealmConfig, LoginName),
+    config: RealmConfig,
+    name: LoginName,
 ) -> Result<Response, PageError> {
     let typed = fields.text(TESTER);
-    let found = found(context, subject, draft, (Arc::new(config), spoken(context, fields)), &name).await?;
+    let found = found(context, subject, draft, Arc::new(config), spoken(context, fields), &name).await?;
     let page = RehearsalPage {
         page: context.page(format!("Dry run of {}", draft.name))?,
         part: PART,
@@ -117,7 +118,8 @@ async fn found(
     context: &AdminContext,
     subject: &Subject,
     draft: &Workflow,
-    (config, texts): (Arc<RealmConfig>, Option<Texts>),
+    config: Arc<RealmConfig>,
+    texts: Option<Texts>,
     name: &LoginName,
 ) -> Result<Found, Failure> {
     let ports = &context.app.ports;
@@ -153,7 +155,7 @@ async fn found(
     let (serving, way) = served.map_or((None, &ways.first), |(policy, way)| (Some(policy), way));
     let record = &way.record;
     let connection = config.connection(record.user.connection).ok_or(Rejection::NotFound)?;
-    let facts = facts(context, subject, draft, serving, (record, hash)).await?;
+    let facts = facts(context, subject, draft, serving, record, hash).await?;
     let begins = facts.iter().all(|(_, stops)| !stops);
     let language = texts.as_ref().map(|texts| texts.language().clone());
     let texts = texts.unwrap_or_else(Texts::english);
@@ -189,7 +191,8 @@ async fn facts(
     subject: &Subject,
     draft: &Workflow,
     serving: Option<&ManagementPolicy>,
-    (record, hash): (&UserRecord, KeyedHash),
+    record: &UserRecord,
+    hash: KeyedHash,
 ) -> Result<Vec<(String, bool)>, Failure> {
     let ports = &context.app.ports;
     let mut facts = vec![match serving {

@@ -311,7 +311,7 @@ pub(crate) async fn remove(
         Verdict::Back => editor(&config, id).show(&context, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{PART}/{id}/remove");
-            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();

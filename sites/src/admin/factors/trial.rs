@@ -99,7 +99,7 @@ async fn dialogue(
         SealedCookie::Typed.seal(&context.app.ports, tester.visitor.browser(), trial.expires, trial)?;
     let mut form = trial.form(tester).await?;
     form.text.insert(0, Paragraph::about("In this test the caller is".to_owned(), trial.account.clone()));
-    page(context, form, problems, (Some(sealed), None))
+    page(context, form, problems, Some(sealed), None)
 }
 
 fn first_page(
@@ -118,7 +118,7 @@ fn first_page(
     let Some(first) = options.first() else {
         let form =
             form.saying("The realm has no RADIUS server and no provider. Add one first.".to_owned().into());
-        return page(context, form.ending_with([]), problems, (None, passed));
+        return page(context, form.ending_with([]), problems, None, passed);
     };
     let value = entered.text(FACTOR).unwrap_or(&first.value).to_owned();
     let factor = Field {
@@ -127,14 +127,15 @@ fn first_page(
     };
     let name = Field::typed(NAME, "User name".to_owned(), Typing::Words).long(None, 256);
     let form = form.asking([factor, name]).ending_with([Button::new("", "Start the test".to_owned())]);
-    page(context, form.filled_from(Some(entered)), problems, (None, passed))
+    page(context, form.filled_from(Some(entered)), problems, None, passed)
 }
 
 fn page(
     context: &AdminContext,
     form: StepForm,
     problems: Problems,
-    (trial, passed): (Option<String>, Option<String>),
+    trial: Option<String>,
+    passed: Option<String>,
 ) -> Result<Response, PageError> {
     let (status, page) = (status_with(&problems), context.page("Try a factor")?);
     render_as(status, &TrialPage { page, part: "/admin/factors", passed, trial, form, problems })

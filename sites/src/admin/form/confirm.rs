@@ -39,9 +39,11 @@ struct ConfirmPage {
 /// Shows what an edit would change.
 pub(crate) fn page(
     context: &AdminContext,
-    (part, action): (&'static str, &str),
+    part: &'static str,
+    action: &str,
     note: &str,
-    (revision, outlook): (Revision, EditPreview),
+    revision: Revision,
+    outlook: EditPreview,
     carried: Vec<(String, String)>,
 ) -> Result<Response, PageError> {
     let page = context.page("Check your changes")?;

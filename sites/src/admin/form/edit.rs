@@ -228,8 +228,15 @@ impl Editor {
             Verdict::Saved(revision) => Ok(saved(path, revision)),
             Verdict::Unconfirmed(outlook) => {
                 let carried = confirm::carried(&self.sections, fields);
-                let where_to = (self.part, self.action.as_str());
-                confirm::page(context, where_to, &self.title, (edit.base, outlook), carried)
+                confirm::page(
+                    context,
+                    self.part,
+                    self.action.as_str(),
+                    &self.title,
+                    edit.base,
+                    outlook,
+                    carried,
+                )
             }
             Verdict::Back => self.show(context, edit.base, Notice::Unsaved),
             Verdict::Invalid(problems) => {

@@ -64,7 +64,7 @@ pub(crate) async fn suggest_among(
     // The limits of a search for users suit groups and OUs too.
     let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
     let config = ports.current_config().await?;
-    let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, (text, &people)));
+    let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, text, &people));
     let mut found = answered(join_all(searches).await).map_err(Failure::from)?;
     found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
     Ok(Json(found))
@@ -81,7 +81,8 @@ async fn suggestions(
     ports: &Ports,
     domain: &DomainConnection,
     lookup: Lookup,
-    (text, people): (&str, &PersonQuery),
+    text: &str,
+    people: &PersonQuery,
 ) -> Result<Vec<Suggestion>, DirectoryError> {
     let directory = ports.directories.open(domain.id).await?;
     let Lookup::Objects(kind, _) = lookup else {
@@ -121,7 +122,7 @@ pub(crate) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Sec
                 fields.refuse(&input.name, &why);
                 break;
             }
-            match only(ports, config, (lookup, kind), line).await {
+            match only(ports, config, lookup, kind, line).await {
                 Ok(dn) => *line = dn.to_string(),
                 Err(why) => fields.refuse(&input.name, &why),
             }
@@ -134,7 +135,8 @@ pub(crate) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Sec
 pub(crate) async fn only(
     ports: &Ports,
     config: &RealmConfig,
-    (lookup, kind): (Lookup, ObjectKind),
+    lookup: Lookup,
+    kind: ObjectKind,
     name: &str,
 ) -> Result<DistinguishedName, String> {
     let what = lookup.kind();

@@ -240,7 +240,7 @@ fn page(
     let example = left
         .problems
         .is_empty()
-        .then(|| words((&general, mail), subject.template, Some(&subject.language), &values));
+        .then(|| words(&general, mail, subject.template, Some(&subject.language), &values));
     let problem = |problem: &Problem| (element_id(&problem.field), problem.message.clone());
     let template = TextPage {
         page: context.page(format!("{} ({})", about(subject.template), subject.language))?,
@@ -319,7 +319,7 @@ async fn propose(
     match context.propose(&edit, &note).await? {
         Verdict::Saved(revision) => Ok(saved(&subject.path(), revision)),
         Verdict::Unconfirmed(differences) => {
-            confirm::page(context, (PART, action), &note, (edit.base, differences), fields.sent())
+            confirm::page(context, PART, action, &note, edit.base, differences, fields.sent())
         }
         Verdict::Back => page(context, subject, edit.base, left),
         Verdict::Invalid(problems) => {

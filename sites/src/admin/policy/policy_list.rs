@@ -157,7 +157,7 @@ pub(crate) async fn earlier(
     Path(id): Path<String>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    change(&context, (&id, "earlier"), form, |config, place| {
+    change(&context, &id, "earlier", form, |config, place| {
         config.policies.swap(place, place.checked_sub(1)?);
         Some("Moved up")
     })
@@ -170,7 +170,7 @@ pub(crate) async fn later(
     Path(id): Path<String>,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    change(&context, (&id, "later"), form, |config, place| {
+    change(&context, &id, "later", form, |config, place| {
         let next = place.checked_add(1).filter(|next| *next < config.policies.len())?;
         config.policies.swap(place, next);
         Some("Moved down")
@@ -186,7 +186,7 @@ pub(crate) async fn clone(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let entropy = context.app.ports.entropy.clone();
-    change(&context, (&id, "clone"), form, move |config, place| {
+    change(&context, &id, "clone", form, move |config, place| {
         let mut copy = config.policies.get(place)?.clone();
         copy.id = PolicyId(fresh_uuid(&*entropy));
         copy.name = format!("Copy of {}", copy.name).chars().take(100).collect();
@@ -203,7 +203,8 @@ pub(crate) async fn clone(
 /// Applies `edit` to the list of policies. If `edit` returns `None`, it only shows the list again.
 async fn change(
     context: &AdminContext,
-    (id, verb): (&str, &str),
+    id: &str,
+    verb: &str,
     form: Form,
     edit: impl FnOnce(&mut RealmConfig, usize) -> Option<&'static str>,
 ) -> Result<Response, PageError> {
@@ -223,7 +224,7 @@ async fn change(
         Verdict::Back => page(context, &config, StatusCode::OK, Notice::None, None),
         Verdict::Unconfirmed(outlook) => {
             let action = format!("{PART}/{id}/{verb}");
-            confirm::page(context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let why = problems.first().map(ToString::to_string).unwrap_or_default();

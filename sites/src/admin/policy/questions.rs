@@ -162,7 +162,7 @@ pub(crate) async fn add(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let question = QuestionId(fresh_uuid(&*context.app.ports.entropy));
-    edit(&context, &id, (None, ""), form, |policy, typed| {
+    edit(&context, &id, None, "", form, |policy, typed| {
         policy.qa.questions.push(Question { id: question, ..typed.clone() });
         Ok(())
     })
@@ -175,7 +175,7 @@ pub(crate) async fn change(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let behind = format!("/{question}");
-    edit(&context, &id, (Some(&question), &behind), form, |policy, typed| {
+    edit(&context, &id, Some(&question), &behind, form, |policy, typed| {
         let mut questions = policy.qa.questions.iter_mut();
         let present = questions.find(|present| present.id.to_string() == question);
         let present = present.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
@@ -191,7 +191,7 @@ pub(crate) async fn remove(
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
     let behind = format!("/{question}/remove");
-    edit(&context, &id, (None, &behind), form, |policy, _| {
+    edit(&context, &id, None, &behind, form, |policy, _| {
         let before = policy.qa.questions.len();
         policy.qa.questions.retain(|present| present.id.to_string() != question);
         if policy.qa.questions.len() == before { Err(Failure::new(ErrorCode::NotFound)) } else { Ok(()) }
@@ -202,7 +202,8 @@ pub(crate) async fn remove(
 async fn edit(
     context: &AdminContext,
     id: &str,
-    (question, behind): (Option<&str>, &str),
+    question: Option<&str>,
+    behind: &str,
     form: Form,
     change: impl FnOnce(&mut ManagementPolicy, &Question) -> Result<(), Failure>,
 ) -> Result<Response, PageError> {
@@ -223,7 +224,7 @@ async fn edit(
             page(context, StatusCode::OK, &config, id, left)
         }
         Verdict::Unconfirmed(outlook) => {
-            confirm::page(context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let left = Left { problems: summary(&problems), typed: Some(typed), ..Left::default() };

@@ -125,7 +125,7 @@ pub(crate) async fn remove(
         Verdict::Saved(revision) => Ok(saved(&list, revision)),
         Verdict::Back => page(&context, find(&config, &id)?, StatusCode::OK, config.revision, Notice::None),
         Verdict::Unconfirmed(outlook) => {
-            confirm::page(&context, (PART, &action), &note, (edit.base, outlook), fields.sent())
+            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
         }
         Verdict::Invalid(problems) => {
             let why = problems.first().map(ToString::to_string).unwrap_or_default();

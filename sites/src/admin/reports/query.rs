@@ -54,8 +54,8 @@ impl ReportQuery {
     ) -> Result<(), FilterError> {
         let ReportFilters { unit, domain, .. } = &mut self.filters;
         if !unit.is_empty() && !unit.contains('=') {
-            let ous = (Lookup::Objects(ObjectKind::Ou, domain.parse().ok()), ObjectKind::Ou);
-            let found = lookup::only(&context.app.ports, config, ous, unit).await;
+            let ous = Lookup::Objects(ObjectKind::Ou, domain.parse().ok());
+            let found = lookup::only(&context.app.ports, config, ous, ObjectKind::Ou, unit).await;
             *unit = found.map_err(|why| FilterError::new("unit", "OU", why))?.to_string();
         }
         Ok(())

@@ -27,7 +27,7 @@ fn every_mail_is_whole_in_every_language() {
         for template in MailTemplate::ALL {
             let (subject, body) = own_or_built_in(&settings(Vec::new()), *template, language).unwrap();
             assert_eq!(check(*template, &(subject + &body)), Ok(()), "{} in {language}", template.name());
-            let mail = words((&general, &settings(Vec::new())), *template, Some(language), &values);
+            let mail = words(&general, &settings(Vec::new()), *template, Some(language), &values);
             assert!(
                 mail.language == *language && !mail.text.contains('{') && !mail.subject.is_empty(),
                 "{}",
@@ -46,14 +46,15 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
         body: "{time}".to_owned(),
     };
     let (mut general, mut settings) = (RealmConfig::empty().general, settings(vec![own("fr"), own("de")]));
-    let mail = |realm: (&GeneralSettings, &MailSettings), wanted: &str| {
-        words(realm, MailTemplate::Test, wanted.parse().ok().as_ref(), &Parameters::examples("Org", ""))
+    let mail = |general: &GeneralSettings, settings: &MailSettings, wanted: &str| {
+        let language = wanted.parse().ok();
+        words(general, settings, MailTemplate::Test, language.as_ref(), &Parameters::examples("Org", ""))
     };
-    assert_eq!(mail((&general, &settings), "fr-ca").subject, "own");
-    assert_eq!(mail((&general, &settings), "de-at").text, "25.11.2026, 23:00 UTC");
-    assert_eq!(mail((&general, &settings), "zh-hk").subject, "Test email from Org");
+    assert_eq!(mail(&general, &settings, "fr-ca").subject, "own");
+    assert_eq!(mail(&general, &settings, "de-at").text, "25.11.2026, 23:00 UTC");
+    assert_eq!(mail(&general, &settings, "zh-hk").subject, "Test email from Org");
     settings.language = "fr".parse().unwrap();
-    assert_eq!(["zh-hk", ""].map(|wanted| mail((&general, &settings), wanted).subject), ["own"; 2]);
+    assert_eq!(["zh-hk", ""].map(|wanted| mail(&general, &settings, wanted).subject), ["own"; 2]);
     general.languages.offered = Locales::built_in().known();
-    assert_eq!(mail((&general, &settings), "zh-hk").language.as_str(), "zh-tw");
+    assert_eq!(mail(&general, &settings, "zh-hk").language.as_str(), "zh-tw");
 }

@@ -78,7 +78,7 @@ fn of_workbook(saved: &[u8]) -> Result<Answers, String> {
     let found = sheets.iter().find_map(|sheet| Some((sheet, table(sheet.rows())?)));
     let (sheet, (columns, rows)) = found.ok_or_else(no_columns)?;
     // A cell beside the table is a note, not a sign of a wrong separator.
-    let mut answers = people((ColumnPositions { width: usize::MAX, ..columns }, rows));
+    let mut answers = people(ColumnPositions { width: usize::MAX, ..columns }, rows);
     for other in sheets.iter().filter(|other| other.name != sheet.name) {
         let (read, other) = (plain(&sheet.name), plain(&other.name));
         answers.warnings.push(format!(
@@ -99,7 +99,8 @@ fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<Answers, String> {
         // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
         table(separated::rows(&text, separator, columns.width))
     });
-    let mut answers = tables.next().map(people).ok_or_else(no_columns)?;
+    let (columns, rows) = tables.next().ok_or_else(no_columns)?;
+    let mut answers = people(columns, rows);
     answers.warnings.extend(assumption);
     Ok(answers)
 }
@@ -135,7 +136,7 @@ fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
     Some((places, rows))
 }
 
-fn people((places, rows): (ColumnPositions, impl Iterator<Item = Row>)) -> Answers {
+fn people(places: ColumnPositions, rows: impl Iterator<Item = Row>) -> Answers {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
     let mut people: Vec<(String, Vec<Value>, usize)> = Vec::new();
     let (mut faults, mut faulty, mut nameless) = (Vec::new(), BTreeSet::new(), 0_usize);

@@ -59,13 +59,15 @@ fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
                 while let Some((cell, style)) = cells.next_cell_with_style_id()? {
                     let format = cells.styles().get(style).and_then(|style| style.number_format.as_ref());
                     let format = format.map_or("General", |format| &format.format_code);
-                    sheet.add(cell.get_position(), &cell.get_value().clone().into(), Some(format));
+                    let (row, column) = cell.get_position();
+                    sheet.add(row, column, &cell.get_value().clone().into(), Some(format));
                 }
             }
             Sheets::Xlsb(book) => {
                 let mut cells = book.worksheet_cells_reader(&name)?;
                 while let Some(cell) = cells.next_cell()? {
-                    sheet.add(cell.get_position(), &cell.get_value().clone().into(), None);
+                    let (row, column) = cell.get_position();
+                    sheet.add(row, column, &cell.get_value().clone().into(), None);
                 }
             }
             other => {
@@ -73,7 +75,8 @@ fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
                 let (top, left) = range.start().unwrap_or_default();
                 for (row, column, value) in range.used_cells() {
                     sheet.add(
-                        (top.saturating_add(row as u32), left.saturating_add(column as u32)),
+                        top.saturating_add(row as u32),
+                        left.saturating_add(column as u32),
                         value,
                         None,
                     );
@@ -86,7 +89,7 @@ fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
 }
 
 impl Sheet {
-    fn add(&mut self, (row, column): (u32, u32), value: &Data, format: Option<&str>) {
+    fn add(&mut self, row: u32, column: u32, value: &Data, format: Option<&str>) {
         self.has_unformatted_numbers |= format.is_none() && matches!(value, Data::Int(_) | Data::Float(_));
         let text = shown(value, format.unwrap_or("General"));
         if column < MAX_COLUMNS && !text.as_ref().is_ok_and(String::is_empty) {

@@ -26,7 +26,8 @@ struct Tally {
 impl Tally {
     fn count(
         &mut self,
-        (target, mut counter): (AttemptTarget, Counter),
+        target: AttemptTarget,
+        mut counter: Counter,
         attempt: &MethodAttempt,
         at: Timestamp,
         settings: &LockoutSettings,
@@ -86,7 +87,7 @@ impl State {
         let rules = config.guess_rules(attempt.place, attempt.policy);
         let known_browser = self.known_browser(attempt, at).filter(|_| rules.are_on());
         let mut tally = Tally { counters: Vec::new(), streak: None, known_browser, remaining: u32::MAX };
-        let present = |target| (target, self.counters.get(&target).cloned().unwrap_or_default());
+        let present = |target: AttemptTarget| self.counters.get(&target).cloned().unwrap_or_default();
 
         if let Some((key, max)) =
             streak_key(attempt).zip(rules.max_failures).filter(|_| known_browser.is_none())
@@ -105,15 +106,16 @@ impl State {
             (true, Some(_), Some(browser)) => AttemptTarget::Separate(browser),
             (true, Some(_), None) => AttemptTarget::UnknownBrowsers(attempt.counter),
         };
-        tally.count(present(target), attempt, at, &lockout)?;
+        tally.count(target, present(target), attempt, at, &lockout)?;
         if let Some(limit) = attempt.password_limit {
-            let (target, mut counter) = present(AttemptTarget::Password(attempt.subject));
+            let target = AttemptTarget::Password(attempt.subject);
+            let mut counter = present(target);
             let has_reserve =
                 limit.threshold >= RESERVE_FROM && rules.separate_counters && known_browser.is_none();
             let limit =
                 LockoutSettings { threshold: limit.threshold.saturating_sub(has_reserve.into()), ..limit };
             counter.judge_by(&limit);
-            tally.count((target, counter), attempt, at, &limit)?;
+            tally.count(target, counter, attempt, at, &limit)?;
         }
         Ok(tally)
     }

@@ -65,7 +65,7 @@ impl Messages<'_> {
         let about = message.map(|id| id.to_string()).unwrap_or_default();
         let id = claim.exchange("code check", &[self.0.name.as_str(), &about, typed.expose()])?;
         let counted = claim.count(Some(GuessableMethod::Provider), &[&id.to_string()]).await?;
-        let checked = self.check(claim, (id, message), typed);
+        let checked = self.check(claim, id, message, typed);
         let Some(recipient) = self.discreetly(claim, checked).await? else {
             return claim.failed(&counted, CODE, text::WRONG_CODE).await.map(Answered::Not);
         };
@@ -82,7 +82,8 @@ impl Messages<'_> {
     async fn check(
         self,
         claim: &Claim<'_>,
-        (id, message): (ExchangeId, Option<ExchangeId>),
+        id: ExchangeId,
+        message: Option<ExchangeId>,
         typed: MailCodeText,
     ) -> Result<Option<Recipient>, Failure> {
         let (client, lookup) = (self.client(claim.app)?, Lookup::of(claim.owner(), self.0).await?);

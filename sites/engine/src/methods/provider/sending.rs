@@ -128,14 +128,22 @@ impl Messages<'_> {
     }
 }
 
+pub(crate) struct TextMessage {
+    pub(crate) secret: Zeroizing<String>,
+    pub(crate) message: Message,
+    pub(crate) texts: Texts,
+}
+
 /// Sends a text of the realm's own, with a secret in the place of `%CODE%`, and waits for the provider's answer.
 pub(crate) async fn send_text(
     app: &App,
-    (exchanges, id): (&Exchanges<'_>, ExchangeId),
+    exchanges: &Exchanges<'_>,
+    id: ExchangeId,
     provider: &Provider,
     to: &PhoneNumber,
-    (secret, message, texts): (Zeroizing<String>, Message, Texts),
+    text: TextMessage,
 ) -> Result<(), Failure> {
+    let TextMessage { secret, message, texts } = text;
     let provider = Provider { message: String::new(), ..provider.clone() };
     let client = Messages(&provider).client(app)?;
     let values = Values {

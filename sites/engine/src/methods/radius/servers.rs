@@ -64,7 +64,7 @@ pub(super) async fn ask_in_turn(
                 if answer.verdict == Verdict::Accept {
                     // No other server gets the passcode after this: it might start a second push.
                     let wanted = Instant::now() + began.elapsed() + DECOY_MARGIN;
-                    let checked = try_decoy(app, &server, question, (wanted, last)).await;
+                    let checked = try_decoy(app, &server, question, wanted, last).await;
                     app.radius_health.note(&server.address, checked.is_ok());
                     checked.map_err(|why| format!("RADIUS server {}: {why}", server.address))?;
                 }
@@ -86,7 +86,8 @@ async fn try_decoy(
     app: &App,
     server: &Server,
     real: &Question,
-    (wanted, last): (Instant, Instant),
+    wanted: Instant,
+    last: Instant,
 ) -> Result<(), &'static str> {
     let ports = &app.ports;
     let [name, password] = [(); 2].map(|()| fresh_uuid(&*ports.entropy).as_u128());

@@ -68,7 +68,8 @@ pub async fn dry_run(
     ports: &Ports,
     staff: &Staff,
     connection: &DomainConnection,
-    (selection, measures): (&BulkSelection, Measures),
+    selection: &BulkSelection,
+    measures: Measures,
 ) -> Result<DryRun, Failure> {
     let (state, config) = (ports.current().await?, ports.current_config().await?);
     let directory = ports.directories.open(connection.id).await?;

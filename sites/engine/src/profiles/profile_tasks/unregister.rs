@@ -212,14 +212,8 @@ async fn remove_credentials(
         owes_email = false;
     }
     for id in ids {
-        credential_changes::remove(
-            ports,
-            &context.permit()?,
-            (subject, id),
-            std::mem::take(&mut emails),
-            name,
-        )
-        .await?;
+        credential_changes::remove(ports, &context.permit()?, subject, id, std::mem::take(&mut emails), name)
+            .await?;
     }
     if owes_email {
         removal.unnotified.lock().await.push(listed.user.guid);

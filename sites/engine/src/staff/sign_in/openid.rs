@@ -72,7 +72,8 @@ impl AuthorizationRequest {
     pub async fn begin(
         app: &App,
         browser: BrowserId,
-        (site, issuer): (Site, Identifier),
+        site: Site,
+        issuer: Identifier,
         is_fresh: bool,
     ) -> Result<(Self, String), Failure> {
         let ports = &app.ports;
@@ -109,7 +110,7 @@ impl AuthorizationRequest {
             let (ports, issuer) = (ports.clone(), at.issuer.clone());
             move |identity| Answer::of(identity, &issuer, &ports)
         };
-        let answer = match at.redeem(app, (&exchanges, id), grant, keep).await? {
+        let answer = match at.redeem(app, &exchanges, id, grant, keep).await? {
             Ok(answer) => answer,
             Err(why) => {
                 return Err(refused(ports, self.site, &format!("{note}: {why:?}"), failure(why)).await);

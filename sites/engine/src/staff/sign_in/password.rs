@@ -72,7 +72,7 @@ pub async fn sign_in(
         Ok(matches) => lockout_policy(&config, matches).await?,
         Err(_) => users::DecoyUser::new(ports, &config, name)?.sign_in_policy(),
     };
-    let claimant = claimant(ports, (visitor, site, fresh_uuid(&*ports.entropy)), subject, policy)?;
+    let claimant = claimant(ports, visitor, site, fresh_uuid(&*ports.entropy), subject, policy)?;
     let user = user.cloned();
     let claim = passcode_claim(app, &config, visitor, claimant, user.as_ref(), &note);
     let passcode = passcode

@@ -304,8 +304,10 @@ impl SigningIn<'_> {
         if ports.current().await?.revocation(pending.subject).ends(pending.revocation, None) {
             return Err(expired());
         }
-        let user = (pending.user.as_ref().ok_or_else(expired)?, pending.password_set);
-        let Some(member) = running::member(&ports, claim.config, user, Some(&proof)).await? else {
+        let user = pending.user.as_ref().ok_or_else(expired)?;
+        let Some(member) =
+            running::member(&ports, claim.config, user, pending.password_set, Some(&proof)).await?
+        else {
             let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
             return Err(
                 refused(&ports, pending.site, &format!("{note}: {:?}", Refusal::NotUsable), failure).await
@@ -348,7 +350,9 @@ impl SigningIn<'_> {
             position: pending.position,
             claimant: claimant(
                 &self.app.ports,
-                (&self.visitor, pending.site, pending.id),
+                &self.visitor,
+                pending.site,
+                pending.id,
                 pending.subject,
                 pending.policy,
             )?,

@@ -26,7 +26,7 @@ pub async fn in_use(
     if lacks_helpdesk_factor(config, staff) || staff.is_revoked(&ports.consensus.local()) {
         return Ok(None);
     }
-    member(ports, config, (&staff.user, staff.password_set), staff.proof.as_ref()).await
+    member(ports, config, &staff.user, staff.password_set, staff.proof.as_ref()).await
 }
 
 /// Whether this is an operator's session without the second factor that operators need.
@@ -38,7 +38,8 @@ pub fn lacks_helpdesk_factor(config: &RealmConfig, staff: &Staff) -> bool {
 pub(super) async fn member(
     ports: &Ports,
     config: &RealmConfig,
-    (user, set_at): (&UserRef, Option<Timestamp>),
+    user: &UserRef,
+    set_at: Option<Timestamp>,
     proof: Option<&SignInProof>,
 ) -> Result<Option<Member>, DirectoryError> {
     if proof.is_some_and(|proof| !is_offered(config, &proof.way)) {

@@ -186,7 +186,7 @@ impl<'a> SampleHistory<'a> {
         secret: impl serde::Serialize,
     ) -> Result<(), Failure> {
         let id = CredentialId(fresh_uuid(&SystemEntropy));
-        let content = credentials::seal(self.keyring, subject, id, (DETAIL.to_owned(), secret))?;
+        let content = credentials::seal(self.keyring, subject, id, DETAIL.to_owned(), secret)?;
         let count = if kind == CredentialKind::RecoveryCodes { Credential::CODES } else { 0 };
         let codes = (0..count).map(|_| KeyedHash(self.random.r#gen())).collect();
         let credential = Credential {
