@@ -35,28 +35,6 @@ impl Target {
         Some(Self { is_tls, host, port, path })
     }
 
-    /// Resolves a `Location` header against this URL.
-    #[must_use]
-    pub fn follow(&self, location: &str) -> Option<Self> {
-        let location = location.split('#').next().unwrap_or_default();
-        if location.starts_with("//") {
-            let scheme = if self.is_tls { "https:" } else { "http:" };
-            return Self::parse(&format!("{scheme}{location}"));
-        }
-        let is_absolute =
-            location.split_once("://").is_some_and(|(scheme, _)| !scheme.contains(['/', '?', '#']));
-        if is_absolute {
-            return Self::parse(location);
-        }
-        let path = if location.starts_with('/') {
-            location.to_owned()
-        } else {
-            let folder = self.path.split('?').next().unwrap_or_default().rsplit_once('/');
-            format!("{}/{location}", folder.map_or("", |(folder, _)| folder))
-        };
-        Some(Self { path, ..self.clone() })
-    }
-
     /// `HOST:PORT`.
     #[must_use]
     pub fn authority(&self) -> String {
@@ -114,14 +92,10 @@ mod tests {
     use proptest::prelude::*;
 
     #[test]
-    fn a_url_is_read_and_followed() {
+    fn a_url_is_parsed() {
         let target = Target::parse("https://PW.example/PMUser/?x=1").unwrap();
         assert_eq!(target.to_string(), "https://pw.example:443/PMUser/?x=1");
-        let follow = |location| target.follow(location).unwrap().to_string();
-        assert_eq!(follow("/logon-old/#top"), "https://pw.example:443/logon-old/");
-        assert_eq!(follow("Login.aspx"), "https://pw.example:443/PMUser/Login.aspx");
-        assert_eq!(follow("//b.example/"), "https://b.example:443/");
-        assert!(!target.is_same_host(&target.follow("https://pw.example:8443/").unwrap()));
+        assert!(!target.is_same_host(&Target::parse("https://pw.example:8443/").unwrap()));
         assert!(Target::parse("http://pw.example/").unwrap().is_same_host(&target));
         for bad in ["", "pw.example", "ftp://a/", "https://", "https://u:p@a/", "https://a:x/"] {
             assert_eq!(Target::parse(bad), None, "{bad}");
@@ -130,9 +104,8 @@ mod tests {
 
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(url in any::<String>(), location in any::<String>()) {
-            let followed = Target::parse("https://a/b").unwrap().follow(&location);
-            prop_assert!([Target::parse(&url), followed].iter().flatten().all(|target| !target.host.is_empty()));
+        fn any_text_is_read_without_a_panic(url in any::<String>()) {
+            prop_assert!(Target::parse(&url).is_none_or(|target| !target.host.is_empty()));
         }
     }
 }

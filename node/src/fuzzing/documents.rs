@@ -91,9 +91,7 @@ pub fn client_settings(data: &[u8]) {
     drop(Script::read(text).map(|script| script.ways()));
     let rule = Rule { affinity: None, now: Duration::ZERO, max_age: choice::MAX_AGE };
     drop(choice::urls_of(&rule.choose(&[Point::read(text.lines())])));
-    let (url, location) = text.split_once('\n').unwrap_or((text, ""));
-    let Some(target) = Target::parse(url) else { return };
-    for target in target.follow(location).into_iter().chain([target]) {
+    for target in text.lines().filter_map(Target::parse) {
         assert!(Target::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
     }
 }

@@ -89,7 +89,7 @@ async fn arrive(
             return Ok((answer, at));
         }
         let location = answer.headers().get(header::LOCATION).and_then(|value| value.to_str().ok());
-        let next = location.and_then(|location| at.follow(location));
+        let next = location.and_then(|location| resolve_redirect(&at, location));
         let problem = |fault, saw| ConnectError { stage: Stage::Redirects, fault, saw };
         let Some(next) = next else {
             return Err(problem(
@@ -233,9 +233,25 @@ async fn ask_again(
     }
 }
 
+/// Resolves a `Location` header as the client's browser does.
+fn resolve_redirect(base: &Target, location: &str) -> Option<Target> {
+    Target::parse(url::Url::parse(&base.to_string()).ok()?.join(location).ok()?.as_str())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_redirect_is_resolved_against_its_page() {
+        let base = Target::parse("https://pw.example/PMUser/?x=1").unwrap();
+        let resolve = |location| resolve_redirect(&base, location).map(|target| target.to_string());
+        assert_eq!(resolve("/logon-old/#top").unwrap(), "https://pw.example:443/logon-old/");
+        assert_eq!(resolve("Login.aspx").unwrap(), "https://pw.example:443/PMUser/Login.aspx");
+        assert_eq!(resolve("../logon/").unwrap(), "https://pw.example:443/logon/");
+        assert_eq!(resolve("//b.example/").unwrap(), "https://b.example:443/");
+        assert_eq!(resolve("ftp://b.example/"), None);
+    }
 
     #[test]
     fn a_link_with_a_query_also_offers_the_task() {

@@ -17,9 +17,9 @@ use crate::visitor::Form;
 use crate::visitor::origin::Origin;
 use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
 use async_trait::async_trait;
+use data_encoding::HEXLOWER;
 use passquorum_domain::policy::workflow::Captcha;
 use passquorum_domain::types::time::{Span, Timestamp};
-use std::fmt::Write as _;
 use subtle::ConstantTimeEq as _;
 
 /// The form field that sends the challenge back.
@@ -114,11 +114,7 @@ impl<'a> Check<'a> {
     fn made_at(&self, made_at: Timestamp) -> Result<Challenge, Failure> {
         let drawn = (self.draw)(&format!("captcha {}", made_at.0))?;
         let [first, second, proof @ ..] = drawn;
-        let mut text = format!("{}.", made_at.0);
-        for byte in proof.iter().take(12) {
-            // Writing to a string does not fail.
-            let _ = write!(text, "{byte:02x}");
-        }
+        let text = format!("{}.{}", made_at.0, HEXLOWER.encode(&proof[..12]));
         Ok(Challenge { made_at, text, terms: (2 + first % 18, 2 + second % 18) })
     }
 

@@ -71,7 +71,7 @@ impl ReportQuery {
             return Ok(Ok(()));
         }
         let found = filters::user_named(&context.app.ports, config, &self.name).await?;
-        Ok(found.map(|subject| self.person = subject.0.map(|byte| format!("{byte:02x}")).concat()))
+        Ok(found.map(|subject| self.person = subject.to_hex()))
     }
 
     pub(super) fn query(&self, context: &AdminContext, config: &RealmConfig) -> Result<Query, FilterError> {
