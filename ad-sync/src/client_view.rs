@@ -192,7 +192,8 @@ impl Opened {
         realm: Option<&str>,
     ) -> Result<Registration, DirectoryError> {
         let mut directory = Blocking { connection: self.0.clone(), runtime: Handle::current() };
-        let (account, realm) = (account.to_owned(), realm.map(str::to_owned));
+        let account = account.to_owned();
+        let realm = realm.map(str::to_owned);
         let look = move || reminder::registration(&mut directory, &account, realm.as_deref());
         tokio::task::spawn_blocking(look).await.map_err(|error| DirectoryError(error.to_string()))?
     }

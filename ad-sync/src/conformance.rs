@@ -140,7 +140,8 @@ pub(crate) const CHECKS: &[Check] = checks! {
 pub async fn verify(directory: &dyn Directory, fixture: &Fixture) -> Result<Vec<&'static str>, Violation> {
     let mut passwords = PasswordSource::new([0; 32]);
     passwords.require(fixture.rules.min_length);
-    let (suite, mut skipped) = (Suite { directory, fixture, passwords: &passwords }, Vec::new());
+    let suite = Suite { directory, fixture, passwords: &passwords };
+    let mut skipped = Vec::new();
     for check in CHECKS {
         if let Finding::Skipped(_) = (check.run)(&suite).await? {
             skipped.push(check.name);

@@ -325,7 +325,8 @@ impl Connection {
 
     /// Sets a password by the operation Password Modify (RFC 3062), so that the server hashes it.
     pub(crate) async fn modify_password(&self, request: PasswordModify<'_>) -> Result<(), Fault> {
-        let (mut ldap, left) = (self.ldap.clone(), self.time_to_change()?);
+        let mut ldap = self.ldap.clone();
+        let left = self.time_to_change()?;
         modified(
             ldap.with_controls(self.policy_control())
                 .with_timeout(left)
@@ -343,7 +344,8 @@ impl Connection {
         attributes: &[&str],
     ) -> Result<Vec<Entry>, Fault> {
         let pages = async {
-            let (mut found, mut cookie) = (Vec::new(), Vec::new());
+            let mut found = Vec::new();
+            let mut cookie = Vec::new();
             loop {
                 let page = self.page(base, filter, attributes, MAX_PAGE, cookie).await?;
                 found.extend(page.entries);
@@ -399,7 +401,9 @@ async fn collect(
 ) -> Result<(Vec<Entry>, LdapResult), LdapError> {
     let attributes: Vec<_> = attributes.iter().map(|name| schema.name(name)).collect();
     let mut stream = ldap.streaming_search(base, scope, filter, attributes).await?;
-    let (mut entries, mut references, mut weight) = (Vec::new(), 0, 0);
+    let mut entries = Vec::new();
+    let mut references = 0;
+    let mut weight = 0;
     while let Some(item) = stream.next().await? {
         if item.is_ref() {
             references += 1;

@@ -72,7 +72,8 @@ impl DemoDirectory {
         operation: &'static str,
         act: impl FnOnce(&mut Domain, Timestamp) -> Result<T, DirectoryReason> + Send + 'static,
     ) -> Result<T, DirectoryError> {
-        let (store, clock) = (Arc::clone(&self.store), Arc::clone(&self.clock));
+        let store = Arc::clone(&self.store);
+        let clock = Arc::clone(&self.clock);
         let work = move || store.transact(|domain| act(domain, clock.now()));
         let failed = |reason| crate::error::because(DC, operation, reason);
         match tokio::task::spawn_blocking(work).await {
@@ -125,7 +126,8 @@ fn win32(reason: DirectoryReason) -> Option<u32> {
 #[async_trait]
 impl Directory for DemoDirectory {
     async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
-        let (name, connection) = (name.clone(), self.connection);
+        let name = name.clone();
+        let connection = self.connection;
         self.run("find user", move |domain, now| {
             let found: Vec<_> = domain.users.iter().filter(|user| user.is_called(&name)).collect();
             let owners = name.owners(
@@ -151,7 +153,9 @@ impl Directory for DemoDirectory {
         shown: &[&'static str],
         most: u32,
     ) -> Result<Vec<Candidate>, DirectoryError> {
-        let (query, shown, connection) = (query.clone(), shown.to_vec(), self.connection);
+        let query = query.clone();
+        let shown = shown.to_vec();
+        let connection = self.connection;
         self.run("search users", move |domain, now| {
             let means = |user: &&User| query.matches(|attribute| user.value(attribute));
             let candidate = |user: &User| Candidate {
@@ -175,7 +179,9 @@ impl Directory for DemoDirectory {
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError> {
-        let (user, groups, containers) = (user.clone(), groups.to_vec(), containers.to_vec());
+        let user = user.clone();
+        let groups = groups.to_vec();
+        let containers = containers.to_vec();
         self.run("read groups", move |domain, _| {
             let known = domain.users.iter().find(|known| known.guid() == user.user.guid);
             let own = domain.groups_of(known.ok_or(DirectoryReason::NotFound)?);
@@ -250,7 +256,8 @@ impl Directory for DemoDirectory {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        let (old, new) = (old.clone(), new.clone());
+        let old = old.clone();
+        let new = new.clone();
         let outcome = self
             .on_user("change password", user.guid, move |user, rules, now| {
                 // The outer result is a success even when the old password is wrong, so that the domain's file keeps
@@ -318,7 +325,8 @@ impl Directory for DemoDirectory {
         expected: &HeldProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        let (expected, new) = (expected.clone(), new.cloned());
+        let expected = expected.clone();
+        let new = new.cloned();
         self.on_user("write profile", user.guid, move |user, _, _| {
             user.must_be_served()?;
             let held = user.held_profile();
@@ -333,7 +341,8 @@ impl Directory for DemoDirectory {
     }
 
     async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let (listing, connection) = (listing.clone(), self.connection);
+        let listing = listing.clone();
+        let connection = self.connection;
         let users = self.run("list users", move |domain, _| {
             let group = match &listing.member_of {
                 Some(group) => Some(domain.group(group).ok_or(DirectoryReason::NotFound)?),

@@ -84,7 +84,8 @@ pub fn open(
             Some(Pushes::new(Arc::clone(&own), targets))
         }
     };
-    let (base, push_sites) = (settings.base.clone(), settings.push_sites.clone());
+    let base = settings.base.clone();
+    let push_sites = settings.push_sites.clone();
     let protected = settings.protected_groups.clone();
     Ok(Arc::new(Ldaps { dialect, connection, base, protected, attributes, pool: own, push_sites, pushes }))
 }
@@ -96,7 +97,8 @@ pub(crate) fn over(
     attributes: ProfileAttributes,
     pool: Arc<Pool>,
 ) -> impl Directory + use<> {
-    let (dialect, base) = (kinds::of(settings.kind), settings.base.clone());
+    let dialect = kinds::of(settings.kind);
+    let base = settings.base.clone();
     let protected = settings.protected_groups.clone();
     Ldaps { dialect, connection, base, protected, attributes, pool, push_sites: Vec::new(), pushes: None }
 }

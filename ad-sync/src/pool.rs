@@ -297,7 +297,8 @@ impl Pool {
     /// since each wrong password counts towards the domain's lockout.
     pub(crate) async fn check_each(&self, operation: &'static str) -> Vec<ControllerCheck> {
         *lock(&self.refusal) = None;
-        let (begun, mut is_over) = (Instant::now(), false);
+        let begun = Instant::now();
+        let mut is_over = false;
         let mut checks = Vec::new();
         for controller in self.roster.controllers().await {
             let outcome = if is_over || begun.elapsed() >= FAILOVER_TIMEOUT {

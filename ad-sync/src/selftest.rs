@@ -56,8 +56,9 @@ impl Reporter<'_> {
                 (SelfTestOutcome::Failed, rule, seen.chars().take(MAX_OBSERVED).collect())
             }
         };
-        let (controller, check, expected) =
-            (self.controller.to_owned(), check.to_owned(), expected.to_owned());
+        let controller = self.controller.to_owned();
+        let check = check.to_owned();
+        let expected = expected.to_owned();
         self.goes_on &=
             self.listener.take(SelfTestResult { controller, check, outcome, expected, observed }).await;
     }

@@ -169,7 +169,8 @@ impl Cluster {
         let introduction = Introduction { incarnations, reach };
         let refusals = Refusals::new(Arc::clone(&clock));
         let peers = Arc::new(Peers::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
-        let (durable, engine) = (store.log.durable(), store.log.engine());
+        let durable = store.log.durable();
+        let engine = store.log.engine();
         let held_back = HeldBack::new();
         let network = Network {
             peers: Arc::clone(&peers),

@@ -171,7 +171,8 @@ impl GatewayDispatcher {
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
         let ask = Bytes::from_owner(ask);
-        let (mut why, mut useless) = (GatewayError::NoVoter, None);
+        let mut why = GatewayError::NoVoter;
+        let mut useless = None;
         let voters = self.in_turn(&peers.lenders().borrow(), repeat);
         for voter in voters {
             // This voter recently gave the same answer, and would take as long to give it again.

@@ -77,7 +77,8 @@ impl Member {
         let removes = change.removes().filter(stays);
         let asked = Instant::now();
         let deadline = asked + VERB;
-        let (mut in_doubt, mut begun) = (false, false);
+        let mut in_doubt = false;
+        let mut begun = false;
         loop {
             let answer = match self.lead() {
                 Lead::Here => Ok(self.change_here(change.clone()).await),

@@ -30,7 +30,8 @@ pub async fn admit(
     replaces: Option<NodeId>,
     deadline: Instant,
 ) -> Option<Arc<SimulatedNode>> {
-    let (id, secret) = (JoinTokenId(clients::uuid(rng)), KeyedHash([rng.r#gen(); 32]));
+    let id = JoinTokenId(clients::uuid(rng));
+    let secret = KeyedHash([rng.r#gen(); 32]);
     let token = JoinToken { id, secret, role, expires_at: Timestamp(u64::MAX), used_by: None };
     let create = match replaces {
         Some(replaces) => Action::CreateReplacement { token, replaces },

@@ -146,9 +146,12 @@ impl MirrorController {
 
     fn passage(&self) -> Passage {
         let mut inner = self.inner();
-        let (calm, rng) = (inner.calm, &mut inner.rng);
+        let calm = inner.calm;
+        let rng = &mut inner.rng;
         let mut ms = |range| Duration::from_millis(rng.gen_range(range));
-        let (quick, slow, back) = (ms(1..30), ms(30..12_000), ms(1..30));
+        let quick = ms(1..30);
+        let slow = ms(30..12_000);
+        let back = ms(1..30);
         let draw = if calm { 9 } else { rng.gen_range(0..10) };
         Passage { there: if draw < 3 { slow } else { quick }, back, arrives: draw != 3, answered: draw != 4 }
     }

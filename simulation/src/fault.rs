@@ -64,7 +64,8 @@ impl Nemesis {
     pub fn new(stage: Arc<Stage>) -> Self {
         let rng = stage.generator();
         let blackout = stage.plan.blackout_after;
-        let (ongoing, down) = (Vec::new(), BTreeSet::new());
+        let ongoing = Vec::new();
+        let down = BTreeSet::new();
         Self { stage, rng, next: Duration::ZERO, faults: 0, ongoing, began: None, blackout, down }
     }
 

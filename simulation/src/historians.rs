@@ -105,7 +105,8 @@ impl Historians {
                     (AuditEvent::PeopleSearched, self.vault.seal(Purpose::AuditDetail, &[], b"a name").ok())
                 }
             };
-            let (at, action) = (node.clock.now(), Action::Record { event, subject });
+            let at = node.clock.now();
+            let action = Action::Record { event, subject };
             let request = RequestId::internal(at, clients::uuid(&mut rng));
             clients::propose(&node, Command { request, at, actor: Actor::Realm, detail, action }).await;
         }

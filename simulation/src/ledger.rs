@@ -175,7 +175,9 @@ impl Ledger {
     #[must_use]
     pub fn remembered(&self, user: ObjectGuid, subject: KeyedHash) -> Option<String> {
         let facts = self.lock();
-        let (mut unconfirmed, mut passwords, mut confirmed) = (0_u32, Vec::new(), 0);
+        let mut unconfirmed = 0_u32;
+        let mut passwords = Vec::new();
+        let mut confirmed = 0;
         for fact in facts.iter() {
             match fact {
                 Fact::Made(_, guid, Change::Reset(new) | Change::Replaced(new)) if *guid == user => {

@@ -93,7 +93,8 @@ impl Search {
         let mut all: Vec<Placed> = operations
             .filter_map(|(position, operation)| {
                 let step = Step::of(operation, &mut number)?;
-                let (invoked, returned) = (operation.invoked, operation.returned.unwrap_or(u64::MAX));
+                let invoked = operation.invoked;
+                let returned = operation.returned.unwrap_or(u64::MAX);
                 Some(Placed { position, invoked, returned, step })
             })
             .collect();

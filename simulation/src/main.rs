@@ -138,7 +138,9 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
     if arguments.json {
         let _ = writeln!(out, "{}", serde_json::to_string(&line).unwrap_or_default());
     } else {
-        let (seconds, operations, trace) = (line.simulated_ms / 1000, line.operations, &line.trace);
+        let seconds = line.simulated_ms / 1000;
+        let operations = line.operations;
+        let trace = &line.trace;
         let _ =
             writeln!(out, "seed {seed}: {seconds} simulated seconds, {operations} operations, trace {trace}");
         if let Some(Broken { invariant, what, .. }) = &report.broken {

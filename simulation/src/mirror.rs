@@ -82,7 +82,8 @@ fn mirror(ports: &Ports, controller: &Arc<MirrorController>) -> Mirror {
 
 /// Records the states that this node applies. The mirrored documents are checked against them.
 async fn observe(ports: &Ports, controller: &MirrorController) {
-    let (mut states, mut leadership) = (ports.cluster.states(), ports.cluster.leadership());
+    let mut states = ports.cluster.states();
+    let mut leadership = ports.cluster.leadership();
     loop {
         states.borrow_and_update();
         let belief = *leadership.borrow_and_update();

@@ -125,7 +125,8 @@ impl Company {
         let post = sends_mail.then(|| Arc::new(Post::new(Arc::clone(&ledger), lots, loses)));
         let services = OutsideServices::new(Arc::clone(&ledger), SmallRng::seed_from_u64(seed ^ 0xfac7));
         let sites = Arc::new(Sites::new(controller, ledger, keys, post, services, plant));
-        let (threshold, active_users) = (rng.gen_range(2..6), rng.gen_range(2..5));
+        let threshold = rng.gen_range(2..6);
+        let active_users = rng.gen_range(2..5);
         Ok(Self { sites, persons, threshold, active_users, theme: Theme::Everyday })
     }
 
@@ -140,7 +141,9 @@ impl Company {
 /// Where the safeguards are on and there are no users, they are tried with commands.
 #[must_use]
 pub fn guests(plan: &Plan) -> Vec<Arc<dyn Guest>> {
-    let (seed, plant, lot) = (plan.seed, plan.plant, plan.theme);
+    let seed = plan.seed;
+    let plant = plan.plant;
+    let lot = plan.theme;
     let trials = plan.safeguards.then(|| Arc::new(SafeguardTrials) as Arc<dyn Guest>);
     let own = match plant {
         Some(Plant::People(plant)) => Some(plant),
@@ -201,7 +204,8 @@ impl Guest for Company {
             left_in_doubt: Mutex::default(),
             theme: self.theme,
         });
-        let (threshold, active_users) = (self.threshold, self.active_users);
+        let threshold = self.threshold;
+        let active_users = self.active_users;
         Box::pin(async move {
             let is_set_up = people.set_up(threshold).await;
             if is_set_up && people.theme == Theme::Factors {
@@ -428,7 +432,8 @@ impl People {
         }
         let Some(person) = self.persons.anybody(&mut self.stage.generator()) else { return };
         let walk = |manner| Walk::new(&self, Browser::new(&self.stage, &self.sites), person.clone(), manner);
-        let (mut first, mut second) = (walk(Manner::Late), walk(Manner::Flooding));
+        let mut first = walk(Manner::Late);
+        let mut second = walk(Manner::Flooding);
         let task = realm::BY_CODE.to_string();
         join(first.through(&task, 4), async {
             sleep(BETWEEN_CODES).await;

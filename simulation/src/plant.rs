@@ -70,7 +70,9 @@ impl Plant {
 
     /// Plants the bug for this thread, and removes an earlier one.
     pub(crate) fn put(plant: Option<Self>) {
-        let (mut storage, mut domain, mut raft) = (None, None, None);
+        let mut storage = None;
+        let mut domain = None;
+        let mut raft = None;
         match plant {
             Some(Self::Storage(plant)) => storage = Some(plant),
             Some(Self::Domain(plant)) => domain = Some(plant),

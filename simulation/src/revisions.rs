@@ -23,7 +23,8 @@ fn one_label_each(history: &[Operation]) -> Result<(), Impossible> {
     let mut written: BTreeMap<u64, (usize, &str, Option<&str>)> = BTreeMap::new();
     for (position, operation) in history.iter().enumerate() {
         let Some(revision) = told(operation) else { continue };
-        let (key, value) = (operation.op.key(), value(operation));
+        let key = operation.op.key();
+        let value = value(operation);
         let (first, its_key, its_value) = written.entry(revision).or_insert((position, key, value));
         let same_value = its_value.is_none() || value.is_none() || *its_value == value;
         if *its_key != key || !same_value {

@@ -43,7 +43,8 @@ pub async fn work(stage: Arc<Stage>) {
             at_its_own_door(rogue, asked.id, &mut rng).await
         } else {
             let demand = draw(rogue, asked.id, &mut rng);
-            let (what, of) = (name(&demand), asked.id);
+            let what = name(&demand);
+            let of = asked.id;
             let asking = rogue.ask(move |ports| async move { ports.cluster.demand(of, demand).await });
             (what, timeout(ANSWER_TIMEOUT, asking).await.ok().and_then(Result::ok))
         };
@@ -61,7 +62,8 @@ async fn at_its_own_door(
     other: NodeId,
     rng: &mut SmallRng,
 ) -> (String, Option<Reply>) {
-    let (own, removes) = (rogue.id, rng.r#gen());
+    let own = rogue.id;
+    let removes = rng.r#gen();
     let actor = learners_refused::actor(own);
     let asking = rogue.ask(move |ports| async move {
         let done = if removes {
@@ -115,7 +117,8 @@ fn forbidden(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Comman
             condition: LabelCondition::Always,
         },
     };
-    let (request, at) = (RequestId::Internal(clients::uuid(rng)), rogue.clock.now());
+    let request = RequestId::Internal(clients::uuid(rng));
+    let at = rogue.clock.now();
     Command { request, at, actor: learners_refused::actor(rogue.id), detail: None, action }
 }
 

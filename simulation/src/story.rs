@@ -164,7 +164,8 @@ fn draw(page: &mut String, bars: &[Bar], end: u64) {
     for bar in bars {
         let top = tops.get(bar.lane.as_str()).copied().unwrap_or(0);
         let (inset, thick) = if bar.class == "leads" { (6, 10) } else { (2, 18) };
-        let (x, width) = (place(bar.from), (place(bar.to) - place(bar.from)).max(1.0));
+        let x = place(bar.from);
+        let width = (place(bar.to) - place(bar.from)).max(1.0);
         let _ = write!(
             page,
             "<rect class={} x={x:.1} y={} width={width:.1} height={thick}><title>{}</title></rect>",

@@ -93,8 +93,11 @@ impl Seen {
 /// Reports the states and leaders of a node as long as its process runs.
 pub async fn follow(cluster: Arc<Cluster>, watch: Arc<Watch>, trace: Arc<Trace>) {
     let node = passquorum_domain::ports::Consensus::node(cluster.as_ref());
-    let (mut states, mut leadership) = (cluster.states(), cluster.leadership());
-    let (mut led, mut applied, mut term) = (None, None, 0);
+    let mut states = cluster.states();
+    let mut leadership = cluster.leadership();
+    let mut led = None;
+    let mut applied = None;
+    let mut term = 0;
     loop {
         let now = *leadership.borrow_and_update();
         states.borrow_and_update();

@@ -107,7 +107,8 @@ pub(crate) fn pick(stage: &Stage, rng: &mut SmallRng) -> Option<Arc<SimulatedNod
 /// Sends an action of the realm through any node. Returns none if it may or may not take effect.
 pub(crate) async fn send(stage: &Stage, rng: &mut SmallRng, action: Action) -> Option<Outcome> {
     let node = pick(stage, rng)?;
-    let (request, at) = (RequestId::Client(clients::uuid(rng)), node.clock.now());
+    let request = RequestId::Client(clients::uuid(rng));
+    let at = node.clock.now();
     let command = Command { request, at, actor: Actor::Realm, detail: None, action };
     commit(stage, rng, &command, node).await.filter(|outcome| *outcome != Err(Rejection::TooOld))
 }

@@ -280,16 +280,22 @@ async fn enter(State(parts): State<Arc<RouteParts>>, mut request: Request, next:
 }
 
 pub(crate) fn router(app: &App) -> Router {
-    let (shared, sources): (Shared, _) = (Arc::new(app.ports.clone()), &app.sources);
-    let (limits, uses) = (profiles::TaskLimits::new(sources), auth::Uses::default());
+    let shared: Shared = Arc::new(app.ports.clone());
+    let sources = &app.sources;
+    let limits = profiles::TaskLimits::new(sources);
+    let uses = auth::Uses::default();
     let lease = lease::StateLease::default();
     ROUTES
         .iter()
         .fold(Router::new(), |router, route| {
-            let (ports, sources, uses) = (Arc::clone(&shared), sources.clone(), uses.clone());
+            let ports = Arc::clone(&shared);
+            let sources = sources.clone();
+            let uses = uses.clone();
             let lease = (!WITHOUT_QUORUM.contains(&route.path)).then(|| lease.clone());
             let guard = auth::Guard { ports, sources, uses, access: route.access, lease };
-            let (app, limits, body) = (app.clone(), limits.clone(), DefaultBodyLimit::max(route.body_limit));
+            let app = app.clone();
+            let limits = limits.clone();
+            let body = DefaultBodyLimit::max(route.body_limit);
             let layer = from_fn_with_state(Arc::new(RouteParts { guard, app, limits, body }), enter);
             router.route(route.path, (route.handler)().route_layer(layer))
         })

@@ -126,7 +126,8 @@ impl Route {
 
     /// The names and values of the path parameters in `address`. `None` if it does not match this route.
     fn parts<'a>(&self, address: &'a str) -> Option<Vec<(&'static str, &'a str)>> {
-        let (own, given) = (self.path.split('/'), address.split('/'));
+        let own = self.path.split('/');
+        let given = address.split('/');
         if own.clone().count() != given.clone().count() {
             return None;
         }

@@ -121,7 +121,8 @@ impl Page {
             .map(|staff| app.ports.personal_data().display_name(&staff.display_name).into_owned());
         let organisation = app.ports.organisation();
         let branding = Branding::of(app.ports.local_config().as_deref());
-        let (node, node_id) = (app.settings.node_name.clone(), app.ports.consensus.node());
+        let node = app.settings.node_name.clone();
+        let node_id = app.ports.consensus.node();
         let door = EntryPoint::of(&visit.path);
         let languages = offers(app, visit, &texts);
         Self {

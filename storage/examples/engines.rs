@@ -77,7 +77,8 @@ struct Run {
 
 impl Run {
     fn new(name: &'static str, path: &Path, engine: Arc<dyn Engine>, entries: u64) -> Self {
-        let (latencies, elapsed) = (Vec::new(), Duration::ZERO);
+        let latencies = Vec::new();
+        let elapsed = Duration::ZERO;
         Self {
             name,
             path: path.to_owned(),
@@ -92,7 +93,8 @@ impl Run {
     }
 
     fn round(&mut self, length: Duration) -> Result<(), Box<dyn Error>> {
-        let (begin, ticks) = (Instant::now(), cpu_ticks()?);
+        let begin = Instant::now();
+        let ticks = cpu_ticks()?;
         while begin.elapsed() < length {
             let mut batch = Batch::default();
             for index in self.next..self.next + self.entries {
@@ -120,7 +122,8 @@ impl Run {
             let at = ((self.latencies.len() as f64 - 1.0) * share) as usize;
             self.latencies.get(at).map_or(0, Duration::as_micros)
         };
-        let (syncs, elapsed) = (self.latencies.len() as f64, self.elapsed.as_secs_f64());
+        let syncs = self.latencies.len() as f64;
+        let elapsed = self.elapsed.as_secs_f64();
         println!(
             r#"{{"measure":"engines","engine":"{}","entries_per_sync":{},"syncs_per_second":{:.0},"p10_us":{},"p50_us":{},"p99_us":{},"cpu_us_per_entry":{:.1},"disk_mb":{}}}"#,
             self.name,

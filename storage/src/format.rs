@@ -83,7 +83,8 @@ fn read(path: &Path, directory: &Path) -> Result<u32, StoreError> {
 }
 
 fn write(directory: &Path, version: u32) -> Result<(), StoreError> {
-    let (path, unfinished) = (directory.join("FORMAT"), directory.join("FORMAT.part"));
+    let path = directory.join("FORMAT");
+    let unfinished = directory.join("FORMAT.part");
     File::create(&unfinished)
         .and_then(|mut file| {
             writeln!(file, "{WORDS}{version}")?;

@@ -220,7 +220,9 @@ where
         meta: &SnapshotMeta<u64, C::Node>,
         snapshot: Box<SnapshotBody>,
     ) -> Result<(), StorageError<u64>> {
-        let (meta, snapshots, format) = (meta.clone(), Arc::clone(&self.snapshots), Arc::clone(&self.format));
+        let meta = meta.clone();
+        let snapshots = Arc::clone(&self.snapshots);
+        let format = Arc::clone(&self.format);
         let present = self.machine.clone();
         let installed = off_task(self.snapshots.blocks(), move || {
             let found = snapshot_format::read_meta::<C>(&snapshot)?;
@@ -247,7 +249,8 @@ where
 
 impl<C: RaftConfig, M: Machine> RaftSnapshotBuilder<C> for SnapshotBuilder<C, M> {
     async fn build_snapshot(&mut self) -> Result<Snapshot<C>, StorageError<u64>> {
-        let (snapshots, state) = (Arc::clone(&self.snapshots), Arc::clone(&self.state));
+        let snapshots = Arc::clone(&self.snapshots);
+        let state = Arc::clone(&self.state);
         let built = off_task(self.snapshots.blocks(), move || {
             state.keep_in(&snapshots)?;
             let newest = snapshots.newest::<C>()?;

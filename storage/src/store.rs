@@ -59,7 +59,8 @@ where
             .create(directory)
             .map_err(StoreError::io("create", directory))?;
         let lock = Arc::new(lock(directory)?);
-        let (format, snapshots) = (Arc::new(Format::open(directory)?), directory.join("snapshots"));
+        let format = Arc::new(Format::open(directory)?);
+        let snapshots = directory.join("snapshots");
         if snapshots.try_exists().map_err(StoreError::io("look for", &snapshots))? && !has_log(directory)? {
             return Err(StoreError::corrupt("log", format!("{} has none", directory.display())));
         }
@@ -100,7 +101,8 @@ where
         format: Arc<Format>,
     ) -> Result<Self, StoreError> {
         let state = StateStore::open(snapshots, format, log.durable())?;
-        let (purged, applied) = (log.last_purged(), state.last_applied());
+        let purged = log.last_purged();
+        let applied = state.last_applied();
         // A log is purged only up to its snapshot.
         if purged > applied {
             let place = format!("the log begins after {purged:?}, which no snapshot covers");

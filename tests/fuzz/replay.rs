@@ -45,8 +45,10 @@ fn varied(mut bytes: Vec<u8>, seed: u64) -> Vec<u8> {
         usize::try_from(state % u64::try_from(below.max(1)).unwrap()).unwrap()
     };
     for _ in 0..=draw(4) {
-        let (at, to) = (draw(bytes.len()), draw(bytes.len()));
-        let (from, until) = (at.min(to), at.max(to).min(at.min(to) + 64));
+        let at = draw(bytes.len());
+        let to = draw(bytes.len());
+        let from = at.min(to);
+        let until = at.max(to).min(at.min(to) + 64);
         match draw(6) {
             0 => bytes.truncate(at),
             1 => drop(bytes.drain(from..until)),

@@ -72,7 +72,8 @@ mod tests {
 
     #[test]
     fn two_processes_that_start_at_the_same_place_have_no_port_in_common() {
-        let (mut one, mut other) = (Slots::new(), Slots::new());
+        let mut one = Slots::new();
+        let mut other = Slots::new();
         let mut given = BTreeSet::new();
         for count in [103, 8, 2, SLOT - 1, 1] {
             for process in [&mut one, &mut other] {

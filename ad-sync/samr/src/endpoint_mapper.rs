@@ -42,7 +42,9 @@ fn arguments() -> Result<Vec<u8>, RpcError> {
         tower.extend(side);
     }
     let size = u32::from(length(tower.len())?).to_le_bytes();
-    let (object_pointer, no_object, tower_pointer) = ([1, 0, 0, 0], [0; 16], [2, 0, 0, 0]);
+    let object_pointer = [1, 0, 0, 0];
+    let no_object = [0; 16];
+    let tower_pointer = [2, 0, 0, 0];
     let mut arguments =
         [object_pointer.as_slice(), &no_object, &tower_pointer, &size, &size, &tower].concat();
     pad(&mut arguments, 4);
@@ -54,13 +56,17 @@ fn arguments() -> Result<Vec<u8>, RpcError> {
 
 pub(crate) fn port(results: &[u8]) -> Result<u16, RpcError> {
     let mut reader = Reader::new("answer of the endpoint mapper", results);
-    let (status, _handle, towers) = (reader.status()?, reader.take(CONTEXT_HANDLE)?, reader.u32()?);
+    let status = reader.status()?;
+    let _handle = reader.take(CONTEXT_HANDLE)?;
+    let towers = reader.u32()?;
     match (status, towers) {
         (NOT_REGISTERED, _) | (0, 0) => return Err(RpcError::NoEndpoint),
         (0, towers) => reader.require(towers == 1)?,
         (status, _) => return Err(RpcError::Failed(status)),
     }
-    let (_array_bounds, _pointer, _tower_sizes) = (reader.take(12)?, reader.take(4)?, reader.take(8)?);
+    let _array_bounds = reader.take(12)?;
+    let _pointer = reader.take(4)?;
+    let _tower_sizes = reader.take(8)?;
     for _ in 0..reader.u16()? {
         if let ([TCP], &[high, low]) = (reader.counted()?, reader.counted()?) {
             return Some(u16::from_be_bytes([high, low]))

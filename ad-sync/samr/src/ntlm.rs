@@ -80,14 +80,17 @@ pub(crate) fn authenticate(
 ) -> Result<(Vec<u8>, Session), RpcError> {
     let challenge = Challenge::parse(challenge_message)?;
     let mut random = Reader::new("random value", &random);
-    let (client_nonce, session_key) = (random.array()?, Key::new(random.array()?));
+    let client_nonce = random.array()?;
+    let session_key = Key::new(random.array()?);
     let (time, attributes) = client_attributes(challenge.target_info, service)?;
     let (response, base_key) =
         respond(&account.response_key(), challenge.nonce, client_nonce, time, &attributes);
 
-    let (domain, user) = (utf16(account.domain), utf16(account.user));
+    let domain = utf16(account.domain);
+    let user = utf16(account.user);
     let encrypted_key = encrypt_key(&base_key, &session_key);
-    let (no_lm_response, no_workstation) = ([0; 24], []);
+    let no_lm_response = [0; 24];
+    let no_workstation = [];
     let fields: [&[u8]; 6] = [&no_lm_response, &response, &domain, &user, &no_workstation, &encrypted_key];
     let mut header = [MAGIC.as_slice(), &AUTHENTICATE.to_le_bytes()].concat();
     let mut payload = Vec::new();
@@ -115,12 +118,16 @@ impl<'a> Challenge<'a> {
         let mut reader = from_start();
         let kind = (reader.array()?, reader.u32()?);
         reader.require(kind == (*MAGIC, CHALLENGE))?;
-        let (_target_name, flags, nonce) = (reader.take(8)?, reader.u32()?, reader.array()?);
+        let _target_name = reader.take(8)?;
+        let flags = reader.u32()?;
+        let nonce = reader.array()?;
         if let Some((_, missing)) = REQUIRED.iter().find(|(flag, _)| flags & flag == 0) {
             return Err(RpcError::Downgrade(missing));
         }
-        let (_reserved, size, _capacity, offset) =
-            (reader.take(8)?, reader.u16()?, reader.u16()?, reader.u32()?);
+        let _reserved = reader.take(8)?;
+        let size = reader.u16()?;
+        let _capacity = reader.u16()?;
+        let offset = reader.u32()?;
         let mut payload = from_start();
         payload.take(usize::try_from(offset).unwrap_or(usize::MAX))?;
         Ok(Self { flags, nonce, target_info: payload.take(size.into())? })
@@ -130,7 +137,8 @@ impl<'a> Challenge<'a> {
 /// Returns the server's time, and the server's attributes followed by the client's own.
 fn client_attributes(target_info: &[u8], service: &str) -> Result<([u8; 8], Vec<u8>), RpcError> {
     let mut reader = Reader::new("NTLM challenge", target_info);
-    let (mut time, mut attributes) = (None, Vec::new());
+    let mut time = None;
+    let mut attributes = Vec::new();
     let mut add = |id: u16, value: &[u8]| {
         length(value.len())
             .map(|size| attributes.extend([&id.to_le_bytes(), &size.to_le_bytes(), value].concat()))

@@ -105,7 +105,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Connection<S> {
         let padding = vec![0; arguments.len().next_multiple_of(16) - arguments.len()];
         let mut body = Zeroizing::new([arguments, &padding].concat());
         let header = self.header(REQUEST, CALL_HEADER + body.len(), Some(SIGNATURE_LENGTH))?;
-        let (before, after) = ([header, start].concat(), trailer(padding.len() as u8));
+        let before = [header, start].concat();
+        let after = trailer(padding.len() as u8);
         let signature = session.seal(&before, &mut body, &after);
         self.write(&[&before, &body, &after, &signature]).await?;
 
@@ -126,7 +127,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Connection<S> {
 
     async fn bind(&mut self, interface: &Syntax, token: Option<&[u8]>) -> Result<Packet, RpcError> {
         let size = LARGEST_FRAGMENT.to_le_bytes();
-        let (new_group, one_context, with_one_encoding) = ([0; 4], [1, 0, 0, 0], [0, 0, 1, 0]);
+        let new_group = [0; 4];
+        let one_context = [1, 0, 0, 0];
+        let with_one_encoding = [0, 0, 1, 0];
         let body = [size.as_slice(), &size, &new_group, &one_context, &with_one_encoding, interface, &NDR];
         self.send(BIND, &body.concat(), token).await?;
         let answer = self.receive().await?;
@@ -135,9 +138,12 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Connection<S> {
             return Err(RpcError::BindRefused(reader.u16()?));
         }
         reader.require(answer.kind == BIND_ACK)?;
-        let (_sizes_and_group, _address) = (reader.take(8)?, reader.counted()?);
+        let _sizes_and_group = reader.take(8)?;
+        let _address = reader.counted()?;
         reader.align(4)?;
-        let ([contexts, _, _, _], result, reason) = (reader.array()?, reader.u16()?, reader.u16()?);
+        let [contexts, _, _, _] = reader.array()?;
+        let result = reader.u16()?;
+        let reason = reader.u16()?;
         if result != 0 {
             return Err(RpcError::BindRefused(reason));
         }
@@ -149,7 +155,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Connection<S> {
     /// Starts a call, and returns what stands between its header and its arguments.
     fn next_call(&mut self, operation: u16, arguments: &[u8]) -> Result<Vec<u8>, RpcError> {
         self.call_id = self.call_id.wrapping_add(1);
-        let (size, context) = (u32::from(length(arguments.len())?), [0; 2]);
+        let size = u32::from(length(arguments.len())?);
+        let context = [0; 2];
         Ok([size.to_le_bytes().as_slice(), &context, &operation.to_le_bytes()].concat())
     }
 
@@ -185,7 +192,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Connection<S> {
         self.stream.read_exact(&mut header).await?;
         let mut reader = Reader::new("RPC header", &header);
         let [version, _, kind, flags, encoding, _, _, _] = reader.array()?;
-        let (size, token, call_id) = (reader.u16()?, usize::from(reader.u16()?), reader.u32()?);
+        let size = reader.u16()?;
+        let token = usize::from(reader.u16()?);
+        let call_id = reader.u32()?;
         let verifier = if token == 0 { 0 } else { TRAILER + token };
         reader.require(version == VERSION && encoding == LITTLE_ENDIAN && call_id == self.call_id)?;
         reader.require(

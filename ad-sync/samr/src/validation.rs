@@ -94,12 +94,15 @@ fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcErr
         bytes.extend([length(text.len())?.to_le_bytes(); 2].concat());
         bytes.extend(pointer.to_le_bytes());
     }
-    let (no_hash, must_change, clear_lockout) = ([0; 8], 0, 0);
+    let no_hash = [0; 8];
+    let must_change = 0;
+    let clear_lockout = 0;
     bytes.extend(no_hash);
     bytes.extend([must_change, clear_lockout]);
     for text in &texts {
         pad(&mut bytes, 4);
-        let (units, offset) = (u32::from(length(text.len() / 2)?), 0);
+        let units = u32::from(length(text.len() / 2)?);
+        let offset = 0;
         bytes.extend([units, offset, units].map(u32::to_le_bytes).concat());
         bytes.extend(text.iter());
     }
@@ -114,7 +117,8 @@ pub(crate) fn verdict(results: &[u8]) -> Result<Validation, RpcError> {
         STATUS_ACCESS_DENIED => return Err(RpcError::AccessDenied),
         status => return Err(RpcError::Failed(status)),
     }
-    let (pointer, tag) = (reader.u32()?, reader.u16()?);
+    let pointer = reader.u32()?;
+    let tag = reader.u16()?;
     reader.require(pointer != 0 && tag == RESET)?;
     reader.align(8)?;
     reader.take(PERSISTED_FIELDS)?;

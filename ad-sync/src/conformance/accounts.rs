@@ -21,7 +21,8 @@ impl Suite<'_> {
         if let Some(skipped) = self.without_lockout() {
             return Ok(skipped);
         }
-        let (known, threshold) = (&self.fixture.lockable, self.fixture.lockout_threshold);
+        let known = &self.fixture.lockable;
+        let threshold = self.fixture.lockout_threshold;
         let user = self.user(known).await?;
         let rule = "the directory knows a threshold that is no higher than this user's";
         let strictest =

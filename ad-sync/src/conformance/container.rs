@@ -59,7 +59,8 @@ impl Parties<'_> {
 
     async fn order(&self, first: Fence) -> Result<Fence, Violation> {
         let rule = "a higher fence replaces a lower one of any node, and the document is kept byte for byte";
-        let (second, large) = (fence(3, 7), document(&"\u{e4}\0".repeat(LARGE / 3)));
+        let second = fence(3, 7);
+        let large = document(&"\u{e4}\0".repeat(LARGE / 3));
         done(rule, self.other.swap(Some(first), second, &large).await)?;
         self.holds(rule, second, &large).await?;
 

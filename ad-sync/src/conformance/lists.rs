@@ -69,7 +69,8 @@ impl Suite<'_> {
         refused(rule, self.directory.list(&listing).await.map(drop), DirectoryReason::NotFound)?;
 
         let rule = "a list of users with a profile contains exactly those";
-        let (profile, user) = (Blob::from(vec![7]).into(), &ordinary.user);
+        let profile = Blob::from(vec![7]).into();
+        let user = &ordinary.user;
         let listing = Listing { profile: HavingProfile::Anywhere, ..self.everybody() };
         seen(rule, self.write_profile(user, None, Some(&profile)).await)?;
         same(rule, &self.counted(rule, &listing, &users).await?, &vec![1, 0, 0])?;

@@ -21,7 +21,8 @@ fn breaks_a_rule(rule: &'static str, outcome: Result<(), DirectoryError>) -> Res
 impl Suite<'_> {
     /// The user with a new password, so that a check does not depend on how the one before has ended.
     pub(super) async fn renewed(&self, known: &KnownUser) -> Result<(UserRecord, Password), Violation> {
-        let (user, new) = (self.user(known).await?, self.passwords.good()?);
+        let user = self.user(known).await?;
+        let new = self.passwords.good()?;
         let rule = "a reset replaces the password";
         seen(rule, self.directory.reset_password(&user.user, &new, PLAIN).await)?;
         Ok((user, new))
@@ -43,8 +44,8 @@ impl Suite<'_> {
     }
 
     pub(super) async fn rules(&self) -> Checked {
-        let (rule, user) =
-            ("the access account reads the user's password rules", self.user(&self.fixture.ordinary).await?);
+        let rule = "the access account reads the user's password rules";
+        let user = self.user(&self.fixture.ordinary).await?;
         let rules = seen(rule, self.directory.password_rules(&user.user).await)?;
         same(rule, &rules, &self.fixture.rules)?;
         same(rule, &seen(rule, self.directory.password_owner(&user.user).await)?.rules, &rules)?;
@@ -56,8 +57,8 @@ impl Suite<'_> {
         let Some(rules) = &self.fixture.strict_rules else {
             return Ok(Finding::Skipped("a PSO would have to be created outside the test's OU"));
         };
-        let (rule, user) =
-            ("the rules of the user's PSO can be read", self.user(&self.fixture.strict).await?);
+        let rule = "the rules of the user's PSO can be read";
+        let user = self.user(&self.fixture.strict).await?;
         same(rule, &seen(rule, self.directory.password_rules(&user.user).await)?, rules)?;
         same(rule, &seen(rule, self.directory.password_owner(&user.user).await)?.rules, rules)?;
         let rule = "a reset obeys the user's PSO";
@@ -75,8 +76,8 @@ impl Suite<'_> {
         self.password_is(rule, &user, &known.password, PasswordCheck::Right).await?;
         self.password_is(rule, &user, &self.passwords.good()?, PasswordCheck::Wrong).await?;
         // Where one wrong password locks, this must not keep the others from running.
-        let (new, options) =
-            (self.passwords.good()?, ResetOptions { unlock: self.fixture.lockout_threshold == 1, ..PLAIN });
+        let new = self.passwords.good()?;
+        let options = ResetOptions { unlock: self.fixture.lockout_threshold == 1, ..PLAIN };
         let rule = "a reset replaces the password";
         seen(rule, self.directory.reset_password(&user.user, &new, options).await)?;
         self.password_is(rule, &user, &new, PasswordCheck::Right).await?;
@@ -102,7 +103,8 @@ impl Suite<'_> {
         }
         let (user, present) = self.renewed(&self.fixture.ordinary).await?;
         for poor in poor {
-            let (rule, poor) = ("a reset to a short or simple password is refused by the rules", poor?);
+            let rule = "a reset to a short or simple password is refused by the rules";
+            let poor = poor?;
             breaks_a_rule(rule, self.directory.reset_password(&user.user, &poor, PLAIN).await)?;
         }
         self.password_is("a refused reset changes nothing", &user, &present, PasswordCheck::Right).await?;
@@ -134,7 +136,8 @@ impl Suite<'_> {
 
     pub(super) async fn changes(&self) -> Checked {
         let known = &self.fixture.changing;
-        let (user, new) = (self.user(known).await?, self.passwords.good()?);
+        let user = self.user(known).await?;
+        let new = self.passwords.good()?;
         if !self.lift_minimum_age(&user).await? {
             return Ok(STAYS_YOUNG);
         }
@@ -161,8 +164,8 @@ impl Suite<'_> {
         if self.fixture.rules.history == 0 {
             return Ok(self.without(NO_HISTORY));
         }
-        let ((_, former), (user, present)) =
-            (self.renewed(&self.fixture.nested).await?, self.renewed(&self.fixture.nested).await?);
+        let (_, former) = self.renewed(&self.fixture.nested).await?;
+        let (user, present) = self.renewed(&self.fixture.nested).await?;
         if !self.lift_minimum_age(&user).await? {
             return Ok(STAYS_YOUNG);
         }
@@ -200,8 +203,8 @@ impl Suite<'_> {
             rule,
             self.directory.change_password(&user.user, &young, &self.passwords.good()?).await,
         )?;
-        let (rule, new) =
-            ("a user who has forgotten a young password can still reset it", self.passwords.good()?);
+        let rule = "a user who has forgotten a young password can still reset it";
+        let new = self.passwords.good()?;
         seen(rule, self.directory.reset_password(&user.user, &new, PLAIN).await)?;
         self.password_is(rule, &user, &new, PasswordCheck::Right).await?;
         passed("refused; a reset works")

@@ -52,7 +52,8 @@ impl Suite<'_> {
         same(rule, &seen(rule, self.profile(&user).await)?.as_ref(), &Some(&second))?;
 
         let rule = "of two writers that read the same profile, one wins";
-        let (left, right) = (hinted(vec![1]), hinted(vec![2]));
+        let left = hinted(vec![1]);
+        let right = hinted(vec![2]);
         let held = seen(rule, self.directory.read_profile(&user).await)?;
         let (one, other) = tokio::join!(
             self.directory.write_profile(&user, &held, Some(&left)),
@@ -87,7 +88,8 @@ impl Suite<'_> {
         }
 
         let rule = "the profile that was written last fits its stamp";
-        let (first, second) = (hinted(vec![3]), hinted(vec![4]));
+        let first = hinted(vec![3]);
+        let second = hinted(vec![4]);
         seen(rule, self.directory.write_profile(user, &before, Some(&first)).await)?;
         let held = seen(rule, self.directory.read_profile(user).await)?;
         same(rule, &before.stamp().fits(&held.at), &true)?;

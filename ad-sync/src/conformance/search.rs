@@ -8,7 +8,8 @@ impl Suite<'_> {
     pub(super) async fn searches(&self) -> Checked {
         let known = &self.fixture.ordinary;
         let rule = "the quick search finds the beginning of a name, and the slow one any part";
-        let (start, middle) = (known.mail.to_uppercase(), known.mail.chars().skip(1).collect::<String>());
+        let start = known.mail.to_uppercase();
+        let middle = known.mail.chars().skip(1).collect::<String>();
         let mine = vec![known.account.clone()];
         same(rule, &self.found(rule, &start, 9).await?, &[mine.clone(), mine.clone()])?;
         same(rule, &self.found(rule, &middle, 9).await?, &[Vec::new(), mine])?;

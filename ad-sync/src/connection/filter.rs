@@ -25,7 +25,8 @@ pub(crate) fn user_named(schema: &Schema, name: &LoginName, domain: Option<&str>
                 .rsplit_once('@')
                 .filter(|(_, suffix)| domain.is_some_and(|domain| suffix.to_lowercase() == domain))
                 .map(|(account, _)| format!("({own}={})", value(account)));
-            let (address, implicit) = (value(address), in_domain.unwrap_or_default());
+            let address = value(address);
+            let implicit = in_domain.unwrap_or_default();
             users_among(schema, &[format!("(|(userPrincipalName={address})(mail={address}){implicit})")])
         }
         // The attribute's name comes from the configuration, which accepts only valid names.

@@ -22,8 +22,10 @@ impl Connection {
         limit: Duration,
         is_wanted: impl Fn(&Entry) -> bool,
     ) -> Result<Vec<Entry>, Fault> {
-        let (end, enough) = (Instant::now() + limit, usize::try_from(most).unwrap_or_default());
-        let (mut found, mut cookie) = (Vec::new(), Vec::new());
+        let end = Instant::now() + limit;
+        let enough = usize::try_from(most).unwrap_or_default();
+        let mut found = Vec::new();
+        let mut cookie = Vec::new();
         loop {
             // Controllers count whole seconds, so one may stop up to a second early.
             let left = end.saturating_duration_since(Instant::now()).as_secs() + 2;

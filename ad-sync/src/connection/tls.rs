@@ -179,7 +179,8 @@ mod tests {
             own.not_after = rcgen::date_time_ymd(2030, 1, 1);
             own.signed_by(&rcgen::KeyPair::generate().unwrap(), &authority).unwrap().der().clone()
         };
-        let (confirmed, other) = (issue(), issue());
+        let confirmed = issue();
+        let other = issue();
         let mut roots = RootCertStore::empty();
         roots.add(confirmed.clone()).unwrap();
         let trust = Trust::Configured { roots, certificates: vec![confirmed.to_vec()] };

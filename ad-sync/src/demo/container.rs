@@ -26,7 +26,8 @@ impl DemoContainer {
 #[async_trait]
 impl Container for DemoContainer {
     async fn read(&self) -> Result<Option<Held>, ContainerError> {
-        let (realm, key) = (self.realm, self.key.clone());
+        let realm = self.realm;
+        let key = self.key.clone();
         let read = self.directory.run("read container", move |domain, _| {
             let Some(kept) = domain.containers.get(&key) else { return Ok(None) };
             let fence = decode(realm, kept.fence.as_bytes())?;
@@ -36,7 +37,8 @@ impl Container for DemoContainer {
     }
 
     async fn remove(&self) -> Result<(), ContainerError> {
-        let (realm, key) = (self.realm, self.key.clone());
+        let realm = self.realm;
+        let key = self.key.clone();
         let remove = self.directory.run("remove container", move |domain, _| {
             if let Some(kept) = domain.containers.get(&key) {
                 decode(realm, kept.fence.as_bytes())?;
@@ -49,7 +51,8 @@ impl Container for DemoContainer {
 
     async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
         fence.may_replace(seen)?;
-        let (realm, key) = (self.realm, self.key.clone());
+        let realm = self.realm;
+        let key = self.key.clone();
         let kept = KeptContainer { fence: encode(realm, fence), document: document.clone() };
         let swap = self.directory.run("write container", move |domain, _| {
             let present = domain.containers.get(&key).map(|present| present.fence.clone());

@@ -28,8 +28,11 @@ impl RightsSample {
         origin: Origin<'_>,
         question: &RightsQuestion<'_>,
     ) -> Result<(Self, Vec<SampledUser>), Fault> {
-        let (account, dc) = (question.account.to_owned(), origin.dc.to_owned());
-        let (checks, protected, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
+        let account = question.account.to_owned();
+        let dc = origin.dc.to_owned();
+        let checks = Vec::new();
+        let protected = Vec::new();
+        let mut warnings = Vec::new();
         let mut places = question.asked.below.clone();
         for name in &question.asked.users {
             match find::find(dialect, connection, origin, question.base, name).await? {
@@ -38,10 +41,8 @@ impl RightsSample {
                 Found::Several => warnings.push(format!("more than one user is called {name}")),
             }
         }
-        let (mut sample, mut users) = (
-            Self { report: RightsReport { account, dc, users: 0, checks, protected, warnings } },
-            Vec::new(),
-        );
+        let mut sample = Self { report: RightsReport { account, dc, users: 0, checks, protected, warnings } };
+        let mut users = Vec::new();
         for place in places {
             let wanted = ["objectGUID", "sAMAccountName"];
             let found = match connection

@@ -41,7 +41,8 @@ impl Dialect for Standard {
     }
 
     async fn states(&self, connection: &Connection, users: &[Entry]) -> Result<Vec<AccountState>, Fault> {
-        let (mut policies, mut states) = (Policies::read(self.0, connection).await?, Vec::new());
+        let mut policies = Policies::read(self.0, connection).await?;
+        let mut states = Vec::new();
         for user in users {
             states.push(self.0.state(user, &policies.of(user).await?, now()));
         }
@@ -217,7 +218,8 @@ impl TestAccounts for Standard {
         user: &TestUser<'_>,
         common: NewAttributes,
     ) -> Result<(), Fault> {
-        let (dn, name) = (user.dn.as_str(), user.account);
+        let dn = user.dn.as_str();
+        let name = user.account;
         let own = single([("objectClass", "inetOrgPerson"), ("cn", name), ("sn", name), ("uid", name)]);
         connection.add(dn, [common, own].concat()).await?;
         if let Some(new) = user.password {

@@ -169,7 +169,8 @@ impl Pushes {
         let push = Push { user, changed, from };
         let mut pushing = JoinSet::new();
         for target in targets {
-            let (pushes, push) = (Arc::clone(&self), push.clone());
+            let pushes = Arc::clone(&self);
+            let push = push.clone();
             pushing.spawn(async move {
                 let outcome = timeout_at(end, pushes.push_to(&target, &push)).await;
                 let late = |_| Err(error::because(&target.name, OPERATION, DirectoryReason::NoAnswer));

@@ -69,7 +69,8 @@ impl Batch {
 
     fn user(&self, role: &str) -> Result<KnownUser, Violation> {
         let account = self.account(role);
-        let (upn, mail) = (format!("{account}@{}", self.domain), self.mail(role));
+        let upn = format!("{account}@{}", self.domain);
+        let mail = self.mail(role);
         Ok(KnownUser { account, upn, mail, password: self.passwords.good()? })
     }
 }
@@ -103,7 +104,8 @@ impl TestObjects<'_> {
         let list = |connection: Connection| async move {
             connection.search(self.ou.as_str(), Scope::OneLevel, marked, &["objectGUID"], 1000).await
         };
-        let (found, mut outcome) = (self.run("list the test's objects", list).await?, Ok(()));
+        let found = self.run("list the test's objects", list).await?;
+        let mut outcome = Ok(());
         for object in &found {
             let deleted = self
                 .run("delete an object", |connection| async move { connection.delete(object.dn()).await })
@@ -125,7 +127,8 @@ impl TestObjects<'_> {
         let kind = self
             .step("read the root entry", |connection| async move { dialect.describe(&connection).await })
             .await?;
-        let (mut seed, mut name) = ([0; 32], [0; 4]);
+        let mut seed = [0; 32];
+        let mut name = [0; 4];
         request.entropy.fill(&mut seed);
         request.entropy.fill(&mut name);
         let mut batch = Batch {
@@ -149,8 +152,12 @@ impl TestObjects<'_> {
 
         let [ordinary, changing, lockable, strict, nested, disabled, protected] =
             ["main", "chng", "lock", "upn", "nest", "off", "deny"].map(|role| batch.user(role));
-        let (ordinary, changing, lockable, strict, nested, disabled) =
-            (ordinary?, changing?, lockable?, strict?, nested?, disabled?);
+        let ordinary = ordinary?;
+        let changing = changing?;
+        let lockable = lockable?;
+        let strict = strict?;
+        let nested = nested?;
+        let disabled = disabled?;
         let strict = KnownUser { upn: strict.mail.clone(), ..strict };
         let protected = KnownUser { mail: strict.upn.clone(), ..protected? };
         for user in [&ordinary, &changing, &lockable, &strict, &nested, &protected] {
@@ -221,10 +228,8 @@ impl TestObjects<'_> {
         members: &[DistinguishedName],
     ) -> Result<DistinguishedName, Violation> {
         let dn = self.dn(name)?;
-        let (place, attributes) = (
-            dn.as_str(),
-            &[self.dialect.group(name, &dn, members), single([("description", MARK)])].concat(),
-        );
+        let place = dn.as_str();
+        let attributes = &[self.dialect.group(name, &dn, members), single([("description", MARK)])].concat();
         self.step(
             "create an object",
             |connection| async move { connection.add(place, attributes.clone()).await },
@@ -239,7 +244,8 @@ impl TestObjects<'_> {
         connection: Connection,
         user: &DistinguishedName,
     ) -> Result<(DomainPasswordRules, u32, Option<DistinguishedName>), Fault> {
-        let (dialect, origin) = (self.dialect, Origin { connection: self.connection, dc: "" });
+        let dialect = self.dialect;
+        let origin = Origin { connection: self.connection, dc: "" };
         let entry =
             connection.read(user.as_str(), dialect.schema().users, &find::record_attributes(dialect)).await?;
         let user = find::record(

@@ -66,8 +66,8 @@ pub(crate) async fn search(
         attributes.extend(PersonQuery::SCANNED.into_iter().chain(PersonQuery::TELEPHONES));
         // No filter can say that only spaces and signs may stand between the digits of a number.
         let is_meant = |entry: &Entry| digits.is_none() || query.matches(|attribute| entry.text(attribute));
-        let (attributes, limit) =
-            (Vec::from_iter(attributes), Duration::from_millis(PersonQuery::SCAN_LIMIT.0));
+        let attributes = Vec::from_iter(attributes);
+        let limit = Duration::from_millis(PersonQuery::SCAN_LIMIT.0);
         connection.scan(base.as_str(), &filter, &attributes, most, limit, is_meant).await?
     } else {
         // Reads one page, since Samba ignores the size limit of a search.

@@ -49,7 +49,8 @@ impl List {
         listing: &Listing,
         profiles: &ProfileAttributes,
     ) -> Result<Self, Fault> {
-        let (mut conditions, mut place) = (Vec::new(), ListPosition::Begin);
+        let mut conditions = Vec::new();
+        let mut place = ListPosition::Begin;
         let mut members = None;
         if let Some(group) = &listing.member_of {
             match dialect.members(connection, group).await? {
@@ -81,7 +82,8 @@ impl List {
             None => base.clone(),
         };
         let filter = filter::users_that(connection.schema(), &conditions);
-        let (expiry, searched) = (listing.expiry, listing.searched_attributes());
+        let expiry = listing.expiry;
+        let searched = listing.searched_attributes();
         Ok(Self {
             dialect,
             members,

@@ -12,8 +12,8 @@ pub(crate) async fn search(
     query: &ObjectQuery,
     most: u32,
 ) -> Result<Vec<DistinguishedName>, Fault> {
-    let (filter, most) =
-        (filter::objects_like(connection.schema(), query), i32::try_from(most).unwrap_or(i32::MAX));
+    let filter = filter::objects_like(connection.schema(), query);
+    let most = i32::try_from(most).unwrap_or(i32::MAX);
     let found =
         connection.search(connection.domain(), Scope::Subtree, &filter, &["objectGUID"], most).await?;
     Ok(found.iter().filter_map(|entry| DistinguishedName::parse(entry.dn()).ok()).collect())

@@ -66,7 +66,8 @@ impl ProfileAttributes {
     /// The attributes with these names.
     #[must_use]
     pub fn new(present: &str, former: Option<&str>) -> Self {
-        let (present, former) = (present.to_owned(), former.map(str::to_owned));
+        let present = present.to_owned();
+        let former = former.map(str::to_owned);
         Self { present, former, numbers: Arc::default() }
     }
 
@@ -174,7 +175,8 @@ pub(crate) async fn write(
         return Err(Fault::Because(DirectoryReason::Changed));
     }
     let changes = |adds_companion: bool| {
-        let (present, mut changes) = (attributes.present.as_str(), Vec::new());
+        let present = attributes.present.as_str();
+        let mut changes = Vec::new();
         if held.present.as_ref() != new {
             changes.extend(held.present.as_ref().map(|value| Change::Delete(present, encode(value))));
             changes.extend(encoded.clone().map(|value| Change::Add(present, value)));

@@ -68,7 +68,8 @@ impl Numbers {
 }
 
 async fn number(connection: &Connection, schema: &str, name: &str) -> Result<Option<AttributeNumber>, Fault> {
-    let (filter, wanted) = (filter::attribute_named(name), ["attributeID", "msDS-IntId"]);
+    let filter = filter::attribute_named(name);
+    let wanted = ["attributeID", "msDS-IntId"];
     let found = connection.search(schema, Scope::OneLevel, &filter, &wanted, 1).await?;
     Ok(found.first().and_then(|entry| match entry.number("msDS-IntId") {
         // The directory stores it as a signed number.
@@ -130,7 +131,8 @@ fn version(vector: &[u8], AttributeNumber(wanted): AttributeNumber) -> Option<u3
     let word = |bytes: &[u8], at: usize| {
         bytes.get(at..at + 4).and_then(|word| word.try_into().ok()).map(u32::from_le_bytes)
     };
-    let (form, count) = (word(vector, 0)?, usize::try_from(word(vector, 8)?).ok()?);
+    let form = word(vector, 0)?;
+    let count = usize::try_from(word(vector, 8)?).ok()?;
     let stamps = vector.get(HEADER..)?;
     if form != 1 || count.checked_mul(STAMP) != Some(stamps.len()) {
         return None;

@@ -57,8 +57,8 @@ async fn an_instance_is_detected_and_is_no_domain() {
 async fn the_rights_are_read_from_the_users() {
     let (_server, settings) = start(LdsInstance::new()).await;
     let directory = open(&settings);
-    let (served, protected) =
-        (rights(directory.as_ref(), "People").await, rights(directory.as_ref(), "Protected").await);
+    let served = rights(directory.as_ref(), "People").await;
+    let protected = rights(directory.as_ref(), "Protected").await;
     assert!(served.is_complete() && served.warnings.is_empty(), "{served:?}");
     assert!(protected.warnings[0].contains("lacks the right Change Password"), "{protected:?}");
     let writes = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", "comment"];
@@ -87,7 +87,8 @@ async fn the_hosts_rules_refuse_a_password_but_a_young_one_can_be_reset() {
     let (_server, settings) = start(LdsInstance::new()).await;
     let directory = open(&settings);
     let dave = one(directory.as_ref(), "dave").await.user;
-    let (first, second) = (password("Fresh-Passw0rd-9zq"), password("Later-Passw0rd-7kx"));
+    let first = password("Fresh-Passw0rd-9zq");
+    let second = password("Later-Passw0rd-7kx");
     let short = directory.reset_password(&dave, &password("Qx7-z"), PLAIN).await;
     assert_eq!(short.unwrap_err().reason, DirectoryReason::PasswordPolicy);
     directory.reset_password(&dave, &first, PLAIN).await.unwrap();

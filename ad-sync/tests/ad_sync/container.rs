@@ -41,7 +41,9 @@ async fn the_demonstration_directorys_container_conforms() {
     let path = folder.path().join("directory.json");
     demo::seed(&path, &Seed::demo()).unwrap();
     let open = |realm| DemoContainer::open(DemoDirectory::open(&path, CONNECTION), realm, &dn(CONTAINER_DN));
-    let (one, other, stranger) = (open(REALM), open(REALM), open(OTHER_REALM));
+    let one = open(REALM);
+    let other = open(REALM);
+    let stranger = open(OTHER_REALM);
     let editor = FileEditor(path.clone());
     let parties = Parties { one: &one, other: &other, stranger: &stranger, editor: &editor };
     verify(&parties).await.unwrap();

@@ -67,7 +67,8 @@ impl FakeController {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
         let address = listener.local_addr().unwrap();
         let sent = Arc::new(AtomicUsize::new(0));
-        let (script, count): (Script, _) = (Arc::new(script), Arc::clone(&sent));
+        let script: Script = Arc::new(script);
+        let count = Arc::clone(&sent);
         let accepting = tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 let serve = serve(acceptor.clone(), stream, greeting.clone(), script.clone(), count.clone());

@@ -185,7 +185,8 @@ async fn a_controller_that_is_busy_or_stopping_is_skipped_for_changes_too() {
             MODIFY => vec![Act::Send(result(asked.id, 0x67, code, None))],
             _ => vec![Act::Send(honest(asked))],
         });
-        let (busy, second) = (busy.await, FakeController::honest().await);
+        let busy = busy.await;
+        let second = FakeController::honest().await;
         let error = directory(&[&busy]).find(&alice()).await.unwrap_err();
         let expected = (DirectoryReason::Refused, Some(u32::from(code)), Retry::Safe);
         assert_eq!((error.reason, error.ad_code, error.retry), expected);
@@ -245,7 +246,8 @@ async fn a_slow_controller_does_not_hold_up_requests_to_another() {
     // More requests than the slow controller has slots.
     let waiting: Vec<_> = (0..12)
         .map(|_| {
-            let (directory, user) = (Arc::clone(&directory), user(slow.dc()));
+            let directory = Arc::clone(&directory);
+            let user = user(slow.dc());
             tokio::spawn(async move { directory.read(&user).await })
         })
         .collect();

@@ -318,7 +318,8 @@ impl LdsInstance {
         let controls =
             Vec::from_iter(whole.get(2).into_iter().flat_map(|all| parts(all.1)).map(|one| parts(one.1)));
         let control = |name: &str| Some(controls.iter().find(|one| one[0].1 == name.as_bytes())?.last()?.1);
-        let (mut entries, mut answered_controls) = (Vec::new(), Vec::new());
+        let mut entries = Vec::new();
+        let mut answered_controls = Vec::new();
         let (tag, outcome) = match asked.operation {
             BIND => (0x61, self.bind(request[1].1, request[2].1)),
             SEARCH => (0x65, self.search(&request).map(|found| entries = found)),

@@ -40,8 +40,8 @@ pub(crate) fn matches((tag, content): (u8, &[u8]), values: &dyn Fn(&str) -> Opti
     let inner = parts(content);
     match tag {
         0xa0 | 0xa1 => {
-            let (decides, each) =
-                (tag == 0xa1, Vec::from_iter(inner.iter().map(|part| matches(*part, values))));
+            let decides = tag == 0xa1;
+            let each = Vec::from_iter(inner.iter().map(|part| matches(*part, values)));
             if each.contains(&Some(decides)) {
                 Some(decides)
             } else {

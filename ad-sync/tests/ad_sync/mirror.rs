@@ -144,7 +144,8 @@ impl LeaderReads for Reads {
         if leadership.leader != Some(NODE) || !*self.quorum.borrow() {
             return Err(ReadError::NoQuorum);
         }
-        let (term, index) = (leadership.term, self.index.load(Ordering::SeqCst));
+        let term = leadership.term;
+        let index = self.index.load(Ordering::SeqCst);
         Ok(LeaderRead { term, index, state: self.states.borrow().clone() })
     }
 }
@@ -207,7 +208,8 @@ impl World {
             quorum: watch::Sender::new(true),
         };
         realm.apply(create_realm());
-        let (container, points) = (Arc::new(FakeContainer::default()), Arc::new(FakePoints::default()));
+        let container = Arc::new(FakeContainer::default());
+        let points = Arc::new(FakePoints::default());
         let (status_sender, status) = watch::channel(MirrorStatus::Waiting);
         let (points_sender, published) = watch::channel(MirrorStatus::Waiting);
         let mirror = Mirror {

@@ -40,7 +40,8 @@ async fn a_read_only_controller_is_skipped() {
             MODIFY => vec![Act::Send(result(asked.id, 0x67, 10, Some("ldap://dc1.corp.example.test")))],
             _ => vec![Act::Send(honest(asked))],
         });
-        let (read_only, writable) = (read_only.await, FakeController::honest().await);
+        let read_only = read_only.await;
+        let writable = FakeController::honest().await;
         let both = directory(&[&read_only, &writable]);
         both.reset_password(&alice(&read_only), &password("New-Harbor-1"), PLAIN).await.unwrap();
         let says_so = capability.ends_with("1920");
@@ -111,7 +112,8 @@ async fn obeys_the_history(password_set: &'static str, pso: &'static str, must_c
 
 #[tokio::test]
 async fn a_user_who_forgot_the_password_on_the_day_of_its_change_can_reset_it() {
-    let (this_morning, two_days_ago) = ("134118216000000000", "134116560000000000");
+    let this_morning = "134118216000000000";
+    let two_days_ago = "134116560000000000";
     assert!(obeys_the_history(two_days_ago, "", false).await);
     assert!(obeys_the_history("0", "", false).await, "the user had to change it");
     assert!(!obeys_the_history(this_morning, "", false).await);

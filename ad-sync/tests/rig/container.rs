@@ -29,7 +29,8 @@ fn name() -> DistinguishedName {
 impl OutsideEditor for DomainController {
     async fn replace_document(&self, document: &[u8]) {
         let text = std::str::from_utf8(document).unwrap();
-        let (dn, attribute) = (name(), "serviceBindingInformation");
+        let dn = name();
+        let attribute = "serviceBindingInformation";
         self.modify(&format!("dn: {dn}\nchangetype: modify\nreplace: {attribute}\n{attribute}: {text}\n"))
             .await;
     }
@@ -47,7 +48,8 @@ fn open(samba: &DomainController, realm: RealmId, url: &str) -> Arc<dyn Containe
 #[tokio::test]
 async fn a_real_domain_controllers_container_conforms() {
     let samba = DomainController::start(ADDRESS).await;
-    let (one, other) = (open(&samba, REALM, &samba.url()), open(&samba, REALM, &samba.url()));
+    let one = open(&samba, REALM, &samba.url());
+    let other = open(&samba, REALM, &samba.url());
     let stranger = open(&samba, OTHER_REALM, &samba.url());
     let parties =
         Parties { one: one.as_ref(), other: other.as_ref(), stranger: stranger.as_ref(), editor: &samba };
@@ -71,7 +73,8 @@ fn document(text: &str) -> Blob {
 
 async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothing(samba: &DomainController) {
     let relay = Relay::start(ADDRESS, SocketAddr::from((ADDRESS, 636))).await;
-    let (old, new) = (open(samba, REALM, &relay.url()), open(samba, REALM, &samba.url()));
+    let old = open(samba, REALM, &relay.url());
+    let new = open(samba, REALM, &samba.url());
     let seen = old.read().await.unwrap().map(|held| held.fence);
     relay.hold_requests();
     let late = tokio::spawn(async move { old.swap(seen, fence(300, 1), &document("old")).await });
@@ -85,7 +88,8 @@ async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothin
 
 async fn a_write_without_an_answer_is_unknown_and_a_repetition_is_harmless(samba: &DomainController) {
     let relay = Relay::start(ADDRESS, SocketAddr::from((ADDRESS, 636))).await;
-    let (unheard, heard) = (open(samba, REALM, &relay.url()), open(samba, REALM, &samba.url()));
+    let unheard = open(samba, REALM, &relay.url());
+    let heard = open(samba, REALM, &samba.url());
     let seen = unheard.read().await.unwrap().map(|held| held.fence);
     relay.swallow_answers();
     let outcome = unheard.swap(seen, fence(302, 1), &document("unheard")).await;

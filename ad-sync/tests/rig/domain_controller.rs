@@ -139,10 +139,8 @@ impl DomainController {
 
     /// Does what the check box *User cannot change password* does.
     pub(crate) async fn forbid_password_change(&self, dn: &str) {
-        let (object, sddl) = (
-            format!("--objectdn={dn}"),
-            format!("--sddl=(OD;;CR;{CHANGE_PASSWORD};;WD)(OD;;CR;{CHANGE_PASSWORD};;PS)"),
-        );
+        let object = format!("--objectdn={dn}");
+        let sddl = format!("--sddl=(OD;;CR;{CHANGE_PASSWORD};;WD)(OD;;CR;{CHANGE_PASSWORD};;PS)");
         self.tool("samba-tool", &["dsacl", "set", "-H", &self.database(), &object, &sddl]).await;
     }
 

@@ -34,8 +34,8 @@ impl LdapServer {
 
     pub(crate) fn settings(&self) -> LdapsSettings {
         let authority = std::fs::read_to_string(self.folder.path().join("ca.crt")).unwrap();
-        let (url, account) =
-            (format!("ldaps://{}:3636", self.address), format!("uid=svc-sspr,ou=Svc,{BASE}"));
+        let url = format!("ldaps://{}:3636", self.address);
+        let account = format!("uid=svc-sspr,ou=Svc,{BASE}");
         connections::settings(self.kind, url, authority, account)
     }
 

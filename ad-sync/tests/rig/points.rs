@@ -104,7 +104,8 @@ async fn they_are_found_by_clients_and_replaced_only_by_a_writer_that_read_them(
 
 async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothing(samba: &DomainController) {
     let relay = Relay::start(ADDRESS, SocketAddr::from((ADDRESS, 636))).await;
-    let (old, new) = (open(samba, &relay.url()), open(samba, &samba.url()));
+    let old = open(samba, &relay.url());
+    let new = open(samba, &samba.url());
     new.publish(None, &point(2), NOW, fence(10, 1)).await.unwrap();
     let seen = one(old.as_ref(), 2).await.unwrap();
     relay.hold_requests();

@@ -46,8 +46,10 @@ impl Relay {
         let address = listener.local_addr().unwrap();
         let (answers, answers_now) = watch::channel(Answers::PassedOn);
         let (way_forth, forth) = watch::channel(true);
-        let ((holding, held), (keeping, kept)) = (watch::channel(false), watch::channel(false));
-        let (requests, visits) = (Arc::<AtomicUsize>::default(), Arc::<AtomicUsize>::default());
+        let (holding, held) = watch::channel(false);
+        let (keeping, kept) = watch::channel(false);
+        let requests = Arc::<AtomicUsize>::default();
+        let visits = Arc::<AtomicUsize>::default();
         let shared =
             Shared { answers: answers_now, kept: keeping, forth, holding, requests: Arc::clone(&requests) };
         let seen = Arc::clone(&visits);
@@ -114,7 +116,8 @@ async fn pass_on(client: TcpStream, to: SocketAddr, shared: Shared) {
     let (mut from_client, mut to_client) = client.into_split();
     let (mut from_server, mut to_server) = server.into_split();
     let requests = async {
-        let (mut buffer, mut records) = ([0; 16 * 1024], Records::default());
+        let mut buffer = [0; 16 * 1024];
+        let mut records = Records::default();
         while let Ok(length @ 1..) = from_client.read(&mut buffer).await {
             holding.send_replace(!*forth.borrow());
             if forth.wait_for(|open| *open).await.is_err() {

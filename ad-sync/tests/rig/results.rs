@@ -102,7 +102,8 @@ async fn every_answer_of_a_real_controller_is_in_the_table() {
     seen.outcome("must change", "user cannot change password", directory.set_must_change(&alice.user).await);
 
     let dave = one(directory, "dave").await;
-    let (second, third) = (password("Second-Orchard-2"), password("Third-Orchard-3"));
+    let second = password("Second-Orchard-2");
+    let third = password("Third-Orchard-3");
     let wrong = directory.change_password(&dave.user, &password("Not-It-1"), &second).await;
     seen.outcome("change", "any, wrong old password", wrong);
     directory.change_password(&dave.user, &own(&dave), &second).await.unwrap();
@@ -136,7 +137,8 @@ async fn outside(directory: &dyn Directory, user: &UserRecord, account: &str, se
     seen.outcome("unlock", account, directory.unlock(&user.user).await);
     seen.outcome("must change", account, directory.set_must_change(&user.user).await);
     seen.outcome("enable", account, directory.enable(&user.user).await);
-    let (held, profile) = (directory.read_profile(&user.user).await.unwrap(), Blob::from(vec![1]).into());
+    let held = directory.read_profile(&user.user).await.unwrap();
+    let profile = Blob::from(vec![1]).into();
     let written = directory.write_profile(&user.user, &held, Some(&profile)).await;
     seen.outcome("write profile", account, written);
 }

@@ -107,7 +107,8 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     let directory = bound_as(&samba, ACCOUNT, PASSWORD);
 
     let before = report(pushing(&samba).as_ref()).await;
-    let (people, odd) = (format!("OU=People,{BASE}"), format!("{ODD},{BASE}"));
+    let people = format!("OU=People,{BASE}");
+    let odd = format!("{ODD},{BASE}");
     let mut missing = Vec::new();
     for place in [&people, &odd, &format!("CN=alice,{people}")] {
         missing.push(format!("reset passwords of users: {place}"));
@@ -168,7 +169,8 @@ async fn the_script_grants_what_was_missing_and_no_more() {
 
     // Without the right to read versions the report is complete, but warns of the consequence.
     let denied = "(OD;CIIO;RP;281416c0-1968-11d0-a28f-00aa003049e2;bf967aba-0de6-11d0-a285-00aa003049e2;AU)";
-    let (object, sddl) = (format!("--objectdn={people}"), format!("--sddl={denied}"));
+    let object = format!("--objectdn={people}");
+    let sddl = format!("--sddl={denied}");
     samba.tool("samba-tool", &["dsacl", "set", "-H", &database, &object, &sddl]).await;
     let blind = report(directory.as_ref()).await;
     assert!(blind.is_complete(), "{:?}", blind.checks);
@@ -195,7 +197,8 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     let hardened = report(directory.as_ref()).await;
     let unread = [&people, &format!("CN=alice,{people}")].map(|at| format!("read memberOf of users: {at}"));
     assert_eq!(with(&hardened, RightStatus::Missing), unread);
-    let (alice, group) = (one(directory.as_ref(), "alice").await, [dn(&format!("CN=SSPR-Users,{people}"))]);
+    let alice = one(directory.as_ref(), "alice").await;
+    let group = [dn(&format!("CN=SSPR-Users,{people}"))];
     assert_eq!(directory.belonging(&alice, &group, &[]).await.unwrap().to, group, "a direct member");
     samba.stop().await;
 }

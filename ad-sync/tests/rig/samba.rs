@@ -133,9 +133,11 @@ async fn a_profile_moves_to_another_attribute_and_stays_readable(
         let attributes = ProfileAttributes::new(present, former);
         ldaps::open(CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), attributes).unwrap()
     };
-    let (after, user) = (moving("carLicense", Some("comment")), one(before, "bob").await.user);
+    let after = moving("carLicense", Some("comment"));
+    let user = one(before, "bob").await.user;
     let [first, second] = [vec![1], vec![2]].map(|bytes| ProfileValue::from(Blob::from(bytes)));
-    let (before, after) = (Profiles(before, &user), Profiles(after.as_ref(), &user));
+    let before = Profiles(before, &user);
+    let after = Profiles(after.as_ref(), &user);
 
     before.write(None, Some(&first)).await.unwrap();
     assert_eq!(after.value().await, Some(first.clone()), "it is not moved yet");
@@ -179,7 +181,8 @@ async fn a_long_list_comes_in_pages_and_has_everyone_once(
     samba.crowd(1100).await;
     let listing = Listing { below: Some(dn(&crowd)), ..Listing::default() };
     let mut pages = directory.list(&listing).await.unwrap();
-    let (mut sizes, mut accounts) = (Vec::new(), BTreeSet::new());
+    let mut sizes = Vec::new();
+    let mut accounts = BTreeSet::new();
     while let Some(page) = pages.next().await.unwrap() {
         sizes.push(page.len());
         accounts.extend(page.into_iter().map(|user| user.account));

@@ -193,7 +193,8 @@ async fn a_lock_by_another_client_is_seen_and_ended(server: &LdapServer, directo
     for _ in 0..5 {
         assert!(!server.bind_works("bob", NEW).await);
     }
-    let (bob, right) = (one(directory, "bob").await, first_password("bob"));
+    let bob = one(directory, "bob").await;
+    let right = first_password("bob");
     assert!(bob.status.locked && !bob.status.disabled);
     let check = directory.check_password(&bob, &password(&right)).await;
     assert_eq!(check.unwrap(), PasswordCheck::Barred(BarredReason::Locked));
@@ -247,7 +248,8 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
 }
 
 async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn Directory) {
-    let (hugo, right) = (one(directory, "hugo").await.user, password(&first_password("hugo")));
+    let hugo = one(directory, "hugo").await.user;
+    let right = password(&first_password("hugo"));
     let may_write = async |attribute| directory.may_write_own(&hugo, Some(&right), attribute).await.unwrap();
     assert!(!may_write(IdentifyingAttribute::Mail).await);
     server
@@ -276,7 +278,8 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
 /// The attribute takes many values, so the server alone would accept both.
 async fn one_of_two_first_profiles_wins(directory: &dyn Directory) {
     let grace = one(directory, "grace").await.user;
-    let (left, right) = (Blob::from(vec![1]).into(), Blob::from(vec![2]).into());
+    let left = Blob::from(vec![1]).into();
+    let right = Blob::from(vec![2]).into();
     for _ in 0..10 {
         let none = directory.read_profile(&grace).await.unwrap();
         let (one, other) = tokio::join!(
@@ -293,7 +296,8 @@ async fn one_of_two_first_profiles_wins(directory: &dyn Directory) {
 async fn the_rules_are_read_and_a_refusal_names_the_rule(server: &LdapServer) {
     let directory = server.delegate().await;
     let directory = directory.as_ref();
-    let (alice, erin) = (one(directory, "alice").await.user, one(directory, "erin").await.user);
+    let alice = one(directory, "alice").await.user;
+    let erin = one(directory, "erin").await.user;
     let reset = async |user, new| {
         directory.reset_password(user, &password(new), PLAIN).await.map_err(|error| error.reason)
     };
@@ -336,7 +340,9 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     let directory = server.delegate().await;
     let directory = directory.as_ref();
     let group = |name: &str| dn(&format!("cn={name},ou=Groups,{BASE}"));
-    let (all, helpdesk, dynamic) = (group("All"), group("SSPR-Helpdesk"), group("Dynamic"));
+    let all = group("All");
+    let helpdesk = group("SSPR-Helpdesk");
+    let dynamic = group("Dynamic");
     // All holds itself, a posixGroup, and carol through two further groups.
     server
         .modify(&format!(
@@ -372,8 +378,8 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
     };
     let before = accounts(directory, &Listing::default()).await.len();
     server.modify(&(0..1010).map(user).collect::<String>()).await;
-    let (mut pages, mut listed) =
-        (directory.list(&Listing { expiry: true, ..Listing::default() }).await.unwrap(), 0);
+    let mut pages = directory.list(&Listing { expiry: true, ..Listing::default() }).await.unwrap();
+    let mut listed = 0;
     while let Some(page) = pages.next().await.unwrap() {
         listed += page.len();
         // Another paged search must not end the list.

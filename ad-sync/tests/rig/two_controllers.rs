@@ -148,7 +148,8 @@ async fn both_controllers_are_discovered_from_the_domain_or_from_one_of_them() {
 }
 
 async fn a_controller_is_killed_before_each_call(domain: &Domain, dies: usize) {
-    let (round, [dead, alive]) = (dies as u8, [dies, 1 - dies].map(|which| &domain.controllers[which]));
+    let round = dies as u8;
+    let [dead, alive] = [dies, 1 - dies].map(|which| &domain.controllers[which]);
     undo(dead).await;
     let calls = Call::ALL.into_iter().filter(|call| dies == 0 || !call.begins_at_the_first());
     let mut visits = Vec::new();
@@ -207,7 +208,8 @@ async fn a_controller_is_killed_while_it_works_on_each_call(domain: &Domain) {
         let servers = relays.iter().map(Relay::url).collect();
         (relays, LdapsSettings { servers, ..domain.settings.clone() })
     };
-    let (mut visits, mut leaders) = (Vec::new(), Vec::new());
+    let mut visits = Vec::new();
+    let mut leaders = Vec::new();
     // `FindNear` chooses among the controllers that DNS names, and the relays are not among them.
     for call in Call::ALL.into_iter().filter(|call| *call != Call::FindNear) {
         let (relays, settings) = relays().await;
@@ -270,8 +272,8 @@ async fn a_controller_is_killed_while_it_works_on_each_call(domain: &Domain) {
 }
 
 async fn a_container_is_kept_on_the_primary_controller(domain: &Domain) {
-    let (realm, name) =
-        (RealmId(uuid::Uuid::nil()), dn(&format!("CN=_QPMStorageContainer,CN=System,{BASE}")));
+    let realm = RealmId(uuid::Uuid::nil());
+    let name = dn(&format!("CN=_QPMStorageContainer,CN=System,{BASE}"));
     let names = Arc::clone(&domain.names);
     let container =
         container::open(realm, CONNECTION, &domain.settings, names, SERVICE_PASSWORD.into(), &name).unwrap();

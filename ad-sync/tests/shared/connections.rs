@@ -69,7 +69,8 @@ pub(crate) fn missing(report: &RightsReport) -> Vec<String> {
 
 /// The account names in a list, sorted.
 pub(crate) async fn accounts(directory: &dyn Directory, listing: &Listing) -> Vec<String> {
-    let (mut pages, mut accounts) = (directory.list(listing).await.unwrap(), Vec::new());
+    let mut pages = directory.list(listing).await.unwrap();
+    let mut accounts = Vec::new();
     while let Some(page) = pages.next().await.unwrap() {
         accounts.extend(page.into_iter().map(|user| user.account));
     }

@@ -49,7 +49,8 @@ impl Point {
         let mut point = Self { offer: Offer::read(&keywords), ..Self::default() };
         for keyword in &keywords {
             let Some((name, value)) = keyword.split_once(['=', ':']) else { continue };
-            let (name, value) = (name.trim().to_ascii_lowercase(), value.trim());
+            let name = name.trim().to_ascii_lowercase();
+            let value = value.trim();
             let text = || Some(value.to_owned()).filter(|value| !value.is_empty());
             match name.as_str() {
                 "configuration.server_urls" => {

@@ -27,7 +27,8 @@ impl Client<'_> {
         if !users.is_empty() {
             let each: String =
                 users.iter().map(|user| format!("(objectGUID={})", escaped(user.to_bytes_le()))).collect();
-            let (base, filter) = (directory.domain()?, format!("(|{each})"));
+            let base = directory.domain()?;
+            let filter = format!("(|{each})");
             let search = Search {
                 base: &base,
                 scope: Scope::Subtree,

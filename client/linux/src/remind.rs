@@ -40,7 +40,8 @@ pub(crate) fn in_terminal() -> Result<(), Failure> {
 
 /// Ends when the user needs no reminder.
 pub(crate) fn on_desktop() -> Result<(), Failure> {
-    let (language, mut failures) = (Language::of(&locale()), 0);
+    let language = Language::of(&locale());
+    let mut failures = 0;
     loop {
         let computer = Computer::read()?;
         match due(&computer, &language).and_then(|due| due.map(|due| notify(&due, &language)).transpose()) {

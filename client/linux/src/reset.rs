@@ -62,7 +62,8 @@ pub(crate) fn run(screen: &str) -> Result<(), Failure> {
         _ => return Err(Failure::Usage),
     };
     let mut pam = Conversation::open()?;
-    let (user, typed) = (pam.receive()?, pam.receive()?);
+    let user = pam.receive()?;
+    let typed = pam.receive()?;
     let Some(call) = Call::of(&typed) else { return Ok(pam.send(Kind::Continue, "")?) };
     // A console has no Arabic letters, and neither has the message on the screen of SDDM.
     let language = Some(Language::of(&locale())).filter(|one| screen == Screen::Dialog || one.fits_console());
@@ -123,7 +124,8 @@ impl Dialogue<'_> {
 
     /// An empty answer ends it.
     fn begin(&mut self, client: Client<'_>) -> Reset {
-        let (mut refusal, mut shown) = (None::<String>, None);
+        let mut refusal = None::<String>;
+        let mut shown = None;
         loop {
             let prompt = match client.begin(&mut self.cache, self.user) {
                 Ok(prompt) => prompt,
@@ -151,7 +153,8 @@ impl Dialogue<'_> {
         is_new: bool,
         refusal: Option<String>,
     ) -> io::Result<Option<Zeroizing<String>>> {
-        let (mut lines, label) = (prompt.lines(&self.language), Text::AskResponse.of(&self.language));
+        let mut lines = prompt.lines(&self.language);
+        let label = Text::AskResponse.of(&self.language);
         let typed = match self.screen {
             Screen::Field => {
                 lines.push(Text::InOneField.of(&self.language).to_owned());

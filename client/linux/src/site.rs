@@ -19,7 +19,8 @@ pub(crate) fn url() -> Result<(), Failure> {
 
 pub(crate) fn link() -> Result<(), Failure> {
     let computer = Computer::read()?;
-    let (url, settings) = (choose(&computer)?, &computer.settings);
+    let url = choose(&computer)?;
+    let settings = &computer.settings;
     let bypass = settings.proxy.as_ref().map(|proxy| proxy.bypass.as_slice()).unwrap_or_default();
     let text = settings.link_text(&Language::of(&locale()));
     print(
@@ -42,7 +43,8 @@ pub(crate) fn choose(computer: &Computer) -> Result<String, Failure> {
 fn first_open(urls: &[String]) -> Option<&String> {
     let end = Instant::now() + CONNECT_TIMEOUT;
     let try_one = |url: &String| {
-        let ((sender, answer), target) = (mpsc::channel(), Target::parse(url));
+        let (sender, answer) = mpsc::channel();
+        let target = Target::parse(url);
         std::thread::spawn(move || {
             sender.send(target.is_some_and(|target| connects(&target.host, target.port)))
         });

@@ -119,7 +119,9 @@ impl Cache {
         let uid = account.text()?.split(':').nth(2).and_then(|uid| uid.parse::<u32>().ok());
         let uid = uid.ok_or_else(|| io::Error::other("getent printed no user id"))?;
         let filter = format!("(&(objectCategory=user)(uidNumber={uid})(|({HASH}=*)({LAST_ONLINE}=*)))");
-        let (config, now, mut found) = (Config::read(), Kernel.now()?.calendar, Vec::new());
+        let config = Config::read();
+        let now = Kernel.now()?.calendar;
+        let mut found = Vec::new();
         for domain in config.domains() {
             let database = Path::new("/var/lib/sss/db").join(format!("cache_{domain}.ldb"));
             if database.try_exists()? {
@@ -151,7 +153,8 @@ impl Cache {
 
     /// `lastOnlineAuth` stays, so that SSSD's limit on the age of a cached logon still holds.
     fn write(database: &Path, entry: &Entry, password: &str) -> io::Result<()> {
-        let (dn, now) = (ldif::line("dn", &entry.dn), Kernel.now()?.calendar);
+        let dn = ldif::line("dn", &entry.dn);
+        let now = Kernel.now()?.calendar;
         // Deleting the old value fails if SSSD has removed or changed it since the search.
         let old = Zeroizing::new(ldif::line(HASH, entry.text(HASH).unwrap_or_default()));
         let new = Zeroizing::new(ldif::line(HASH, &*new_hash(password)?));

@@ -24,7 +24,8 @@ fn offline_reset(computer: &Computer, is_enrolled: bool) -> &'static str {
 
 pub(crate) fn as_text() -> Result<(), Failure> {
     let computer = Computer::read()?;
-    let (remembered, status) = (computer.store.remembered()?, computer.client().status()?);
+    let remembered = computer.store.remembered()?;
+    let status = computer.client().status()?;
     let now = Kernel.now()?.calendar;
     let urls = remembered.urls(&computer.settings);
     print(format_args!(
@@ -37,14 +38,16 @@ pub(crate) fn as_text() -> Result<(), Failure> {
     }
     print(format_args!("offline reset:  {}", offline_reset(&computer, status.is_some())))?;
     let Some(status) = status else { return Ok(()) };
-    let (key, days) = (status.keys.computer.fingerprint(), now.saturating_sub(status.keys.made) / 86_400);
+    let key = status.keys.computer.fingerprint();
+    let days = now.saturating_sub(status.keys.made) / 86_400;
     print(format_args!("computer:       {}, key {key}, {days} days old", status.computer))?;
     print(format_args!("realm:          {}, key {}", status.realm, status.keys.realm.fingerprint()))
 }
 
 pub(crate) fn as_json() -> Result<(), Failure> {
     let computer = Computer::read()?;
-    let (remembered, status) = (computer.store.remembered()?, computer.client().status()?);
+    let remembered = computer.store.remembered()?;
+    let status = computer.client().status()?;
     print(json!({
         "urls": remembered.urls(&computer.settings),
         "synced": Some(remembered.synced).filter(|synced| *synced > 0),

@@ -8,7 +8,8 @@ use crate::{Failure, print};
 const PROGRAM: &str = concat!("linux ", env!("CARGO_PKG_VERSION"));
 
 pub(crate) fn run() -> Result<(), Failure> {
-    let (computer, sssd) = (Computer::read()?, Config::read());
+    let computer = Computer::read()?;
+    let sssd = Config::read();
     let log = |failure: &Failure| match failure {
         Failure::Offline(why) => computer.log.detail(why),
         other => computer.log.error(other.text()),

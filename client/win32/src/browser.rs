@@ -55,7 +55,8 @@ impl Visit<'_> {
     }
 
     fn run_in(self, frame: &Frame) -> windows_core::Result<End> {
-        let (window, room) = (HWND(frame.window), frame.show(800, 640));
+        let window = HWND(frame.window);
+        let room = frame.show(800, 640);
         let area = RECT { left: 0, top: 0, right: room.right, bottom: room.bottom };
         let site: IOleClientSite = Site::new(window, area, self.allows).into();
         let empty = VARIANT::default();
@@ -71,8 +72,8 @@ impl Visit<'_> {
                 .cast::<IConnectionPointContainer>()?
                 .FindConnectionPoint(&DWebBrowserEvents2::IID)?
                 .Advise(&site)?;
-            let (browser, active) =
-                (control.cast::<IWebBrowser2>()?, control.cast::<IOleInPlaceActiveObject>()?);
+            let browser = control.cast::<IWebBrowser2>()?;
+            let active = control.cast::<IOleInPlaceActiveObject>()?;
             browser.SetSilent(VARIANT_TRUE)?;
             let _ = browser.SetRegisterAsDropTarget(VARIANT_FALSE);
             browser.Navigate(&BSTR::from(self.url), empty, empty, empty, empty)?;

@@ -74,7 +74,8 @@ pub fn is_remote_session() -> bool {
 
 /// The NetBIOS name of the computer's domain. A computer that is joined to Entra ID only has none.
 pub fn domain() -> io::Result<String> {
-    let (mut name, mut status) = (null_mut(), 0);
+    let mut name = null_mut();
+    let mut status = 0;
     // SAFETY: a success returns a text, which is read before it is freed.
     let domain = unsafe {
         check_code("finding the domain", network::NetGetJoinInformation(null(), &mut name, &mut status))?;
@@ -97,7 +98,8 @@ pub fn controller(of_domain: Option<&str>, again: bool) -> io::Result<String> {
     let wanted =
         domain::DS_DIRECTORY_SERVICE_REQUIRED | domain::DS_WRITABLE_REQUIRED | domain::DS_RETURN_DNS_NAME;
     let flags = wanted | if again { domain::DS_FORCE_REDISCOVERY } else { 0 };
-    let (name, mut found) = (of_domain.map(wide), null_mut());
+    let name = of_domain.map(wide);
+    let mut found = null_mut();
     let name = name.as_ref().map_or(null(), Vec::as_ptr);
     // SAFETY: the name is null or ends with a zero. A success returns a buffer, which is read before it is freed.
     unsafe {

@@ -108,11 +108,15 @@ impl Drop for Drawing {
 impl Frame {
     /// `place` is left, top, width and height.
     fn add(&self, class: &str, text: &str, style: u32, place: [i32; 4], font: &Drawing) -> io::Result<HWND> {
-        let (class, text, style) = (wide(class), wide(text), style | api::WS_CHILD | api::WS_VISIBLE);
-        let ([left, top, width, height], none) = (place, null_mut());
+        let class = wide(class);
+        let text = wide(text);
+        let style = style | api::WS_CHILD | api::WS_VISIBLE;
+        let [left, top, width, height] = place;
+        let none = null_mut();
         // SAFETY: both texts end with a zero, and the font outlives the frame.
         unsafe {
-            let (class, text) = (class.as_ptr(), text.as_ptr());
+            let class = class.as_ptr();
+            let text = text.as_ptr();
             let control = api::CreateWindowExW(
                 0,
                 class,
@@ -153,7 +157,8 @@ impl Form {
         let large = Drawing::font("Consolas", 36, gdi::FW_BOLD);
         let qr = self.qr.as_deref().map(Drawing::qr);
         let frame = Frame::new(&self.title, self.is_right_to_left)?;
-        let (full, side) = (WIDTH - 2 * MARGIN, qr.as_ref().map_or(0, |(_, side)| *side));
+        let full = WIDTH - 2 * MARGIN;
+        let side = qr.as_ref().map_or(0, |(_, side)| *side);
         let mut top = MARGIN;
         let write = |top: &mut i32, text: &str, font: &Drawing, is_latin: bool| -> io::Result<()> {
             let width = if *top < MARGIN + side { full - side - GAP } else { full };
@@ -196,7 +201,8 @@ impl Form {
             input = Some(control);
             top += 28 + GAP;
         }
-        let (mut left, mut focus) = (MARGIN, input);
+        let mut left = MARGIN;
+        let mut focus = input;
         for (text, id, kind) in [
             (Some(&self.confirm), api::IDOK, api::BS_DEFPUSHBUTTON),
             (self.cancel.as_ref(), api::IDCANCEL, api::BS_PUSHBUTTON),
@@ -215,7 +221,8 @@ impl Form {
 }
 
 fn wait(frame: &Frame, input: Option<HWND>, focus: HWND, idle: Duration) -> Option<Zeroizing<String>> {
-    let (mut units, mut length) = (Zeroizing::new([0_u16; LONGEST + 1]), 0);
+    let mut units = Zeroizing::new([0_u16; LONGEST + 1]);
+    let mut length = 0;
     // SAFETY: all windows exist, and the buffer has the length that the call is given.
     let end = unsafe {
         if let Some(input) = input {

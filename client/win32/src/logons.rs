@@ -127,8 +127,12 @@ pub fn change_cached_password(user: &User, password: &str) -> io::Result<()> {
     block.request.DomainName = counted(domain, &user.domain)?;
     block.request.AccountName = counted(name, &user.name)?;
     block.request.NewPassword = counted(new, password)?;
-    let (mut connection, mut package, mut answer, mut status) = (null_mut(), 0, null_mut(), 0);
-    let (request, bytes) = (memory.as_ptr().cast(), size_of::<Block>() as u32);
+    let mut connection = null_mut();
+    let mut package = 0;
+    let mut answer = null_mut();
+    let mut status = 0;
+    let request = memory.as_ptr().cast();
+    let bytes = size_of::<Block>() as u32;
     // SAFETY: the block outlives the call. Connection and answer are given back after their use.
     unsafe {
         check_status(

@@ -58,7 +58,8 @@ pub fn is_system() -> io::Result<bool> {
 /// Runs a program without privileges and at medium integrity, and returns its exit code. From SYSTEM it runs as a new
 /// logon of LOCAL SERVICE, which is anonymous on the network. From another account it runs as that one.
 pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
-    let (own, mut session) = (Token::own()?, 0_u32);
+    let own = Token::own()?;
+    let mut session = 0_u32;
     let place = (&raw mut session).cast();
     // SAFETY: this class is a number of four bytes.
     check("finding the session", unsafe {
@@ -74,7 +75,8 @@ pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
     let job = job(jobs::JOB_OBJECT_LIMIT_ACTIVE_PROCESS, UI_LIMITS)?;
     // SAFETY: the job is open, and Windows checks the window. Without the grant the program's window has no owner.
     unsafe { jobs::UserHandleGrantAccess(logon_screen::owner(), job.as_raw_handle(), 1) };
-    let (child, mut code) = (spawn(program, arguments, Some(&restricted(&token)?), job)?, 0);
+    let child = spawn(program, arguments, Some(&restricted(&token)?), job)?;
+    let mut code = 0;
     // SAFETY: the handle is open.
     unsafe {
         threads::WaitForSingleObject(child.process.as_raw_handle(), threads::INFINITE);
@@ -84,7 +86,8 @@ pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
 }
 
 fn local_service(session: u32) -> io::Result<Token> {
-    let (name, domain) = (wide("LocalService"), wide("NT AUTHORITY"));
+    let name = wide("LocalService");
+    let domain = wide("NT AUTHORITY");
     // SAFETY: both texts end with a zero, and the call writes a new handle. The session is a number of four bytes.
     unsafe {
         let log_on = |to| LogonUserW(name.as_ptr(), domain.as_ptr(), null(), LOGON32_LOGON_SERVICE, 0, to);
@@ -96,8 +99,8 @@ fn local_service(session: u32) -> io::Result<Token> {
 }
 
 fn restricted(token: &Token) -> io::Result<Token> {
-    let (administrators, medium) =
-        (security::sid(security::ADMINISTRATORS)?, security::sid(MEDIUM_INTEGRITY)?);
+    let administrators = security::sid(security::ADMINISTRATORS)?;
+    let medium = security::sid(MEDIUM_INTEGRITY)?;
     let disabled = SID_AND_ATTRIBUTES { Sid: administrators.0, Attributes: 0 };
     let label = SID_AND_ATTRIBUTES { Sid: medium.0, Attributes: INTEGRITY };
     // SAFETY: the SIDs outlive the calls, and the first call writes a new handle.
@@ -105,7 +108,8 @@ fn restricted(token: &Token) -> io::Result<Token> {
         let token = Token::from("dropping privileges", |to| {
             CreateRestrictedToken(token.raw(), DISABLE_MAX_PRIVILEGE, 1, &disabled, 0, null(), 0, null(), to)
         })?;
-        let (place, bytes) = (ptr::from_ref(&label).cast(), size_of_val(&label) as u32);
+        let place = ptr::from_ref(&label).cast();
+        let bytes = size_of_val(&label) as u32;
         check("lowering the integrity", SetTokenInformation(token.raw(), TokenIntegrityLevel, place, bytes))?;
         Ok(token)
     }
@@ -214,7 +218,8 @@ fn job(limit: u32, ui_limits: u32) -> io::Result<OwnedHandle> {
 
 fn name_of(object: HANDLE) -> io::Result<String> {
     let mut name = [0_u16; 256];
-    let (place, bytes) = (name.as_mut_ptr().cast(), size_of_val(&name) as u32);
+    let place = name.as_mut_ptr().cast();
+    let bytes = size_of_val(&name) as u32;
     // SAFETY: the buffer has that many bytes.
     let named =
         unsafe { desktops::GetUserObjectInformationW(object, desktops::UOI_NAME, place, bytes, &mut 0) };
@@ -226,7 +231,8 @@ fn spawn(program: &Path, arguments: &[&str], token: Option<&Token>, job: OwnedHa
         return Err(io::Error::other("an argument has a quotation mark or a backslash"));
     }
     let quoted: String = arguments.iter().map(|argument| format!(" \"{argument}\"")).collect();
-    let (path, mut line) = (wide(program), wide(format!("\"{}\"{quoted}", program.display())));
+    let path = wide(program);
+    let mut line = wide(format!("\"{}\"{quoted}", program.display()));
     let [station, desktop] = station_and_desktop().map(name_of);
     let mut desktop = wide(format!(r"{}\{}", station?, desktop?));
     let startup = threads::STARTUPINFOW {
@@ -234,10 +240,13 @@ fn spawn(program: &Path, arguments: &[&str], token: Option<&Token>, job: OwnedHa
         lpDesktop: desktop.as_mut_ptr(),
         ..Default::default()
     };
-    let (mut started, mut environment) = (threads::PROCESS_INFORMATION::default(), null_mut());
+    let mut started = threads::PROCESS_INFORMATION::default();
+    let mut environment = null_mut();
     let flags = threads::CREATE_SUSPENDED | threads::CREATE_UNICODE_ENVIRONMENT;
-    let (path, line, no, step) =
-        (path.as_ptr(), line.as_mut_ptr(), null(), format!("starting {}", program.display()));
+    let path = path.as_ptr();
+    let line = line.as_mut_ptr();
+    let no = null();
+    let step = format!("starting {}", program.display());
     // SAFETY: all texts end with a zero and outlive the calls. A success writes two new handles.
     unsafe {
         if let Some(token) = token.map(Token::raw) {

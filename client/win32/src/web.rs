@@ -85,10 +85,12 @@ pub fn status_of(site: &Target, proxy: Option<&str>) -> Result<u32, Unanswered> 
 }
 
 fn request(site: &Target, proxy: Option<&str>) -> io::Result<u32> {
-    let (host, path, mut status) = (wide(&site.host), wide(&site.path), 0_u32);
+    let host = wide(&site.host);
+    let path = wide(&site.path);
+    let mut status = 0_u32;
     let flags = if site.is_tls { http::WINHTTP_FLAG_SECURE } else { 0 };
-    let (session, wanted) =
-        (Handle::session(proxy)?, http::WINHTTP_QUERY_STATUS_CODE | http::WINHTTP_QUERY_FLAG_NUMBER);
+    let session = Handle::session(proxy)?;
+    let wanted = http::WINHTTP_QUERY_STATUS_CODE | http::WINHTTP_QUERY_FLAG_NUMBER;
     // SAFETY: the texts end with a zero, each handle outlives those made from it, and the status has four bytes.
     unsafe {
         http::WinHttpSetTimeouts(session.0, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);

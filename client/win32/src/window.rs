@@ -93,7 +93,8 @@ impl Frame {
     const STYLE: u32 = api::WS_POPUP | api::WS_CAPTION | api::WS_SYSMENU | api::WS_CLIPCHILDREN;
 
     pub(crate) fn new(title: &str, is_right_to_left: bool) -> io::Result<Self> {
-        let (name, title) = (wide("passquorum"), wide(title));
+        let name = wide("passquorum");
+        let title = wide(title);
         let extended = api::WS_EX_TOPMOST | if is_right_to_left { api::WS_EX_LAYOUTRTL } else { 0 };
         END.set(None);
         // SAFETY: both texts end with a zero. A second registration of the class fails without harm.
@@ -110,7 +111,9 @@ impl Frame {
             let hook =
                 api::SetWindowsHookExW(api::WH_CBT, Some(refuse_dialogs), null_mut(), GetCurrentThreadId());
             check("shutting out dialogs", (!hook.is_null()).into())?;
-            let (name, title, none) = (name.as_ptr(), title.as_ptr(), null_mut());
+            let name = name.as_ptr();
+            let title = title.as_ptr();
+            let none = null_mut();
             let create = |owner| {
                 api::CreateWindowExW(
                     extended,
@@ -142,8 +145,10 @@ impl Frame {
         unsafe {
             api::AdjustWindowRect(&mut area, Self::STYLE, 0);
             let [across, down] = [api::SM_CXSCREEN, api::SM_CYSCREEN].map(|side| api::GetSystemMetrics(side));
-            let (width, height) = ((area.right - area.left).min(across), (area.bottom - area.top).min(down));
-            let (left, top) = ((across - width) / 2, (down - height) / 2);
+            let width = (area.right - area.left).min(across);
+            let height = (area.bottom - area.top).min(down);
+            let left = (across - width) / 2;
+            let top = (down - height) / 2;
             api::SetWindowPos(self.window, api::HWND_TOPMOST, left, top, width, height, api::SWP_SHOWWINDOW);
             api::SetForegroundWindow(self.window);
             api::GetClientRect(self.window, &mut area);
@@ -153,7 +158,8 @@ impl Frame {
 
     /// Passes messages on, except those that `takes`. The window counts as closed after `idle` without a key or a click.
     pub(crate) fn run(&self, idle: Duration, takes: impl Fn(&mut MSG) -> bool) -> End {
-        let (mut message, mut used) = (MSG::default(), Instant::now());
+        let mut message = MSG::default();
+        let mut used = Instant::now();
         // SAFETY: the window exists, and the message is one that Windows has written.
         unsafe {
             api::SetTimer(self.window, 1, 10_000, None);

@@ -39,7 +39,9 @@ enum State {
 pub(crate) fn show(idle: Duration) -> Result<(), String> {
     toolkit::start(include_str!("style.css"))?;
     let layout = Layout::build(include_str!("link.ui"), &[])?;
-    let (frame, button, label) = (layout.get("frame")?, layout.get("button")?, layout.get("label")?);
+    let frame = layout.get("frame")?;
+    let button = layout.get("button")?;
+    let label = layout.get("label")?;
     let state = State::Hidden { problem: String::new(), next: Instant::now() };
     let link = Rc::new(RefCell::new(Link { frame, button: button.clone(), label, idle, state }));
     let clicked = Rc::clone(&link);

@@ -59,7 +59,8 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
     ] {
         layout.get(name)?.set_text(c"label", text);
     }
-    let (frame, view) = (layout.get("frame")?, layout.get("view")?);
+    let frame = layout.get("frame")?;
+    let view = layout.get("view")?;
     let pages = Pages {
         stack: layout.get("pages")?,
         heading: layout.get("heading")?,
@@ -136,7 +137,8 @@ fn watch_input(frame: &Object, view: &Object, idle: Duration) {
 fn follow_loading(view: &Object, pages: &Pages, language: &Language) {
     let unreachable = [Text::Unreachable, Text::UnreachableAdvice].map(|text| text.of(language));
     let untrusted = [Text::Untrusted, Text::UntrustedAdvice].map(|text| text.of(language));
-    let (shown, page) = (pages.clone(), view.clone());
+    let shown = pages.clone();
+    let page = view.clone();
     view.on(c"load-changed", move |event| {
         match event.choice(1) {
             Some(webkit::LOAD_COMMITTED) => {

@@ -70,7 +70,8 @@ impl Groups {
     }
 
     fn with_nested(&self, group: String) -> Named {
-        let (mut names, mut open) = (HashSet::new(), vec![group]);
+        let mut names = HashSet::new();
+        let mut open = vec![group];
         while let Some(group) = open.pop() {
             let inner = self.inner.get(&group).into_iter().flatten();
             if names.insert(group) {
@@ -89,7 +90,8 @@ pub(crate) fn list(
 ) -> Result<Listing, DirectoryError> {
     let names_groups = policies.iter().any(|policy| policy.scope.groups().next().is_some());
     let groups = if names_groups { Groups::read(directory, domain)? } else { Groups::default() };
-    let (mut named, mut problems) = (HashMap::new(), Vec::new());
+    let mut named = HashMap::new();
+    let mut problems = Vec::new();
     for Policy { name: policy, scope, .. } in policies {
         let ous = scope.ous().map(|name| (name, Kind::Any));
         for (name, kind) in ous.chain(scope.groups().map(|name| (name, Kind::Group))) {

@@ -122,7 +122,8 @@ impl<D: Directory, H: Host> Agent<D, H> {
 
         let is_installed =
             || LocalRules::load(folder).is_ok_and(|rules| rules.head.version == published.version);
-        let (was_installed, start) = (is_installed(), host.now());
+        let was_installed = is_installed();
+        let start = host.now();
         let is_due = listed.as_ref().is_none_or(|last| {
             let is_urgent = last.version != published.version || last.result.is_ok() && !was_installed;
             is_urgent || start >= last.not_before && (last.usn != root.usn || last.result.is_err())
@@ -166,7 +167,8 @@ impl<D: Directory, H: Host> Agent<D, H> {
             problems: problems.iter().map(Problem::to_string).collect(),
         };
         // One round early, so that the report is never older than promised.
-        let (now, lasts) = (self.host.now(), report::EVERY.saturating_sub(self.config.interval));
+        let now = self.host.now();
+        let lasts = report::EVERY.saturating_sub(self.config.interval);
         if self.reported.as_ref().is_none_or(|(last, at)| *last != report || now - *at >= lasts) {
             let written = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
             let fresh = AgentReport { written, ..report.clone() };

@@ -76,7 +76,8 @@ impl Config {
         if cfg!(windows) && folder.is_some() {
             return Err(Invalid::Folder);
         }
-        let (folder, interval) = (folder.map(Folder::at).unwrap_or_default(), Duration::from_secs(interval));
+        let folder = folder.map(Folder::at).unwrap_or_default();
+        let interval = Duration::from_secs(interval);
         Ok(Self { realm, realm_key, container, folder, breach_source, socket, interval })
     }
 }

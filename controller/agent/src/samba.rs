@@ -29,7 +29,8 @@ pub(crate) fn serve(config: &Path, run: fn(&Path, &Receiver<()>) -> io::Result<(
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
     let (stop, stopped) = mpsc::channel();
     for kind in [SignalKind::terminate(), SignalKind::interrupt()] {
-        let (mut signals, stop) = (runtime.block_on(async { signal(kind) })?, stop.clone());
+        let mut signals = runtime.block_on(async { signal(kind) })?;
+        let stop = stop.clone();
         runtime.spawn(async move { signals.recv().await.map(|()| stop.send(())) });
     }
     std::thread::spawn(move || runtime.block_on(std::future::pending::<()>()));

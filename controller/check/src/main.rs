@@ -39,7 +39,8 @@ fn main() -> ExitCode {
         }
     };
     let variable = |name| std::env::var_os(name).unwrap_or_default().to_string_lossy().into_owned();
-    let (account, full_name) = (variable("SAMBA_CPS_ACCOUNT_NAME"), variable("SAMBA_CPS_FULL_NAME"));
+    let account = variable("SAMBA_CPS_ACCOUNT_NAME");
+    let full_name = variable("SAMBA_CPS_FULL_NAME");
     let request = Request { account: &account, full_name: &full_name, password: &password };
     match judge(request, &folder, || LocalRules::load(&folder), &mut |event| event.log()) {
         Verdict::Exempt => ExitCode::SUCCESS,
@@ -49,7 +50,8 @@ fn main() -> ExitCode {
 }
 
 fn read_password() -> io::Result<String> {
-    let (mut input, mut bytes) = (io::stdin().lock(), Vec::new());
+    let mut input = io::stdin().lock();
+    let mut bytes = Vec::new();
     input.by_ref().take(MOST_BYTES).read_to_end(&mut bytes)?;
     // Samba refuses the password if the pipe closes before it has written all.
     io::copy(&mut input, &mut io::sink())?;
@@ -63,7 +65,8 @@ fn is_complex(request: Request<'_>) -> bool {
     let rule = Rule::Complexity(ComplexityRule::OF_DOMAIN);
     let is_met = rule.accepts(request.password, &Facts::of(&request.owner(), &WordLists::new()));
     if !is_met {
-        let (account, policy) = (request.account.into(), "(domain)".into());
+        let account = request.account.into();
+        let policy = "(domain)".into();
         Event::Refused(Refusal { account, policy, rules: vec![rule.name()] }).log();
     }
     is_met

@@ -72,7 +72,8 @@ fn accepts(request: Request<'_>) -> bool {
 /// The rules in the local file, which is read again only when it has changed.
 fn rules() -> Result<Arc<LocalRules>, Unusable> {
     let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
-    let (former, confirmed) = (cache().clone(), Instant::now());
+    let former = cache().clone();
+    let confirmed = Instant::now();
     if let Some(former) = former.as_ref().filter(|former| confirmed - former.confirmed < BETWEEN_LOOKS) {
         return Ok(former.rules.clone());
     }

@@ -19,7 +19,9 @@ pub fn policy(name: &str, groups: &[&str], rules: Vec<Rule>) -> Policy {
 
 #[must_use]
 pub fn published(policies: Vec<Policy>) -> Published {
-    let (realm, container, lists) = (String::new(), String::new(), WordLists::new());
+    let realm = String::new();
+    let container = String::new();
+    let lists = WordLists::new();
     let rules = RuleSet { realm, container, on_failure: OnFailure::Open, policies, lists, breaches: None };
     Published { issued: 1, version: rules.version(), rules }
 }
@@ -40,7 +42,8 @@ pub(crate) fn of_corpus() -> io::Result<(Published, Vec<(String, Account)>)> {
 
 /// Writes the rules, the users and the breached passwords of the corpus.
 pub fn install_corpus(folder: &Folder) -> io::Result<Corpus> {
-    let (corpus, (published, accounts)) = (Corpus::read()?, of_corpus()?);
+    let corpus = Corpus::read()?;
+    let (published, accounts) = of_corpus()?;
     folder.put(Item::Rules, &encode(&published, &accounts)?)?;
     folder.put(Item::Breaches, &short_list(corpus.breached.iter().map(String::as_str)))?;
     Ok(corpus)

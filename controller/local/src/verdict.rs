@@ -78,7 +78,8 @@ pub fn judge<R: Borrow<LocalRules>>(
         Ok(Err(unusable)) => Some(unusable.to_string()),
         Err(_) => None,
     };
-    let (account, on_failure) = (request.account.to_owned(), folder.on_failure());
+    let account = request.account.to_owned();
+    let on_failure = folder.on_failure();
     log(match reason {
         Some(reason) => Event::RulesUnusable { account, reason, on_failure },
         None => Event::Panic { account, on_failure },
@@ -105,12 +106,14 @@ fn by_rules(
     };
     let policy =
         |place: Option<usize>| place.map(|place| policies.get(place).ok_or(Unusable::Damaged)).transpose();
-    let (enforced, shadow) = (policy(choice.enforced)?, policy(choice.shadow)?);
+    let enforced = policy(choice.enforced)?;
+    let shadow = policy(choice.shadow)?;
 
     let needs =
         |is_it: fn(&Rule) -> bool| enforced.iter().chain(&shadow).flat_map(|policy| &policy.rules).any(is_it);
     let needs_lists = needs(|rule| matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty()));
-    let (owner, no_lists) = (Owner { attributes, ..request.owner() }, WordLists::new());
+    let owner = Owner { attributes, ..request.owner() };
+    let no_lists = WordLists::new();
     let facts = Facts {
         is_breached: needs(|rule| matches!(rule, Rule::Breached(_))) && is_breached(request, folder, log),
         ..Facts::of(&owner, if needs_lists { rules.lists()? } else { &no_lists })
@@ -181,7 +184,8 @@ mod tests {
 
         /// The verdict, and the numbers of the events.
         fn ask(&self, account: &str, password: &str) -> (Verdict, Vec<u16>) {
-            let (request, mut events) = (Request { account, full_name: "", password }, Vec::new());
+            let request = Request { account, full_name: "", password };
+            let mut events = Vec::new();
             let load = || LocalRules::load(&self.folder);
             (judge(request, &self.folder, load, &mut |event| events.push(event.number())), events)
         }
@@ -276,8 +280,8 @@ mod tests {
         let controller = Controller::with(Vec::new(), &[]);
         for (on_failure, verdict) in [(OnFailure::Open, Accepted), (OnFailure::Closed, Refused)] {
             controller.folder.set_on_failure(on_failure).unwrap();
-            let (request, mut events) =
-                (Request { account: "ada", full_name: "", password: "x" }, Vec::new());
+            let request = Request { account: "ada", full_name: "", password: "x" };
+            let mut events = Vec::new();
             let judged = judge::<LocalRules>(request, &controller.folder, || panic!(), &mut |event| {
                 events.push(event)
             });

@@ -21,7 +21,8 @@ pub fn report(source: &str, kind: Kind, number: u16, text: &str) {
         Kind::Warning => EVENTLOG_WARNING_TYPE,
         Kind::Error => EVENTLOG_ERROR_TYPE,
     };
-    let (source, text) = (wide(source), wide(text));
+    let source = wide(source);
+    let text = wide(text);
     // SAFETY: both texts end with a zero and outlive the calls. The handle is used only while it is open.
     unsafe {
         let log = RegisterEventSourceW(null(), source.as_ptr());

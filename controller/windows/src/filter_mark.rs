@@ -13,10 +13,12 @@ const KEY: &str = r"SYSTEM\CurrentControlSet\Control\passquorum-filter-loaded";
 
 /// If this fails, the agent reports the filter as not active.
 pub fn set() {
-    let (name, mut key) = (wide(KEY), null_mut());
+    let name = wide(KEY);
+    let mut key = null_mut();
     // SAFETY: the name ends with a zero, and the key is closed only if it was opened.
     unsafe {
-        let (root, option) = (HKEY_LOCAL_MACHINE, REG_OPTION_VOLATILE);
+        let root = HKEY_LOCAL_MACHINE;
+        let option = REG_OPTION_VOLATILE;
         if RegCreateKeyExW(root, name.as_ptr(), 0, null(), option, KEY_READ, null(), &mut key, null_mut())
             == 0
         {
@@ -27,7 +29,8 @@ pub fn set() {
 
 #[must_use]
 pub fn is_set() -> bool {
-    let (name, mut key) = (wide(KEY), null_mut());
+    let name = wide(KEY);
+    let mut key = null_mut();
     // SAFETY: the name ends with a zero, and the key is closed only if it was opened.
     unsafe {
         RegOpenKeyExW(HKEY_LOCAL_MACHINE, name.as_ptr(), 0, KEY_READ, &mut key) == 0 && RegCloseKey(key) == 0

@@ -61,7 +61,8 @@ pub fn remove_at_restart(path: &Path) -> io::Result<()> {
 }
 
 fn create(path: &Path) -> io::Result<()> {
-    let (access, mut descriptor) = (wide(ACCESS), Local(null_mut()));
+    let access = wide(ACCESS);
+    let mut descriptor = Local(null_mut());
     // SAFETY: both texts end with a zero, and the descriptor outlives its use.
     unsafe {
         let parse = ConvertStringSecurityDescriptorToSecurityDescriptorW;
@@ -81,11 +82,15 @@ fn create(path: &Path) -> io::Result<()> {
 
 /// The owner, and each account with any right.
 fn accounts(folder: &File) -> io::Result<Vec<String>> {
-    let (mut owner, mut list, mut descriptor) = (null_mut(), null_mut(), Local(null_mut()));
-    let (handle, parts) = (folder.as_raw_handle(), OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION);
+    let mut owner = null_mut();
+    let mut list = null_mut();
+    let mut descriptor = Local(null_mut());
+    let handle = folder.as_raw_handle();
+    let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
     // SAFETY: owner and list lie in the descriptor, which outlives their use. An entry's type is read before its SID.
     unsafe {
-        let (kind, all) = (SE_FILE_OBJECT, &mut descriptor.0);
+        let kind = SE_FILE_OBJECT;
+        let all = &mut descriptor.0;
         let read = GetSecurityInfo(handle, kind, parts, &mut owner, null_mut(), &mut list, null_mut(), all);
         check_code("reading the folder's permissions", read)?;
         if owner.is_null() || list.is_null() {

@@ -138,7 +138,9 @@ impl Connection {
     }
 
     pub fn search(&mut self, search: &Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), LdapError> {
-        let (session, base, filter) = (self.session.0, wide(search.base), wide(search.filter));
+        let session = self.session.0;
+        let base = wide(search.base);
+        let filter = wide(search.filter);
         let names: Vec<_> = search.attributes.iter().map(wide).collect();
         let attributes: Vec<_> = names.iter().map(|name| name.as_ptr()).chain([null()]).collect();
         let (scope, page_size) = match search.scope {
@@ -195,8 +197,11 @@ impl Connection {
 
     /// Empty after the last page.
     fn next_cookie(&self, page: &Owned<LDAPMessage>) -> Result<Vec<u8>, LdapError> {
-        let (session, mut controls) = (self.session.0, Owned(null_mut(), api::ldap_controls_freeW));
-        let (mut result, mut count, mut cookie) = (0, 0, null_mut());
+        let session = self.session.0;
+        let mut controls = Owned(null_mut(), api::ldap_controls_freeW);
+        let mut result = 0;
+        let mut count = 0;
+        let mut cookie = null_mut();
         // SAFETY: the page is a result of this session, and stays ours. The cookie is copied before it is freed.
         unsafe {
             let code = api::ldap_parse_resultW(

@@ -46,8 +46,12 @@ pub unsafe fn sid_text(sid: PSID) -> io::Result<String> {
 
 /// The domain and the name of an account.
 pub fn account_of(sid_text: &str) -> io::Result<(String, String)> {
-    let (sid, mut domain, mut name, mut kind) = (sid(sid_text)?, [0; 257], [0; 257], 0);
-    let (to_name, to_domain) = (name.as_mut_ptr(), domain.as_mut_ptr());
+    let sid = sid(sid_text)?;
+    let mut domain = [0; 257];
+    let mut name = [0; 257];
+    let mut kind = 0;
+    let to_name = name.as_mut_ptr();
+    let to_domain = domain.as_mut_ptr();
     // SAFETY: both buffers are longer than the call is told.
     let found =
         unsafe { LookupAccountSidW(null(), sid.0, to_name, &mut 256, to_domain, &mut 256, &mut kind) };
@@ -80,7 +84,8 @@ impl Token {
     /// The SID in the answer to a class that has one at this offset.
     fn sid(&self, class: TOKEN_INFORMATION_CLASS, offset: usize) -> io::Result<String> {
         let mut buffer = [0_u64; 32];
-        let (bytes, start) = (size_of_val(&buffer) as u32, buffer.as_mut_ptr());
+        let bytes = size_of_val(&buffer) as u32;
+        let start = buffer.as_mut_ptr();
         // SAFETY: the buffer is aligned, and holds the structure with the longest SID.
         unsafe {
             check("reading the token", GetTokenInformation(self.raw(), class, start.cast(), bytes, &mut 0))?;
@@ -110,8 +115,11 @@ pub unsafe fn allow(object: HANDLE, kind: SE_OBJECT_TYPE, who: &str, rights: Opt
         grfInheritance: 0,
         Trustee: TRUSTEE_W { ptstrName: who.0.cast(), ..TRUSTEE_W::default() },
     };
-    let (mut descriptor, mut old, mut new) = (Local(null_mut()), null_mut(), Local(null_mut()));
-    let (part, none) = (DACL_SECURITY_INFORMATION, null_mut());
+    let mut descriptor = Local(null_mut());
+    let mut old = null_mut();
+    let mut new = Local(null_mut());
+    let part = DACL_SECURITY_INFORMATION;
+    let none = null_mut();
     // SAFETY: as the caller promises. The old list lies in the descriptor, which outlives its use.
     unsafe {
         let read = GetSecurityInfo(object, kind, part, none, none, &mut old, null_mut(), &mut descriptor.0);

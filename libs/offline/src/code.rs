@@ -87,7 +87,8 @@ impl<const LETTERS: usize, const GROUP: usize> FromStr for Code<LETTERS, GROUP> 
         if found != LETTERS {
             return Err(CodeError::Length { expected: LETTERS, found });
         }
-        let (mut bits, mut remainder) = (0, 0);
+        let mut bits = 0;
+        let mut remainder = 0;
         for letter in letters {
             let value = ALPHABET.find(plain(letter)).ok_or(CodeError::Letter(letter))? as u64;
             (bits, remainder) = (bits << LETTER_BITS | value, step(remainder, value));

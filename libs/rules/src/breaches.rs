@@ -150,7 +150,8 @@ impl<F: Read + Seek> BreachedPasswords<F> {
         let mut numbers = [0; 16];
         read_at(&mut self.file, self.head.index() + 8 * bucket, &mut numbers)?;
         let (first, end) = numbers.split_at(8);
-        let (first, end) = (first_eight(first), first_eight(end));
+        let first = first_eight(first);
+        let end = first_eight(end);
         let count =
             end.checked_sub(first).filter(|count| *count < MOST_IN_BUCKET && end <= self.head.entries);
         let count = count.ok_or_else(|| io::Error::other("the file is damaged; build it again"))?;

@@ -265,7 +265,8 @@ mod tests {
 
     #[test]
     fn rules_on_earlier_passwords_refuse_only_what_the_facts_show() {
-        let (owner, lists) = (Owner::default(), WordLists::new());
+        let owner = Owner::default();
+        let lists = WordLists::new();
         let unknown = Facts::of(&owner, &lists);
         for requirement in [Requirement::NotSimilar(1), Requirement::NotUsedBefore(5), Requirement::MinAge(1)]
         {

@@ -130,7 +130,8 @@ impl SortedLines {
 
     /// The first word that does not sort before the text.
     fn first_from(&self, text: &str) -> Option<&[u8]> {
-        let (mut rest, mut found) = (self.0.as_bytes(), None);
+        let mut rest = self.0.as_bytes();
+        let mut found = None;
         while !rest.is_empty() {
             let middle = rest.get(..rest.len() / 2)?;
             let start = middle.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);

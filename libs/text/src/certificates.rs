@@ -81,7 +81,8 @@ impl Certificates {
 
     /// Adds the certificates in a text. Returns whether the text also contains certificate requests.
     fn add_text(&mut self, text: &str) -> Result<bool, NoCertificate> {
-        let (mut blocks, mut is_request) = (Blocks { text, at: 0 }, false);
+        let mut blocks = Blocks { text, at: 0 };
+        let mut is_request = false;
         while let Some(Block { label, body, line }) = blocks.next()? {
             let before = self.der.len();
             match label {
@@ -159,7 +160,8 @@ impl Certificates {
         while let Some(place) = next {
             let signed = self.der.remove(place);
             let is_above = |der: &Vec<u8>| {
-                let (above, below) = (der::parts(der), der::parts(&signed));
+                let above = der::parts(der);
+                let below = der::parts(&signed);
                 above.zip(below).is_some_and(|(above, below)| above.subject == below.issuer)
             };
             next = self.der.iter().position(is_above);
@@ -184,7 +186,8 @@ pub fn authorities(text: &str) -> Result<String, NoCertificate> {
 
 /// Whether the text is plain PEM, so that every library can read all its certificates.
 fn is_plain(text: &str) -> bool {
-    let (mut blocks, mut only_certificates) = (Blocks { text, at: 0 }, true);
+    let mut blocks = Blocks { text, at: 0 };
+    let mut only_certificates = true;
     while let Ok(Some(Block { label, body, .. })) = blocks.next() {
         only_certificates &= label == "CERTIFICATE" && body.lines().all(|line| line.trim() == line);
     }

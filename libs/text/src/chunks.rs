@@ -27,7 +27,8 @@ pub fn split(bytes: &[u8], fence: impl Display) -> Result<Vec<Vec<u8>>, TooLarge
     if pieces.len() > PIECES {
         return Err(TooLarge);
     }
-    let (count, hash) = (pieces.len(), hash(bytes));
+    let count = pieces.len();
+    let hash = hash(bytes);
     let value = |(place, piece): (usize, &&[u8])| {
         let mut value = format!("{PREFIX} {fence} {}/{count} {hash} ", place + 1).into_bytes();
         value.extend_from_slice(piece);
@@ -63,9 +64,13 @@ pub fn join(values: &[&[u8]]) -> Option<Vec<u8>> {
     let mut common = None;
     for value in whole {
         let mut parts = value.splitn(5, |byte| *byte == b' ');
-        let (prefix, fence, place, hash) = (parts.next()?, parts.next()?, parts.next()?, parts.next()?);
+        let prefix = parts.next()?;
+        let fence = parts.next()?;
+        let place = parts.next()?;
+        let hash = parts.next()?;
         let (place, count) = std::str::from_utf8(place).ok()?.split_once('/')?;
-        let (place, count): (usize, usize) = (place.parse().ok()?, count.parse().ok()?);
+        let place: usize = place.parse().ok()?;
+        let count: usize = count.parse().ok()?;
         let of_all = (prefix, fence, count, hash);
         if prefix != PREFIX.as_bytes() || *common.get_or_insert(of_all) != of_all {
             return None;
@@ -106,7 +111,8 @@ mod tests {
 
     #[test]
     fn mixed_missing_and_changed_pieces_are_detected() {
-        let (one, two) = (split(&large("a"), FENCE).unwrap(), split(&large("b"), FENCE).unwrap());
+        let one = split(&large("a"), FENCE).unwrap();
+        let two = split(&large("b"), FENCE).unwrap();
         let later = split(&large("a"), "3.142").unwrap();
         assert_eq!(joined(&one), Some(large("a")));
         let mut changed = one.clone();

@@ -75,7 +75,8 @@ fn take(input: &[u8], depth: usize) -> Option<(Value<'_>, &[u8])> {
 
 /// The values inside a value; `None` if the content is malformed.
 fn inside(content: &[u8]) -> Option<Vec<Value<'_>>> {
-    let (mut values, mut left) = (Vec::new(), content);
+    let mut values = Vec::new();
+    let mut left = content;
     while !left.is_empty() {
         let (value, after) = take(left, DEEPEST)?;
         values.push(value);

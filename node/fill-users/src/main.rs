@@ -53,7 +53,8 @@ async fn main() -> Result<(), Failure> {
 
 impl Filler {
     async fn start(dir: &Path) -> Result<Self, Failure> {
-        let (config, env) = (file::load(&DataDir::at(dir))?, Env::real()?);
+        let config = file::load(&DataDir::at(dir))?;
+        let env = Env::real()?;
         let keys =
             NodeKeys::load(&KeyFolder { path: config.data.keys(), protection: env.protection.clone() })?;
         let cluster = start_cluster(&config, peer_tls(&keys)?, &env).await?;
@@ -74,16 +75,19 @@ impl Filler {
             (CredentialKind::Passkey, "Laptop", passkey, 0),
             (CredentialKind::RecoveryCodes, "", Value::Null, Credential::CODES),
         ] {
-            let (id, added) = (CredentialId(fresh_uuid(&*self.env.entropy)), self.env.clock.now());
+            let id = CredentialId(fresh_uuid(&*self.env.entropy));
+            let added = self.env.clock.now();
             let content = credentials::seal(&self.keyring, subject, id, name.to_owned(), secret);
-            let (content, codes) = (content.map_err(|failure| failure.to_string())?, random_hashes(codes));
+            let content = content.map_err(|failure| failure.to_string())?;
+            let codes = random_hashes(codes);
             let credential =
                 Credential { id, kind, content, added, last_used: None, counter: 0, drift: 0, codes };
             let change = CredentialChange::Add(credential);
             self.commit(subject, Action::ChangeCredential { subject, by: None, change, mails: Vec::new() })
                 .await?;
         }
-        let (newest, keep) = (random_hashes(EARLIER_PASSWORDS as usize), EARLIER_PASSWORDS);
+        let newest = random_hashes(EARLIER_PASSWORDS as usize);
+        let keep = EARLIER_PASSWORDS;
         self.commit(subject, Action::RememberPasswords { subject, newest, keep, long: None }).await
     }
 

@@ -126,7 +126,8 @@ async fn files(stores: &[&dyn Store]) -> Result<()> {
 }
 
 async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
-    let (users, mut taken) = (count / 10 + 1, 0);
+    let users = count / 10 + 1;
+    let mut taken = 0;
     let at = |seq| END.minus(PERIOD).plus(Span(PERIOD.0 / count * seq));
     for batch in 0..count.div_ceil(BATCH) {
         let numbers = batch * BATCH + 1..=count.min((batch + 1) * BATCH);
@@ -147,7 +148,8 @@ async fn copy(source: &dyn Store, target: &dyn Store) -> Result<u64> {
 }
 
 async fn read(store: &dyn Store, selection: Selection) -> Result<u64> {
-    let (mut count, mut before) = (0, None);
+    let mut count = 0;
+    let mut before = None;
     loop {
         let page = store.read(&selection, before, 10_000).await?;
         let Some((place, _)) = page.last() else { return Ok(count) };

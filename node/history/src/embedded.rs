@@ -69,7 +69,8 @@ impl Embedded {
         W: FnOnce(&Tables<'_>) -> std::result::Result<T, SqliteError> + Send + 'static,
     {
         let mut held = Arc::clone(&self.connection).lock_owned().await;
-        let (path, keys) = (self.path.clone(), self.keys.clone());
+        let path = self.path.clone();
+        let keys = self.keys.clone();
         let job = move || {
             let path = path.as_deref();
             let open = || path.map_or_else(|| file::in_memory(&keys), |path| file::open(path, &keys));
@@ -128,7 +129,8 @@ impl Store for Embedded {
         before: Option<Offset>,
         most: usize,
     ) -> Result<Vec<(Offset, Entry)>> {
-        let (selection, before) = (selection.clone(), before.map_or(i64::MAX, |place| signed(place.0)));
+        let selection = selection.clone();
+        let before = before.map_or(i64::MAX, |place| signed(place.0));
         self.run(move |tables| {
             let entries = tables.read(&selection, before, most)?.into_iter().map(Row::into_entry);
             Ok(entries.collect::<Result<_>>()?)

@@ -131,10 +131,8 @@ impl Store for Postgres {
     }
 
     async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>> {
-        let (rest, after) = (
-            "WHERE subject > $1 ORDER BY subject LIMIT $2",
-            after.map(KeyedHash::to_hex).unwrap_or_default(),
-        );
+        let rest = "WHERE subject > $1 ORDER BY subject LIMIT $2";
+        let after = after.map(KeyedHash::to_hex).unwrap_or_default();
         self.run(|on| async move { users::select(&on.client, rest, &[&after, &signed(most)]).await }).await
     }
 

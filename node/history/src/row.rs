@@ -85,7 +85,8 @@ impl Row {
     }
 
     pub(crate) fn into_entry(self) -> Result<(Offset, Entry), HistoryError> {
-        let (place, seq) = (Offset(unsigned(self.place)), self.seq);
+        let place = Offset(unsigned(self.place));
+        let seq = self.seq;
         let changed = || HistoryError(format!("entry {seq} was changed; run passquorum history verify"));
         Ok((place, self.parsed().ok_or_else(changed)?))
     }

@@ -74,12 +74,14 @@ fn has_work(state: &State) -> bool {
 impl ControllerWatch {
     /// Runs until the cluster ends. A change of the configuration or of the leader starts a new round at once.
     pub async fn run(self) {
-        let (mut leadership, mut states) = (self.leadership.clone(), self.states.clone());
+        let mut leadership = self.leadership.clone();
+        let mut states = self.states.clone();
         let revision = |state: &State| state.config().map(|config| config.revision);
         loop {
             let term = leadership.borrow_and_update().term_of(self.node);
             let state = Arc::clone(&states.borrow());
-            let (seen, term_with_work) = (revision(&state), term.filter(|_| has_work(&state)));
+            let seen = revision(&state);
+            let term_with_work = term.filter(|_| has_work(&state));
             drop(state);
             let round = async {
                 if let Some(term) = term_with_work {

@@ -174,7 +174,9 @@ mod tests {
 
     /// The input of a command that ignores it.
     fn told() -> ScriptInput {
-        let (user, form, values) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let user = BTreeMap::new();
+        let form = BTreeMap::new();
+        let values = BTreeMap::new();
         ScriptInput { phase: Phase::Executing, time: None, person: None, user, form, values }
     }
 

@@ -194,7 +194,8 @@ impl MailSender {
             if self.term() != Some(term) {
                 return;
             }
-            let (this, config) = (Arc::clone(&self), Arc::clone(&config));
+            let this = Arc::clone(&self);
+            let config = Arc::clone(&config);
             tokio::spawn(async move {
                 this.attempt(term, &mail, &config, place).await;
             });
@@ -245,7 +246,9 @@ impl MailSender {
         mut ends: Timestamp,
         hold: &mut Hold,
     ) -> Result<MailResult, MailTrouble> {
-        let (mut trouble, mut refusal, mut is_put_off) = (None, None, false);
+        let mut trouble = None;
+        let mut refusal = None;
+        let mut is_put_off = false;
         let mut left = u64::try_from(settings.servers.len()).unwrap_or(u64::MAX);
         for server in &settings.servers {
             let account = match self.account(server) {
@@ -284,7 +287,8 @@ impl MailSender {
                     refusal = refusal.or(Some(MailResult::Refused { code }));
                 }
                 SendOutcome::NotNow(setback) => {
-                    let (server, why) = (server.address(), setback.why);
+                    let server = server.address();
+                    let why = setback.why;
                     tracing::warn!(server, why, "a mail server did not accept a mail for now");
                     is_put_off |= setback.trouble != MailTrouble::Unreachable;
                     trouble = Some(setback.trouble);

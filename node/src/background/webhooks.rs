@@ -163,11 +163,13 @@ enum Receiver {
 
 impl Receiver {
     fn of(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, NotTaken> {
-        let (host, port) = (webhook.url.host(), webhook.url.port());
+        let host = webhook.url.host();
+        let port = webhook.url.port();
         Ok(match &webhook.url {
             ReceiverUrl::Http(url) => {
                 let server = Server::new(host, port, url.is_secure().then(|| trusted(webhook)).transpose()?)?;
-                let (authority, tokens) = (url.authority().to_owned(), AccessTokens::default());
+                let authority = url.authority().to_owned();
+                let tokens = AccessTokens::default();
                 Self::Http { server: server.through(proxy), authority, path: url.path(), tokens }
             }
             ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted(webhook)?)?),
@@ -245,7 +247,10 @@ impl WebhookSender {
     /// Sends records to one webhook while it is configured and this node leads. Each batch takes the present settings.
     async fn serve(self: Arc<Self>, term: u64, id: WebhookId) {
         let mut states = self.states.clone();
-        let (mut server, mut until, mut failures, mut before) = (None, None, 0_u32, None);
+        let mut server = None;
+        let mut until = None;
+        let mut failures = 0_u32;
+        let mut before = None;
         loop {
             let (webhook, seen) = {
                 let state = states.borrow_and_update();
@@ -305,7 +310,8 @@ impl WebhookSender {
         else {
             return Next::News;
         };
-        let (from, to) = (batch.after, batch.to);
+        let from = batch.after;
+        let to = batch.to;
         if batch.is_empty() {
             if to.saturating_sub(from) >= PASSED_OVER {
                 self.move_on(webhook, from, WebhookStep::Skipped { to }).await;

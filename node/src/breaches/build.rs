@@ -146,7 +146,8 @@ fn look_again(list: &Path, made: &Path, sample: &Sample) -> Result<bool, BuildEr
             return Err(BuildError::Lost(made.to_owned()));
         }
     }
-    let (mut known, mut known_as_md5) = (0, 0);
+    let mut known = 0;
+    let mut known_as_md5 = 0;
     for (password, md5) in COMMON {
         known += usize::from(holds(head.hash.key(password))?);
         known_as_md5 += usize::from(head.hash == PasswordHash::Ntlm && holds(md5)?);
@@ -217,7 +218,8 @@ fn shortest_line(hash: PasswordHash) -> u64 {
 pub(super) fn hash_of(line: &[u8]) -> Option<(PasswordHash, u64)> {
     let line = line.trim_ascii();
     let mut parts = line.splitn(2, |byte| matches!(byte, b':' | b',' | b';' | b'\t'));
-    let (hash, count) = (parts.next()?, parts.next());
+    let hash = parts.next()?;
+    let count = parts.next();
     let sort = match hash.len() {
         40 => PasswordHash::Sha1,
         32 => PasswordHash::Ntlm,

@@ -39,7 +39,8 @@ pub fn check_export(file: &BreachFile, export: impl BufRead) -> Result<Findings,
     if list.head().hash != PasswordHash::Ntlm {
         return Err(ExportError::NotNtlm);
     }
-    let (mut lines, mut findings) = (Lines::new(export), Findings::default());
+    let mut lines = Lines::new(export);
+    let mut findings = Findings::default();
     loop {
         let number = lines.number() + 1;
         let line = lines.next_line().map_err(|error| match error {
@@ -94,7 +95,8 @@ mod tests {
 
     fn checked(list: &str, export: &[u8]) -> Result<Findings, ExportError> {
         let folder = tempfile::tempdir().unwrap();
-        let (published, file) = (folder.path().join("published"), BreachFile(folder.path().join("list")));
+        let published = folder.path().join("published");
+        let file = BreachFile(folder.path().join("list"));
         std::fs::write(&published, list).unwrap();
         build(&published, ListForm::Hashes, &file.0, &mut |_, _| {}).unwrap();
         check_export(&file, export)
@@ -102,7 +104,8 @@ mod tests {
 
     #[test]
     fn each_form_of_export_names_the_users_whose_password_is_on_the_list() {
-        let (other, lm) = ("0123456789abcdef0123456789abcdef", "X".repeat(32));
+        let other = "0123456789abcdef0123456789abcdef";
+        let lm = "X".repeat(32);
         let export = format!(
             "ann:{}\r\nbob:1104:{lm}:{KNOWN}:[U          ]:LCT-6763F0A1:\r\n\r\ncy:{other}\r\nPC1$:{KNOWN}\r\nGuest:501:{lm}:{lm}:[DU]:\r\nkiosk:502:NO LM-HASH***:NO NT-HASH***:::\r\ncy_history0:{KNOWN}",
             KNOWN.to_lowercase()

@@ -31,7 +31,8 @@ fn published(passwords: &[String], hash: PasswordHash) -> String {
 
 /// The file that is built from a list.
 fn made(folder: &tempfile::TempDir, list: &str, form: ListForm) -> Result<BreachFile, BuildError> {
-    let (from, to) = (folder.path().join("list.txt"), folder.path().join("list"));
+    let from = folder.path().join("list.txt");
+    let to = folder.path().join("list");
     std::fs::write(&from, list).unwrap();
     build(&from, form, &to, &mut |_, _| {}).map(|_| BreachFile(to))
 }
@@ -112,7 +113,8 @@ fn utf16(text: &str) -> Vec<u8> {
 /// Builds a file from the bytes of a list.
 fn made_of(list: &[u8], form: ListForm) -> Result<(Built, BreachFile), BuildError> {
     let folder = tempfile::tempdir().unwrap().keep();
-    let (from, to) = (folder.join("list.txt"), folder.join("list"));
+    let from = folder.join("list.txt");
+    let to = folder.join("list");
     std::fs::write(&from, list).unwrap();
     build(&from, form, &to, &mut |_, _| {}).map(|built| (built, BreachFile(to)))
 }

@@ -83,7 +83,9 @@ fn put(into: &mut Value, example: Value) {
 
 /// Splits a line into words as a shell does.
 fn words(line: &str) -> Vec<String> {
-    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
+    let mut words = Vec::new();
+    let mut word = None::<String>;
+    let mut quote = None;
     for c in line.chars() {
         match quote {
             Some(end) if c == end => quote = None,

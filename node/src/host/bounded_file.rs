@@ -17,7 +17,8 @@ pub(crate) fn read_open(file: File) -> io::Result<Vec<u8>> {
 
 /// The file may be a pipe, which has no length.
 pub(crate) fn read_at_most(file: File, mib: u64) -> io::Result<Vec<u8>> {
-    let (max, length) = (mib << 20, file.metadata()?.len());
+    let max = mib << 20;
+    let length = file.metadata()?.len();
     let too_large =
         || io::Error::other(format!("it is larger than {mib} MiB; check that it is the right file"));
     // Allocates once: growing would leave copies of a secret behind.

@@ -141,7 +141,8 @@ mod tests {
     #[test]
     fn a_file_is_sealed_with_the_credential_and_opens_with_no_other_and_under_no_other_name() {
         let folder = tempfile::tempdir().unwrap();
-        let (path, other_path) = (folder.path().join("a.key"), folder.path().join("b.key"));
+        let path = folder.path().join("a.key");
+        let other_path = folder.path().join("b.key");
         let (_kept, protection) = with("0123456789abcdef");
         protection.write(&path, b"private").unwrap();
         let stored = std::fs::read(&path).unwrap();

@@ -95,7 +95,8 @@ pub async fn serve(
         while connections.try_join_next().is_some() {}
         match accepted {
             Ok((stream, peer)) => {
-                let (port, stop) = (Arc::clone(&port), stop.clone());
+                let port = Arc::clone(&port);
+                let stop = stop.clone();
                 connections.spawn(async move {
                     if let Err(error) = port.serve(stream, peer.ip(), room, stop).await {
                         tracing::debug!(%error, "a connection ended before its first request");

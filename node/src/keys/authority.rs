@@ -432,8 +432,8 @@ mod tests {
 
     /// A company's root authority and an intermediate one with its key, all PEM.
     fn company(usages: Vec<KeyUsagePurpose>) -> (String, String, String) {
-        let (root_key, key) =
-            (KeyPair::generate().unwrap(), KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap());
+        let root_key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
         let valid = Validity::lasting(NOW, Span::hours(24 * 365));
         let mut root = params("Example Root", valid);
         root.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);

@@ -353,7 +353,8 @@ mod tests {
     #[test]
     fn a_wrap_opens_with_the_key_it_was_made_for_and_in_its_realm_only() {
         let ring = ring();
-        let (own, other) = (WrapKey::generate(&SystemEntropy), WrapKey::generate(&SystemEntropy));
+        let own = WrapKey::generate(&SystemEntropy);
+        let other = WrapKey::generate(&SystemEntropy);
         let wrap = ring.wrap_for(&own.public()).unwrap();
         let sealed = ring.seal(Purpose::Profile, b"", b"clear").unwrap();
         let joined = Keyring::empty(Arc::new(SystemEntropy));

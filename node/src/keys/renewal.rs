@@ -170,7 +170,8 @@ impl Renewal {
             }
             self.reload_site();
             let plan = *self.plan.lock().await;
-            let (now, leadership) = (self.clock.now(), self.source.leadership());
+            let now = self.clock.now();
+            let leadership = self.source.leadership();
             let is_early = now < plan.valid.from && self.source.clock_is_fit();
             if let Some(begins) = authority_from.filter(|from| now < *from && self.source.clock_is_fit())
                 && self.redate_authority(begins)

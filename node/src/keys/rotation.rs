@@ -174,7 +174,8 @@ impl KeyRotation {
             let leads = || leadership.borrow().leader == Some(self.node());
             let held_up = leads() && is_held_up(&self.consensus.local());
             if held_up && !is_told {
-                let (code, remedy) = (ErrorCode::TooManyKeys, ErrorCode::TooManyKeys.remedy());
+                let code = ErrorCode::TooManyKeys;
+                let remedy = ErrorCode::TooManyKeys.remedy();
                 tracing::warn!(
                     %code,
                     "a node that held the realm's keys has left, but the data key cannot be replaced: there are too many \

@@ -267,7 +267,8 @@ impl Directories for RealmDirectories {
         request: &SelfTestRequest<'_>,
         listener: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
-        let (state, not_found) = (self.consensus.local(), || refused(DirectoryReason::NotFound));
+        let state = self.consensus.local();
+        let not_found = || refused(DirectoryReason::NotFound);
         let connection = state.config().and_then(|config| config.connection(id)).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
         let domain = TestedDomain {

@@ -192,7 +192,8 @@ impl Node {
         let trusted = config.trusted_proxies.clone();
         let limiter = ConnectionLimiter::new(config.site_connections, trusted, cluster.refusals());
         let count = |router| request_count::wrap(router, Arc::clone(&metrics), cluster.refusals());
-        let (public, local) = (under_prefix(count(public), &config.site_url), count(local));
+        let public = under_prefix(count(public), &config.site_url);
+        let local = count(local);
 
         let (stopper, stop) = stop::channel();
         let mut tasks = JoinSet::new();
@@ -222,7 +223,8 @@ impl Node {
             tasks.spawn(named("the rotation of keys", rotation));
         }
         tasks.spawn(named("the certificates", renewal.run(env.entropy, stop)));
-        let (site, peers) = (config.site_url.as_str(), config.cluster_address.as_str());
+        let site = config.site_url.as_str();
+        let peers = config.cluster_address.as_str();
         tracing::info!(node = %identity.node, role = %identity.role, site, peers, "the node is running");
         let drain = config.drain;
         Ok(Self {
@@ -252,7 +254,8 @@ impl Node {
     /// systemd's socket cannot be reached.
     pub fn tell_systemd(&mut self) -> io::Result<()> {
         let Some(manager) = Manager::of_this_process()? else { return Ok(()) };
-        let (health, probe) = (Arc::clone(&self.health), ProgressProbe::of(Arc::clone(&self.cluster)));
+        let health = Arc::clone(&self.health);
+        let probe = ProgressProbe::of(Arc::clone(&self.cluster));
         let told = systemd::keep_notified(manager, health, probe, self.stopper.listen());
         self.tasks.spawn(named("systemd's watch", told));
         Ok(())
@@ -261,7 +264,8 @@ impl Node {
 
 /// TLS between nodes with this node's keys.
 pub fn peer_tls(keys: &NodeKeys) -> Result<Arc<PeerTls>, StartError> {
-    let (identity, chain) = (keys.tls.identity, keys.tls.chain(&keys.authority));
+    let identity = keys.tls.identity;
+    let chain = keys.tls.chain(&keys.authority);
     let tls = PeerTls::new(&chain, &keys.tls.key, &keys.authority, identity.realm, identity.epoch)?;
     Ok(Arc::new(tls))
 }

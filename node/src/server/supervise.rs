@@ -81,7 +81,8 @@ impl Failed {
 /// Returns if the realm's feature level does not allow the chosen engine. A new node replays the realm's earlier levels, so the level
 /// counts only once the node has applied its own admission, and while it has not moved its log.
 async fn refused_engine(cluster: &Cluster, chosen: Option<StorageEngine>) -> JournalTooEarly {
-    let (mut states, node) = (cluster.states(), cluster.node());
+    let mut states = cluster.states();
+    let node = cluster.node();
     let level = states.wait_for(|state| state.instance(node).is_some()).await.map(|state| state.level());
     let is_in_use =
         cluster.status().members.iter().any(|member| member.id == node && member.engine == chosen);

@@ -155,7 +155,8 @@ mod tests {
         let (_, mirrored) = watch::channel(MirrorStatus::Waiting);
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
         let refusals = Refusals::new(Arc::new(SystemClock));
-        let (alone, tls) = (Arc::new(FakeConsensus::default()), crate::keys::site_tls::tests::any());
+        let alone = Arc::new(FakeConsensus::default());
+        let tls = crate::keys::site_tls::tests::any();
         Arc::new(Health::new(alone, keyring, Role::Voter, [mirrored.clone(), mirrored], refusals, tls))
     }
 

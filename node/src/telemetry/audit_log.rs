@@ -50,8 +50,10 @@ fn line(record: &AuditRecord) {
     if is_label && !tracing::event_enabled!(target: TARGET, Level::DEBUG) {
         return;
     }
-    let (actor, refused) = (kind(actor), refusal(event));
-    let (event, subject) = (kind(event), subject.map(tracing::field::display));
+    let actor = kind(actor);
+    let refused = refusal(event);
+    let event = kind(event);
+    let subject = subject.map(tracing::field::display);
     if is_label {
         tracing::debug!(target: TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
     } else {
@@ -90,7 +92,8 @@ mod tests {
 
     #[test]
     fn each_new_record_is_one_line_with_the_hash_of_a_person_and_nothing_else_of_anybody() {
-        let (mut state, person) = (State::default(), KeyedHash([7; 32]));
+        let mut state = State::default();
+        let person = KeyedHash([7; 32]);
         let before = |state: &State| state.totals().audit_seq;
         record(&mut state, 1, Actor::Anonymous, Action::Sweep);
         let seen = before(&state);

@@ -75,7 +75,8 @@ impl Exporter {
         let (told, ended) = oneshot::channel();
         let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
         let sender = |signal, inbox| {
-            let (collector, counts) = (Arc::clone(&collector), Arc::clone(&counts));
+            let collector = Arc::clone(&collector);
+            let counts = Arc::clone(&counts);
             Sender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&trouble))
         };
         let logs = sender(Signal::Logs, inboxes.logs);

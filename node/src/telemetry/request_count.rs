@@ -115,7 +115,8 @@ mod tests {
         let refusals = Refusals::new(Arc::new(SystemClock));
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
         let tls = crate::keys::site_tls::tests::any();
-        let (alone, role) = (Arc::new(FakeConsensus::default()), Role::Voter);
+        let alone = Arc::new(FakeConsensus::default());
+        let role = Role::Voter;
         let health = Arc::new(Health::new(
             alone,
             keyring,

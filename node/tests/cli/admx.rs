@@ -48,7 +48,8 @@ fn elements<'d>(policy: &Node<'d, 'd>) -> Vec<Node<'d, 'd>> {
 
 #[test]
 fn each_string_and_presentation_is_referred_to_and_there() {
-    let (template, words) = (parse(TEMPLATE, "policyDefinitions"), parse(WORDS, "policyDefinitionResources"));
+    let template = parse(TEMPLATE, "policyDefinitions");
+    let words = parse(WORDS, "policyDefinitionResources");
     for (kind, tag) in [("string", "string"), ("presentation", "presentation")] {
         let there = once(all(&words, tag).map(|node| of(&node, "id")));
         let referred = references(&template, kind);
@@ -66,7 +67,8 @@ fn each_string_and_presentation_is_referred_to_and_there() {
 
 #[test]
 fn each_element_has_its_field_in_the_presentation_and_no_field_is_without() {
-    let (template, words) = (parse(TEMPLATE, "policyDefinitions"), parse(WORDS, "policyDefinitionResources"));
+    let template = parse(TEMPLATE, "policyDefinitions");
+    let words = parse(WORDS, "policyDefinitionResources");
     for policy in all(&template, "policy") {
         let elements = elements(&policy);
         let Some(reference) = policy.attribute("presentation") else {
@@ -93,7 +95,8 @@ fn each_element_has_its_field_in_the_presentation_and_no_field_is_without() {
             if element.has_tag_name((NAMESPACE, "decimal")) {
                 let number =
                     |node: &Node<'_, '_>, name| node.attribute(name).unwrap().parse::<u32>().unwrap();
-                let (least, most) = (number(element, "minValue"), number(element, "maxValue"));
+                let least = number(element, "minValue");
+                let most = number(element, "maxValue");
                 assert!((least..=most).contains(&number(field, "defaultValue")), "{field:?}");
             }
         }

@@ -81,7 +81,8 @@ async fn pages_and_metrics_are_served(realm: &Realm) {
 }
 
 fn configuration_is_exported_and_a_stale_import_refused(realm: &Realm, folder: &Path) {
-    let (dir, file) = (realm.data_dir(1), folder.join("config.json"));
+    let dir = realm.data_dir(1);
+    let file = folder.join("config.json");
     let file = file.to_str().unwrap();
     assert_eq!(run(&["config", "export", "--dir", &dir, file]).code, 0);
     let imported = run(&["config", "import", "--dir", &dir, file]);

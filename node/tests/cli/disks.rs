@@ -14,7 +14,8 @@ async fn an_old_copy_of_a_data_directory_is_refused_and_the_realm_goes_on() {
     let folder = tempfile::tempdir().unwrap();
     let dir = folder.path().join("d");
     let mut realm = Realm::start(&dir).await;
-    let (data, old) = (PathBuf::from(realm.data_dir(2)), folder.path().join("old"));
+    let data = PathBuf::from(realm.data_dir(2));
+    let old = folder.path().join("old");
     realm.put(1, "before", "1").await;
     realm.kill(2).await;
     copy(&data, &old);
@@ -45,7 +46,8 @@ async fn damage_of_any_stored_file_is_named_at_start_and_nothing_is_served() {
         realm.put(1, &format!("label-{number}"), &"x".repeat(3000)).await;
     }
     realm.kill(2).await;
-    let (data, good) = (PathBuf::from(realm.data_dir(2)), folder.path().join("good"));
+    let data = PathBuf::from(realm.data_dir(2));
+    let good = folder.path().join("good");
     copy(&data, &good);
     for (file, code) in [
         ("store/log/0000000001.segment", "PQ-CORRUPT"),

@@ -85,7 +85,8 @@ fn mute_server() -> String {
 /// The address of a mail server for one session, and the verbs that it hears.
 fn mail_server() -> (String, Receiver<String>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let (address, (hear, heard)) = (listener.local_addr().unwrap().to_string(), channel());
+    let address = listener.local_addr().unwrap().to_string();
+    let (hear, heard) = channel();
     std::thread::spawn(move || {
         let (mut stream, _) = listener.accept().unwrap();
         stream.write_all(b"220 mail\r\n").unwrap();
@@ -103,7 +104,8 @@ async fn a_newcomer_is_led_from_step_to_step_and_told_of_a_controller_that_is_no
     let next = || node.done("status").out.split_once("NEXT: ").map(|(_, step)| step.to_owned());
     assert!(next().unwrap().contains("passquorum connection set --alias"));
 
-    let (server, dir) = (mute_server(), node.dir());
+    let server = mute_server();
+    let dir = node.dir();
     let line = format!(
         "connection set --alias CORP --server ldaps://{server} --base DC=a --bind-name svc@a --authorities {dir}/keys/authority.crt"
     );
@@ -152,7 +154,8 @@ async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped
 
     let recipient = run(&["backup", "keygen", &format!("{dir}/key")]).out;
     node.done(&format!("backup {dir}/backup --recipient {}", recipient.trim()));
-    let (mute, (server, heard)) = (mute_server(), mail_server());
+    let mute = mute_server();
+    let (server, heard) = mail_server();
     node.done(&format!(
         "mail set --security none --sender it@corp.example --server {mute} --server {server}"
     ));
@@ -179,7 +182,8 @@ async fn the_check_follows_backup_mail_servers_and_queue_and_a_node_that_stopped
 async fn a_wrong_clock_is_found_and_the_network_cannot_start_a_check() {
     let folder = tempfile::tempdir().unwrap();
     let mut realm = Realm::start(&folder.path().join("demo")).await;
-    let (well, late) = (realm.data_dir(1), realm.data_dir(3));
+    let well = realm.data_dir(1);
+    let late = realm.data_dir(3);
     assert_eq!(verdicts(&checked(&well).1, "directory"), ["ok"]);
     let path = "/local/controller-check/00000000-0000-0000-0000-000000000001";
     assert_eq!(realm.send(Method::POST, 1, path, "").await.status(), 404);

@@ -15,7 +15,9 @@ fn a_backup_of_the_release_before_is_whole_and_restored_at_its_level() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let backup = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/golden/earlier.backup");
-    let (backup, secret, dir) = (backup.to_str().unwrap(), path("secret"), path("node"));
+    let backup = backup.to_str().unwrap();
+    let secret = path("secret");
+    let dir = path("node");
     let mut file = File::options().write(true).create_new(true).mode(0o600).open(&secret).unwrap();
     file.write_all(PASSPHRASE.as_bytes()).unwrap();
 

@@ -46,7 +46,8 @@ fn intermediate() -> (String, String) {
 fn a_realm_begins_below_an_authority_of_the_companys_or_not_at_all() {
     let folder = tempfile::tempdir().unwrap();
     let (pem, key) = intermediate();
-    let (certificate, dir) = (folder.path().join("authority.crt"), folder.path().join("node"));
+    let certificate = folder.path().join("authority.crt");
+    let dir = folder.path().join("node");
     std::fs::write(&certificate, &pem).unwrap();
     let certificate = certificate.display().to_string();
     let other = write_secret(folder.path().join("other.key"), &intermediate().1);

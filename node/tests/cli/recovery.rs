@@ -39,10 +39,8 @@ async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
     }
     let dir = realm.data_dir(2);
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
-    let (right, wrong) = (
-        secret(folder.path(), "right", &format!("{PASSPHRASE}\nsecond line\n")),
-        secret(folder.path(), "wrong", "planted wrong horse battery staple"),
-    );
+    let right = secret(folder.path(), "right", &format!("{PASSPHRASE}\nsecond line\n"));
+    let wrong = secret(folder.path(), "wrong", "planted wrong horse battery staple");
     let file = path("one.backup");
     let taken = done(&run(&["backup", &file, "--passphrase-file", &right, "--json", "--dir", &dir]));
     assert_eq!(taken["sections"]["labels"]["records"], 40, "{taken}");
@@ -55,7 +53,9 @@ async fn a_backup_is_sealed_whole_audited_and_what_is_wrong_with_one_is_said() {
     assert_eq!(done(&verify(&file, &right))["sections"], taken["sections"]);
     refused(&verify(&file, &wrong), "PQ-FILE-KEY");
     let bytes = std::fs::read(&file).unwrap();
-    let (cut, flipped, other) = (path("cut"), path("flipped"), path("other"));
+    let cut = path("cut");
+    let flipped = path("flipped");
+    let other = path("other");
     std::fs::write(&cut, &bytes[..bytes.len() - 1]).unwrap();
     let mut changed = bytes.clone();
     changed[bytes.len() / 2] ^= 1;
@@ -103,7 +103,8 @@ async fn a_survivor_becomes_the_realm_again_and_those_that_come_back_are_refused
     // Node 3 stops first, so that its log is shorter.
     realm.kill(3).await;
     realm.put(1, "late", "acknowledged").await;
-    let (one, three) = (realm.data_dir(1), realm.data_dir(3));
+    let one = realm.data_dir(1);
+    let three = realm.data_dir(3);
     refused(&run(&["recover", "--yes-i-accept-data-loss", "--dir", &one]), "running");
     realm.kill(2).await;
     realm.kill(1).await;
@@ -172,10 +173,8 @@ async fn one_backup_is_made_at_a_time_and_a_reader_that_leaves_makes_room() {
 #[tokio::test]
 async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_whom_it_is_sealed() {
     let folder = tempfile::tempdir().unwrap();
-    let (here, there) = (
-        Realm::start(&folder.path().join("here")).await,
-        Realm::start_with(&folder.path().join("there"), &["--nodes", "1"]).await,
-    );
+    let here = Realm::start(&folder.path().join("here")).await;
+    let there = Realm::start_with(&folder.path().join("there"), &["--nodes", "1"]).await;
     let path = |name: &str| folder.path().join(name).to_str().unwrap().to_owned();
     let authority = here.line["authority"].as_str().unwrap();
     let set = [
@@ -197,7 +196,8 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
     let ran = run_with_input(&[set.as_slice(), &[&here.data_dir(1)]].concat(), "planted-Passw0rd");
     assert_eq!(ran.code, 0, "{}", ran.err);
 
-    let (file, pass) = (path("realm.config"), secret(folder.path(), "pass", PASSPHRASE));
+    let file = path("realm.config");
+    let pass = secret(folder.path(), "pass", PASSPHRASE);
     let export = run(&[
         "config",
         "export",
@@ -229,10 +229,12 @@ async fn a_configuration_goes_to_another_realm_with_its_passwords_and_only_for_w
     let config = |realm: &Realm| -> Value {
         serde_json::from_str(&run(&["config", "show", "--dir", &realm.data_dir(1)]).out).unwrap()
     };
-    let (mut one, mut other) = (config(&here), config(&there));
+    let mut one = config(&here);
+    let mut other = config(&there);
     assert_eq!(one["policies"], other["policies"]);
     let sealed = |config: &mut Value| config["connections"][1]["endpoint"]["Ldaps"]["bind_password"].take();
-    let (ours, theirs) = (sealed(&mut one), sealed(&mut other));
+    let ours = sealed(&mut one);
+    let theirs = sealed(&mut other);
     assert!(ours != theirs && !theirs.is_null(), "encrypted again");
     assert_eq!(one["connections"], other["connections"]);
     let backup = run(&["backup", "verify", &file, "--passphrase-file", &pass]);

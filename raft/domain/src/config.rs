@@ -244,7 +244,8 @@ impl RealmConfig {
     fn checked(&self, level: FeatureLevel) -> Checker {
         let known =
             self.connections.iter().map(|connection| (connection.id, connection.has_users())).collect();
-        let (sends_mail, factors) = (self.general.mail.is_some(), self.general.factors.clone());
+        let sends_mail = self.general.mail.is_some();
+        let factors = self.general.factors.clone();
         let mut check = Checker { level, known, sends_mail, factors, problems: Vec::new() };
         check.text("general.organisation", &self.general.organisation, 1..=100);
         check.lockout("general.source_limit", &self.general.source_limit);
@@ -290,7 +291,8 @@ impl RealmConfig {
         check.history(&self.general.history);
         check.at_most_100("general.monitors", self.general.monitors.len());
         check.at_most_100("general.logging", self.general.logging.len());
-        let (mut aliases, mut ids) = (BTreeSet::new(), BTreeSet::new());
+        let mut aliases = BTreeSet::new();
+        let mut ids = BTreeSet::new();
         for (index, connection) in self.connections.iter().enumerate() {
             let at = format!("connections[{index}]");
             check.connection(&at, connection);
@@ -301,7 +303,8 @@ impl RealmConfig {
                 check.add(format!("{at}.id"), Fault::RepeatedId(Named::Connection));
             }
         }
-        let (mut names, mut ids) = (BTreeSet::new(), BTreeSet::new());
+        let mut names = BTreeSet::new();
+        let mut ids = BTreeSet::new();
         for (index, policy) in self.policies.iter().enumerate() {
             let at = format!("policies[{index}]");
             check.policy(&at, policy);

@@ -126,7 +126,8 @@ impl DistinguishedName {
     /// such a name.
     #[must_use]
     pub fn has_open_quote(&self) -> bool {
-        let (mut escaped, mut quoted) = (false, false);
+        let mut escaped = false;
+        let mut quoted = false;
         for c in self.0.chars() {
             quoted ^= c == '"' && !escaped;
             escaped = c == '\\' && !escaped;
@@ -192,7 +193,10 @@ fn normal(dn: &str) -> Vec<Vec<(String, String)>> {
 
 /// Splits at each separator that is neither escaped by a backslash nor inside quotes.
 fn unescaped<'a>(text: &'a str, separators: &[char]) -> Vec<&'a str> {
-    let (mut parts, mut start, mut escaped, mut quoted) = (Vec::new(), 0, false, false);
+    let mut parts = Vec::new();
+    let mut start = 0;
+    let mut escaped = false;
+    let mut quoted = false;
     for (at, c) in text.char_indices() {
         quoted ^= c == '"' && !escaped;
         if separators.contains(&c) && !escaped && !quoted {

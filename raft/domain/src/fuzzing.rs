@@ -112,8 +112,10 @@ pub fn names(data: &[u8]) {
         assert!(!normalized.starts_with(' ') && !normalized.ends_with(' '));
     }
     if let Ok(password) = Password::parse(first.to_owned()) {
-        let (account, display_name) = (second.to_owned(), text.to_owned());
-        let (owner, lists) = (Owner { account, display_name, ..Owner::default() }, WordLists::new());
+        let account = second.to_owned();
+        let display_name = text.to_owned();
+        let owner = Owner { account, display_name, ..Owner::default() };
+        let lists = WordLists::new();
         let facts = Facts { present: Some(second), ..Facts::of(&owner, &lists) };
         for rule in &*RULES {
             let _ = rule.accepts(password.expose(), &facts);

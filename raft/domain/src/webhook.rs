@@ -93,8 +93,8 @@ impl Webhook {
     #[must_use]
     pub fn credential_context(&self) -> Vec<u8> {
         let Self { id, url, token_url, token_client, .. } = self;
-        let (host, token_url) =
-            (url.host().to_lowercase(), token_url.as_ref().map_or("", WebhookUrl::as_str));
+        let host = url.host().to_lowercase();
+        let token_url = token_url.as_ref().map_or("", WebhookUrl::as_str);
         format!("credential {id} {host} {} {token_url} {token_client}", url.port()).into_bytes()
     }
 

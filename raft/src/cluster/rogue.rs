@@ -67,7 +67,8 @@ impl Cluster {
         let Some(address) = member.address_of(of) else { return Reply::Silence };
         let peer = member.peer(of, address);
         let term = member.metrics.borrow().current_term + 1;
-        let (candidate, leader) = (Vote::new(term, member.node.0), Vote::new_committed(term, member.node.0));
+        let candidate = Vote::new(term, member.node.0);
+        let leader = Vote::new_committed(term, member.node.0);
         match demand {
             Demand::Vote => {
                 let rpc = VoteRequest::new(candidate, member.durable.appended());

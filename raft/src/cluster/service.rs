@@ -83,7 +83,8 @@ impl Service for Member {
             Request::Append => {
                 let rpc = AppendEntriesRequest::<TypeConfig>::from_peer(&payload)?;
                 own_vote(peer, &rpc.vote)?;
-                let (vote, commit) = (rpc.vote, rpc.leader_commit);
+                let vote = rpc.vote;
+                let commit = rpc.leader_commit;
                 if vote >= self.metrics.borrow().vote {
                     // Recorded before the new leader's vote is written to this node's disk.
                     self.leader_contact.note();

@@ -73,7 +73,8 @@ mod tests {
 
     #[test]
     fn a_day_without_a_node_is_a_handful_of_lines_and_its_return_is_one() {
-        let (begun, mut absences) = (Instant::now(), Absences::default());
+        let begun = Instant::now();
+        let mut absences = Absences::default();
         let looks = (0..24 * 60 * 60).step_by(5).map(|second| begun + Duration::from_secs(second));
         let told: Vec<_> = looks.flat_map(|now| absences.note(now, &heard(false))).collect();
         let hours = |hours: u64| Duration::from_secs(hours * 60 * 60);
@@ -86,7 +87,8 @@ mod tests {
 
     #[test]
     fn one_answer_that_came_late_and_a_node_that_was_removed_are_no_news() {
-        let (begun, mut absences) = (Instant::now(), Absences::default());
+        let begun = Instant::now();
+        let mut absences = Absences::default();
         assert_eq!(absences.note(begun, &heard(false)), []);
         assert_eq!(absences.note(begun + MISSING, &heard(true)), []);
         assert_eq!(absences.note(begun + MISSING, &heard(false)), [], "it starts again");

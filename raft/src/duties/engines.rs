@@ -17,7 +17,8 @@ const ROUND: Duration = Duration::from_secs(2);
 /// Asks regularly, as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
     while let Some(member) = member.upgrade() {
-        let (voters, state) = (member.voters(), member.state());
+        let voters = member.voters();
+        let state = member.state();
         // A learner may be unable to reach other learners.
         let is_asked = |node: &NodeId| {
             *node != member.node && (voters.contains(&member.node.0) || voters.contains(&node.0))

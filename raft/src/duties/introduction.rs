@@ -52,7 +52,8 @@ pub(crate) async fn run(member: Weak<Member>, introduction: Introduction) {
             return;
         }
         let ask = |voter: NodeId| {
-            let (peer, introduction) = (member.peer(voter, roster.address(voter)), &introduction);
+            let peer = member.peer(voter, roster.address(voter));
+            let introduction = &introduction;
             async move { (voter, peer.ask::<_, Recognition>(Request::Introduce, introduction, ANSWER).await) }
         };
         let asked = if member.integrity.gate().is_open() {

@@ -151,7 +151,8 @@ impl Member {
 
     /// The members without a vote that are not leaving and are not to become voters.
     fn learners_that_stay(&self) -> BTreeSet<NodeId> {
-        let (state, voters) = (self.state(), self.voters());
+        let state = self.state();
+        let voters = self.voters();
         let nodes = state.instances().filter(|node| node.is_active() && node.role != Role::Voter);
         nodes.map(|node| node.id).filter(|node| self.is_member(*node) && !voters.contains(&node.0)).collect()
     }
@@ -172,7 +173,8 @@ impl Member {
         if dead_voter_after.is_none() && dead_learner_after.is_none() {
             return Ok(());
         }
-        let (voters, learners) = (self.staying(), self.learners_that_stay());
+        let voters = self.staying();
+        let learners = self.learners_that_stay();
         let calls =
             voters.union(&learners).map(|node| async { (!self.is_alive(*node).await).then_some(*node) });
         let silent = futures::future::join_all(calls).await.into_iter().flatten().collect();

@@ -16,7 +16,8 @@ const BETWEEN_NOTIFICATIONS: Duration = Duration::from_millis(20);
 pub(crate) async fn run(member: Arc<Member>, states: watch::Sender<Arc<State>>) {
     let mut published = member.published.clone();
     published.mark_changed();
-    let (mut pause, mut is_untold) = (pin!(sleep(Duration::ZERO)), false);
+    let mut pause = pin!(sleep(Duration::ZERO));
+    let mut is_untold = false;
     loop {
         tokio::select! {
             biased;

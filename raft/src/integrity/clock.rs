@@ -71,7 +71,8 @@ mod tests {
 
     #[test]
     fn the_round_trip_is_taken_into_account_and_both_directions_are_known() {
-        let (now, trip) = (Timestamp(100_000), Duration::from_millis(2000));
+        let now = Timestamp(100_000);
+        let trip = Duration::from_millis(2000);
         assert_eq!(ahead(now, trip, Timestamp(99_000)), 0);
         assert_eq!(ahead(now, trip, Timestamp(90_000)), 9_000);
         assert_eq!(ahead(now, trip, Timestamp(105_000)), -6_000);

@@ -241,7 +241,8 @@ mod tests {
     #[test]
     fn a_site_learner_does_what_visitors_need_and_a_node_in_the_perimeter_nothing() {
         let attempt = AttemptId(Uuid::nil());
-        let (user, source) = (AttemptTarget::User(HASH), AttemptTarget::Source(HASH));
+        let user = AttemptTarget::User(HASH);
+        let source = AttemptTarget::Source(HASH);
         let ticket = TicketId(Uuid::nil());
         let key = LabelKey::parse("a").unwrap();
         for action in [

@@ -84,7 +84,8 @@ impl Entries {
             let Ok(permit) = Arc::clone(&under_way).acquire_owned().await else { return };
             let Some(first) = self.0.recv().await else { return };
             let Some(member) = member.upgrade() else { return };
-            let (mut commands, mut answers) = (Vec::new(), Vec::new());
+            let mut commands = Vec::new();
+            let mut answers = Vec::new();
             let mut bytes = 0;
             let mut next = Some(first);
             while let Some(Waiter { command, size, answer, room: _room }) = next {

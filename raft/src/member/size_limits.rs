@@ -136,7 +136,8 @@ mod tests {
 
     #[test]
     fn a_full_realm_takes_no_further_method_but_replaces_one_and_remembers_passwords() {
-        let (subject, id) = (KeyedHash([1; 32]), CredentialId(Uuid::nil()));
+        let subject = KeyedHash([1; 32]);
+        let id = CredentialId(Uuid::nil());
         let credential = |kind| Credential {
             id,
             kind,
@@ -175,7 +176,8 @@ mod tests {
             value: value.clone(),
             condition: LabelCondition::Always,
         };
-        let (largest, small) = (value(Label::MAX), value(1));
+        let largest = value(Label::MAX);
+        let small = value(1);
         let mut labels = 0;
         while has_room(&state, &put(labels, &largest)) {
             let label = Label { revision: 1, value: largest.clone() };

@@ -159,7 +159,8 @@ mod tests {
     async fn a_new_leader_is_asked_at_once_though_the_one_before_never_answers() {
         let (elected, leadership) = watch::channel(Leadership { leader: Some(NodeId(1)), term: 1 });
         let known = leadership.clone();
-        let (begun, asked) = (Instant::now(), RefCell::new(Vec::new()));
+        let begun = Instant::now();
+        let asked = RefCell::new(Vec::new());
         let follow = keep_asking(leadership, || async {
             let leader = known.borrow().leader?;
             asked.borrow_mut().push((leader, begun.elapsed()));

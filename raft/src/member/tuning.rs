@@ -79,7 +79,8 @@ impl Tuning {
     }
 
     pub(crate) fn config(&self) -> Result<openraft::Config, TuningError> {
-        let (min, max) = (self.election_min, self.election_max);
+        let min = self.election_min;
+        let max = self.election_max;
         if self.heartbeat < Duration::from_millis(10) {
             return Err(TuningError::OutOfRange("the heartbeat"));
         }

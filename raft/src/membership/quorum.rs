@@ -24,7 +24,8 @@ impl Rest<'_> {
     /// Refuses a removal that would stop the realm. Unless forced, also refuses one after which a single failure
     /// would stop the realm, if a voter is already down.
     fn weigh(&self, removal: Removal) -> Result<(), MembershipError> {
-        let (node, remaining) = (self.without, self.remaining);
+        let node = self.without;
+        let remaining = self.remaining;
         let staying: BTreeSet<NodeId> = remaining.difference(self.leaving).copied().collect();
         if staying.is_empty() {
             return Err(MembershipError::QuorumAtRisk(format!(
@@ -144,7 +145,9 @@ mod tests {
         );
         assert_eq!(weigh(&[1, 2, 3], &[], &[1, 2], Removal::Forced), Ok(()));
         // A voter that is down cannot replace another one.
-        let (remaining, none, alive) = (nodes(&[1, 2, 3]), nodes(&[]), nodes(&[1, 2]));
+        let remaining = nodes(&[1, 2, 3]);
+        let none = nodes(&[]);
+        let alive = nodes(&[1, 2]);
         let rest =
             Rest { without: NodeId(9), lives: false, remaining: &remaining, leaving: &none, alive: &alive };
         assert_eq!(rest.weigh(Removal::Careful), Ok(()));

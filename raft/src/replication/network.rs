@@ -63,7 +63,8 @@ impl RaftNetworkFactory<TypeConfig> for Network {
     type Network = Follower;
 
     async fn new_client(&mut self, target: u64, node: &NodeInfo) -> Follower {
-        let (peers, address) = (Arc::clone(&self.peers), node.cluster_address.clone());
+        let peers = Arc::clone(&self.peers);
+        let address = node.cluster_address.clone();
         Follower {
             peer: Peer { peers, node: NodeId(target), address },
             witnesses: Arc::clone(&self.witnesses),

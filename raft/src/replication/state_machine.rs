@@ -126,7 +126,8 @@ impl Machine for Replica {
     /// Users' cells that are the same in both states stay where they are. Otherwise a node that has fallen behind would need
     /// memory for two states.
     fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
-        let (mut state, mut present) = (self.state.users_only(), user_keys(&self.state).peekable());
+        let mut state = self.state.users_only();
+        let mut present = user_keys(&self.state).peekable();
         // These cells exist even before anything was applied.
         let mut sums = Self::empty().sums;
         for (key_bytes, bytes) in cells {
@@ -309,7 +310,8 @@ mod tests {
     #[test]
     fn a_restored_state_keeps_nothing_of_the_one_before_but_the_memory_of_equal_cells() {
         for (before, after) in [(0..200, 100..255), (100..255, 0..200), (0..50, 0..0), (0..0, 0..50)] {
-            let (before, after) = (with_users(before, 1), with_users(after, 2));
+            let before = with_users(before, 1);
+            let after = with_users(after, 2);
             let restored = before.restore(after.cells()).unwrap();
             assert_eq!(restored.state(), after.state());
             assert_eq!((restored.digest(), restored.bytes()), (after.digest(), after.bytes()));

@@ -183,7 +183,8 @@ impl Peers {
     }
 
     fn dialer(&self, peer: NodeId, address: &str) -> Dialer {
-        let (net, tls) = (Arc::clone(&self.net), Arc::clone(&self.tls));
+        let net = Arc::clone(&self.net);
+        let tls = Arc::clone(&self.tls);
         Dialer { peer, address: address.to_owned(), net, tls }
     }
 
@@ -462,7 +463,8 @@ mod tests {
             let fate = Arc::new(AtomicU8::new(fate));
             let call = Call { request: Request::Ping, payload: Bytes::new(), fate: Arc::clone(&fate), reply };
             let _answer = (!gone).then_some(answer);
-            let (mut buffer, waiting) = (Vec::new(), Waiting::default());
+            let mut buffer = Vec::new();
+            let waiting = Waiting::default();
             enqueue(&mut buffer, 1, call, &waiting);
             assert_eq!(fate.load(Ordering::SeqCst) == SENT, !waiting.is_empty());
             !buffer.is_empty()

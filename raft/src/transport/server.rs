@@ -88,7 +88,9 @@ pub(crate) async fn listen(
             }
         };
         let Some(admitted) = limiter.admit(room, address) else { continue };
-        let (tls, service, peers) = (Arc::clone(&tls), Arc::clone(&service), Arc::clone(&peers));
+        let tls = Arc::clone(&tls);
+        let service = Arc::clone(&service);
+        let peers = Arc::clone(&peers);
         let limiter = Arc::clone(&limiter);
         streams.spawn(async move {
             let welcomed = timeout(HANDSHAKE, welcome(stream, &tls, service.as_ref())).await;
@@ -241,7 +243,8 @@ async fn read_requests(
         if under_way.len() >= UNDER_WAY {
             under_way.join_next().await;
         }
-        let (service, answers) = (Arc::clone(service), answers.clone());
+        let service = Arc::clone(service);
+        let answers = answers.clone();
         under_way.spawn(async move {
             let answer = match request {
                 Request::Ping => Ok(service.ping_answer()),

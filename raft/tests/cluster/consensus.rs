@@ -83,7 +83,8 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
     let rig = Rig::first(patient(), Disk::memory()).await;
     let cluster = rig.any();
     let proposals = (0..FLOOD).map(|_| cluster.propose(record()));
-    let (mut taken, mut busy) = (0, 0);
+    let mut taken = 0;
+    let mut busy = 0;
     for answer in futures::future::join_all(proposals).await {
         match answer {
             Ok(outcome) => {

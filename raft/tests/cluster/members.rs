@@ -14,7 +14,8 @@ use std::time::Duration;
 #[tokio::test(flavor = "multi_thread")]
 async fn leadership_moves_to_the_node_that_is_asked_for() {
     // The timeouts are so long that no node starts an election on its own, however slow the machine is.
-    let (election_min, election_max) = (Duration::from_secs(10), Duration::from_secs(20));
+    let election_min = Duration::from_secs(10);
+    let election_max = Duration::from_secs(20);
     let rig = Rig::voters(Tuning { election_min, election_max, patience: LIMIT, ..tuning() }).await;
     let leader = rig.leader().await;
     let target = rig.follower().await;

@@ -46,7 +46,8 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     let mut rig = voters(tuning(), 5).await;
     let leader = rig.leader().await;
     let mut others = rig.nodes.keys().copied().filter(|node| *node != leader);
-    let (leaving, witness) = (others.next().unwrap(), others.next().unwrap());
+    let leaving = others.next().unwrap();
+    let witness = others.next().unwrap();
     let first = rig.node(leader.0);
     let operator = Actor::LocalOperator(leader);
     let asked = tokio::spawn({
@@ -94,7 +95,8 @@ async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhi
 #[tokio::test(start_paused = true)]
 async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile() {
     let mut rig = Rig::wired().await;
-    let (reachable, replaced) = (rig.leader().await, rig.follower().await);
+    let reachable = rig.leader().await;
+    let replaced = rig.follower().await;
     let away = rig.join(Role::SiteLearner, Disk::memory()).await;
     eventually("the learner knows the voters", || {
         (rig.node(away.0).progress().voters.len() == 3).then_some(())
@@ -121,7 +123,8 @@ async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_rem
         (rig.node(learner.0).progress().voters.len() == 3).then_some(())
     })
     .await;
-    let (leader, follower) = (rig.leader().await, rig.follower().await);
+    let leader = rig.leader().await;
+    let follower = rig.follower().await;
     let dead = rig.crash(follower).await;
     let node = rig.crash(learner).await;
     rig.restart(node).await;
@@ -140,7 +143,8 @@ async fn the_last_spare_voter_is_given_up_by_force_only() {
     let mut rig = voters(tuning(), 4).await;
     let leader = rig.leader().await;
     let mut others = rig.nodes.keys().copied().filter(|node| *node != leader);
-    let (down, living) = (others.next().unwrap(), others.next().unwrap());
+    let down = others.next().unwrap();
+    let living = others.next().unwrap();
     drop(rig.crash(down).await);
     let cluster = rig.node(rig.leader().await.0);
     match cluster.remove(living, Removal::Careful, Actor::Realm).await {

@@ -26,7 +26,8 @@ fn memory(disk: &Disk) -> MemoryDisk {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_led_on_from() {
     // The timeouts are so long that no election starts before this test has made its checks.
-    let (election_min, election_max) = (Duration::from_secs(3), Duration::from_secs(6));
+    let election_min = Duration::from_secs(3);
+    let election_max = Duration::from_secs(6);
     let tuning = Tuning { election_min, election_max, patience: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
     assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(Effect::Label(_))));
@@ -206,7 +207,8 @@ async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfe
     let rig = Rig::wired().await;
     let leader = rig.leader().await;
     let others: Vec<NodeId> = rig.nodes.keys().copied().filter(|id| *id != leader).collect();
-    let (unfit, other) = (others[0], others[1]);
+    let unfit = others[0];
+    let other = others[1];
     rig.nodes[&unfit].clock.shift(-90_000);
     eventually("it knows", || (!rig.node(unfit.0).status().clock_fit).then_some(())).await;
     // The stall outlasts every wait here, since this leader would continue once its disk responds.

@@ -153,7 +153,8 @@ fn actions() -> Vec<Action> {
         ]),
         expires_at: Some(Timestamp(START + 5)),
     };
-    let (api_id, kept_id) = (api.id, ApiTokenId(Uuid::from_u128(51)));
+    let api_id = api.id;
+    let kept_id = ApiTokenId(Uuid::from_u128(51));
     let open = |number| Action::OpenTicket {
         ticket: ticket(number),
         subject,

@@ -106,7 +106,8 @@ fn edits() -> Vec<Action> {
 fn tasks() -> Vec<Action> {
     let registration = DailyTask::Registration(CONNECTION);
     let plan = |number, rounds: &[(PolicyId, Round)]| {
-        let (after, until) = (Timestamp(START - 1_000), Timestamp(START));
+        let after = Timestamp(START - 1_000);
+        let until = Timestamp(START);
         let after = if number == 1 { Timestamp(0) } else { after };
         TaskStep::Begin(Document(TaskPlan { number, after, until, rounds: rounds.iter().copied().collect() }))
     };
@@ -163,7 +164,9 @@ pub(crate) fn actions() -> Vec<Action> {
     actions.extend(edits());
     actions.extend(tasks());
     let ticket = TicketId(Uuid::from_u128(48));
-    let (kind, node, life) = (TicketKind::RunCommand, NodeId(1), Span::minutes(1));
+    let kind = TicketKind::RunCommand;
+    let node = NodeId(1);
+    let life = Span::minutes(1);
     actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node, life });
     actions.push(Action::CloseTicket { ticket, result: TicketResult::Done });
     let sites = [Site::SelfService, Site::Helpdesk, Site::Admin].map(AuditEvent::AccessRefused);

@@ -120,7 +120,8 @@ pub(crate) fn actions() -> Vec<Action> {
     actions.extend(edits());
     for (number, kind) in (45..).zip([TicketKind::Enable, TicketKind::MustChange, TicketKind::EnforceUpdate])
     {
-        let (ticket, life) = (ticket(number), Span::minutes(1));
+        let ticket = ticket(number);
+        let life = Span::minutes(1);
         actions.push(Action::OpenTicket { ticket, subject: SECRET, kind, node: NodeId(1), life });
         actions.push(Action::CloseTicket { ticket, result: TicketResult::Done });
     }

@@ -102,7 +102,8 @@ fn proofs() -> Vec<Step> {
             "long": { "set": START, "at_least": 16 } } })),
     ];
     let failed = json!({ "Failed": { "code": "PQ-INTERNAL" } });
-    let (good, unknown) = (json!("Done"), json!("Unknown"));
+    let good = json!("Done");
+    let unknown = json!("Unknown");
     let tickets = [("Reset", &good), ("Reset", &failed), ("Reset", &unknown), ("Change", &good)];
     let others = ["WriteProfile", "WritePrivateAddress", "HelpdeskWorkflow"].map(|kind| (kind, &good));
     for (number, (kind, result)) in (1..).zip(tickets.into_iter().chain(others)) {

@@ -89,7 +89,8 @@ fn leavers() -> Vec<Action> {
 
 pub(crate) fn actions() -> Vec<Action> {
     let subject = KeyedHash([6; 32]);
-    let (attempt, target) = (AttemptId(Uuid::from_u128(16)), AttemptTarget::User(subject));
+    let attempt = AttemptId(Uuid::from_u128(16));
+    let target = AttemptTarget::User(subject);
     let mut actions = vec![
         Action::CountAttempt { attempt, target, policy: None },
         Action::DecideAttempt { attempt, target, right: true },

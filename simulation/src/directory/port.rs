@@ -62,14 +62,16 @@ impl SimulatedDirectory {
 impl Directory for SimulatedDirectory {
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
         self.call("read password rules", Kind::Reads, |domain, _, _| {
-            let (threshold, window) = (domain.rules.lockout_threshold, domain.rules.lockout_duration);
+            let threshold = domain.rules.lockout_threshold;
+            let window = domain.rules.lockout_duration;
             Ok(Some(DomainLockout { threshold, window }))
         })
         .await
     }
 
     async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
-        let (this, name) = (self.clone(), name.clone());
+        let this = self.clone();
+        let name = name.clone();
         self.call("find user", Kind::Reads, move |domain, now, _| {
             let found = domain.called(&name).into_iter();
             let record =
@@ -97,7 +99,9 @@ impl Directory for SimulatedDirectory {
         shown: &[&'static str],
         most: u32,
     ) -> Result<Vec<Candidate>, DirectoryError> {
-        let (this, query, shown) = (self.clone(), query.clone(), shown.contains(&"mail"));
+        let this = self.clone();
+        let query = query.clone();
+        let shown = shown.contains(&"mail");
         self.call("search users", Kind::Reads, move |domain, now, _| {
             let records = domain
                 .users
@@ -124,7 +128,8 @@ impl Directory for SimulatedDirectory {
     }
 
     async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let (this, listing) = (self.clone(), listing.clone());
+        let this = self.clone();
+        let listing = listing.clone();
         let users = self.call("list users", Kind::Reads, move |domain, now, _| {
             let group = match &listing.member_of {
                 Some(group) => Some(domain.group(group).ok_or(DirectoryReason::NotFound)?),
@@ -158,7 +163,8 @@ impl Directory for SimulatedDirectory {
     }
 
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
-        let (guid, reference) = (user.guid, self.reference(user.guid));
+        let guid = user.guid;
+        let reference = self.reference(user.guid);
         self.call("read user", Kind::Reads, move |domain, now, _| {
             let user = domain.users.get(&guid).ok_or(DirectoryReason::NotFound)?;
             Ok(user.record(reference, &domain.rules, now))
@@ -172,7 +178,9 @@ impl Directory for SimulatedDirectory {
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
     ) -> Result<Belonging, DirectoryError> {
-        let (user, groups, containers) = (user.clone(), groups.to_vec(), containers.to_vec());
+        let user = user.clone();
+        let groups = groups.to_vec();
+        let containers = containers.to_vec();
         self.call("read groups", Kind::Reads, move |domain, _, _| {
             let known = domain.users.get(&user.user.guid).ok_or(DirectoryReason::NotFound)?;
             let own = domain.groups_of(known);
@@ -214,7 +222,8 @@ impl Directory for SimulatedDirectory {
         user: &UserRecord,
         password: &Password,
     ) -> Result<PasswordCheck, DirectoryError> {
-        let (guid, password) = (user.user.guid, password.expose().to_owned());
+        let guid = user.user.guid;
+        let password = password.expose().to_owned();
         self.call("check password", Kind::Reads, move |domain, now, _| {
             let user = domain.users.get_mut(&guid).ok_or(DirectoryReason::NotFound)?;
             let verdict = user.try_password(&password, &domain.rules, now);
@@ -248,7 +257,9 @@ impl Directory for SimulatedDirectory {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        let (guid, old, new) = (user.guid, old.expose().to_owned(), new.expose().to_owned());
+        let guid = user.guid;
+        let old = old.expose().to_owned();
+        let new = new.expose().to_owned();
         self.call("change password", Kind::Changes(guid), move |domain, now, note: Note<'_>| {
             let user = domain.users.get_mut(&guid).ok_or(DirectoryReason::NotFound)?;
             match user.try_password(&old, &domain.rules, now) {
@@ -309,7 +320,8 @@ impl Directory for SimulatedDirectory {
         expected: &HeldProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        let (expected, new) = (expected.clone(), new.cloned());
+        let expected = expected.clone();
+        let new = new.cloned();
         self.change("write profile", user.guid, Change::Profile, move |user, _, _| {
             let held = user.held_profile();
             let moved_on = new.is_some() && held.next.version != expected.next.version;

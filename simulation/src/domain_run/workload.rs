@@ -219,7 +219,8 @@ impl Workload {
                 wrap: Some(wrap()),
             })),
             None => {
-                let (id, secret) = (JoinTokenId(uuid(&mut self.rng)), KeyedHash([self.rng.r#gen(); 32]));
+                let id = JoinTokenId(uuid(&mut self.rng));
+                let secret = KeyedHash([self.rng.r#gen(); 32]);
                 self.tokens.push((id, secret));
                 let expires_at = self.now.plus(Span::hours(1));
                 Action::CreateJoinToken(JoinToken {

@@ -8,7 +8,8 @@ use uuid::Uuid;
 
 pub fn check(evidence: &Evidence) -> Result<(), Broken> {
     let broken = |what: String| Err(Broken::new("answered-once", what));
-    let (mut asked, mut answers) = (BTreeMap::new(), BTreeMap::new());
+    let mut asked = BTreeMap::new();
+    let mut answers = BTreeMap::new();
     for (place, fact) in evidence.facts.iter().enumerate() {
         match fact {
             Fact::Challenged { run, user, laptop, challenge } => {

@@ -14,7 +14,8 @@ pub fn check(evidence: &Evidence, tickets: &BTreeMap<usize, TicketId>) -> Result
     if evidence.state.audit().next().is_some_and(|first| first.seq > 1) {
         return Ok(());
     }
-    let (mut opened, mut closed) = (BTreeSet::new(), BTreeMap::new());
+    let mut opened = BTreeSet::new();
+    let mut closed = BTreeMap::new();
     let subjects: BTreeSet<_> = evidence.subjects.values().copied().collect();
     let of_people =
         evidence.state.audit().filter(|record| record.subject.is_some_and(|s| subjects.contains(&s)));

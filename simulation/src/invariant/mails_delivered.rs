@@ -13,8 +13,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Checks a state without waiting mails. The first `known` facts are older than the state.
 pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> {
     let broken = |what: String| Err(Broken::new("mails-delivered", what));
-    let (mut posted, mut delivered) = (BTreeMap::new(), BTreeSet::new());
-    let (mut claims, mut offers) = (BTreeMap::<MailId, Vec<_>>::new(), BTreeMap::<_, usize>::new());
+    let mut posted = BTreeMap::new();
+    let mut delivered = BTreeSet::new();
+    let mut claims = BTreeMap::<MailId, Vec<_>>::new();
+    let mut offers = BTreeMap::<_, usize>::new();
     for (place, fact) in facts.iter().enumerate() {
         match fact {
             Fact::Posted(id, message) => drop(posted.insert(message, *id)),

@@ -29,7 +29,8 @@ pub struct Fences(Vec<MirrorWrite>);
 impl Fences {
     /// Checks the fence of a write.
     pub fn observe(&mut self, written: MirrorWrite) -> Result<(), Broken> {
-        let (now, by) = (written.fence, written.by);
+        let now = written.fence;
+        let by = written.by;
         let last = self.0.last().map(|last| (last.fence, last.by));
         self.0.push(written);
         match last {

@@ -9,7 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Checks a run. Returns the ticket of each change, by the place of its [`Fact::Sent`].
 pub fn check(evidence: &Evidence) -> Result<BTreeMap<usize, TicketId>, Broken> {
     let broken = |what: String| Broken::new("one-change-per-ticket", what);
-    let (mut opened, mut open, mut tickets) = (BTreeSet::new(), BTreeMap::new(), BTreeMap::new());
+    let mut opened = BTreeSet::new();
+    let mut open = BTreeMap::new();
+    let mut tickets = BTreeMap::new();
     for (place, fact) in evidence.facts.iter().enumerate() {
         match fact {
             Fact::Opened(node, ticket, subject, _) => {

@@ -74,7 +74,9 @@ pub fn configured(mut config: RealmConfig) -> RealmConfig {
 
 /// Any trial about a user who has had none.
 pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> Trial {
-    let (subject, secret, until) = (KeyedHash(rng.r#gen()), KeyedHash(rng.r#gen()), now.plus(LIFE));
+    let subject = KeyedHash(rng.r#gen());
+    let secret = KeyedHash(rng.r#gen());
+    let until = now.plus(LIFE);
     match rng.gen_range(0..6) {
         0 | 1 => guesses(rng, subject),
         2 => passcode(rng, subject, secret, until),
@@ -156,7 +158,8 @@ fn after_proof(subject: KeyedHash, secret: KeyedHash) -> Trial {
 }
 
 fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> Trial {
-    let (id, run) = (CookieId(rng.r#gen()), SessionId(KeyedHash(rng.r#gen())));
+    let id = CookieId(rng.r#gen());
+    let run = SessionId(KeyedHash(rng.r#gen()));
     let cookie = StoredCookie { content: Sealed(Blob::from(subject.0.to_vec())), until };
     let is_revoked = move |state: &State, run| state.revocation(subject).ends(RevocationMark::default(), run);
     let steps = vec![

@@ -64,7 +64,8 @@ impl People {
     /// Takes one task through its life. A step may be sent twice, and the requester tries to approve too.
     async fn order(&self, users: &[ObjectGuid]) -> Option<()> {
         let mut rng = self.stage.generator();
-        let (id, needs_approval) = (BulkTaskId(clients::uuid(&mut rng)), rng.gen_bool(0.6));
+        let id = BulkTaskId(clients::uuid(&mut rng));
+        let needs_approval = rng.gen_bool(0.6);
         let lock = Some(LockChange::Lock(Span::days(1)));
         let measures = Measures { force_change: true, lock, ..Measures::default() };
         let plan = BulkPlan { connection: realm::CONNECTION, measures, users: u32::try_from(USERS).ok()? };
@@ -84,7 +85,8 @@ impl People {
             if (&actor, &step) == (&APPROVER, &BulkStep::Approve) {
                 self.ledger.note(Fact::BulkApproved(id));
             }
-            let (at, action) = (node.clock.now(), Action::BulkTask { id, step });
+            let at = node.clock.now();
+            let action = Action::BulkTask { id, step };
             let request = RequestId::internal(at, clients::uuid(&mut rng));
             clients::propose(&node, Command { request, at, actor, detail: None, action }).await;
         }

@@ -57,7 +57,8 @@ impl Browser {
     pub(super) fn new(stage: &Arc<Stage>, sites: &Arc<Sites>) -> Self {
         let mut rng = stage.generator();
         let address = IpAddr::V4(Ipv4Addr::new(10, rng.r#gen(), rng.r#gen(), rng.r#gen()));
-        let (stage, sites) = (Arc::clone(stage), Arc::clone(sites));
+        let stage = Arc::clone(stage);
+        let sites = Arc::clone(sites);
         Self { stage, sites, roams: rng.r#gen(), rng, cookies: BTreeMap::new(), run: 0, address, at: None }
     }
 
@@ -77,8 +78,11 @@ impl Browser {
     }
 
     async fn follow(&mut self, method: Method, path: &str, body: String) -> Option<Reply> {
-        let (mut method, mut path, mut body) = (method, path.to_owned(), body);
-        let (mut redirected, mut told) = (false, false);
+        let mut method = method;
+        let mut path = path.to_owned();
+        let mut body = body;
+        let mut redirected = false;
+        let mut told = false;
         for _ in 0..6 {
             let Some((status, headers, bytes)) = self.send(method.clone(), &path, body.clone()).await else {
                 // The browser repeats the request for a page, but not a form.
@@ -121,7 +125,8 @@ impl Browser {
             .extension(PeerAddress(self.address))
             .body(Body::from(body))
             .ok()?;
-        let (sites, run) = (Arc::clone(&self.sites), self.run);
+        let sites = Arc::clone(&self.sites);
+        let run = self.run;
         let answer = node.ask(move |ports| {
             RUN.scope(run, async move { whole(sites.of(ports.node)?.oneshot(request).await.ok()?).await })
         });

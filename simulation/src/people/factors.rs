@@ -153,10 +153,12 @@ impl Holder {
 
     async fn prove(&mut self, task: WorkflowId, factor: &Factor) -> Option<()> {
         let (own, thiefs) = join(self.open(task), self.open(task)).await;
-        let (mut own, mut thiefs) = (own?, thiefs?);
+        let mut own = own?;
+        let mut thiefs = thiefs?;
         let (field, secret) = self.secret(&mut own, factor).await?;
         let proof = Proof::Factor(format!("{factor} of {}: {secret}", self.person.guid));
-        let (runs, fields) = ([own.browser.run, thiefs.browser.run], [(field, secret.as_str())]);
+        let runs = [own.browser.run, thiefs.browser.run];
+        let fields = [(field, secret.as_str())];
         let pause = sleep(Duration::from_millis(own.browser.rng.gen_range(0..200)));
         // The thief has no challenge, so the server would read the response as the first passcode of another dialogue.
         let steals = *factor != Factor::Radius;

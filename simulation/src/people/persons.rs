@@ -122,7 +122,8 @@ impl Persons {
     /// Swaps the names of two users.
     pub(super) fn swap_names(&self, rng: &mut SmallRng) {
         let mut people = self.lock();
-        let (one, other) = (rng.gen_range(0..people.len()), rng.gen_range(0..people.len()));
+        let one = rng.gen_range(0..people.len());
+        let other = rng.gen_range(0..people.len());
         let (Some(first), Some(second)) = (people.get(one).cloned(), people.get(other).cloned()) else {
             return;
         };

@@ -92,7 +92,8 @@ pub(super) fn add_to(mut config: RealmConfig, threshold: u32) -> Result<RealmCon
 
 /// A password policy for all users that refuses their earlier passwords.
 pub(super) fn with_history() -> PasswordPolicy {
-    let (id, history) = (PolicyId(Uuid::from_u128(0xb1)), Rule::History(HistoryRule { remembered: 50 }));
+    let id = PolicyId(Uuid::from_u128(0xb1));
+    let history = Rule::History(HistoryRule { remembered: 50 });
     let scope = vec![PasswordScope { connection: CONNECTION, ous: Vec::new(), groups: Vec::new() }];
     PasswordPolicy { scope, ..PasswordPolicy::of_rules(id, "History", [history]) }
 }

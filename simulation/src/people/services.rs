@@ -66,7 +66,9 @@ impl OutsideServices {
     fn answer(&self, request: &[u8]) -> Option<Vec<u8>> {
         let (&[_, id, _, _], rest) = request.split_first_chunk()?;
         let (authenticator, mut rest) = rest.split_first_chunk::<16>()?;
-        let (mut name, mut password, mut state) = (String::new(), String::new(), None);
+        let mut name = String::new();
+        let mut password = String::new();
+        let mut state = None;
         while let Some((&[kind, length], after)) = rest.split_first_chunk() {
             let value;
             (value, rest) = after.split_at_checked(usize::from(length).checked_sub(2)?)?;

@@ -84,7 +84,8 @@ impl Sites {
     /// Opens the sites of a new process, and returns its mail sender and its tasks. Without the realm key there is none of these.
     pub(super) fn open(&self, ports: &node::Ports) -> (Option<MailSender>, Option<DailyTasks>) {
         let (sites, postman) = self.build(ports).ok().unzip();
-        let (leadership, reads) = (ports.cluster.leadership(), Arc::clone(&ports.cluster));
+        let leadership = ports.cluster.leadership();
+        let reads = Arc::clone(&ports.cluster);
         let tasks = sites.as_ref().map(|sites| sites.daily_tasks(leadership, reads));
         let mut routers = self.routers.lock().unwrap_or_else(PoisonError::into_inner);
         routers.remove(&ports.node);

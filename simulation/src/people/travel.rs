@@ -85,7 +85,8 @@ impl People {
             }
         };
         let at = node.clock.now();
-        let (request, action) = (RequestId::internal(at, clients::uuid(rng)), Action::Offline(change));
+        let request = RequestId::internal(at, clients::uuid(rng));
+        let action = Action::Offline(change);
         clients::propose(&node, Command { request, at, actor: Actor::Realm, detail: None, action }).await;
         offered
     }

@@ -142,7 +142,8 @@ impl Walk {
     }
 
     fn choose_password(&mut self, form: &mut Form) -> Wish {
-        let (people, user) = (&self.people, self.person.guid);
+        let people = &self.people;
+        let user = self.person.guid;
         let earlier =
             people.sites.keys.subject(user).ok().and_then(|subject| people.ledger.remembered(user, subject));
         let earlier = earlier.filter(|_| self.browser.rng.r#gen());
@@ -221,7 +222,8 @@ impl Walk {
 
     /// Sends a form that requests a change. Without an answer it may send the same form once more.
     async fn ask(&mut self, form: &Form, wish: Wish) -> Option<Page> {
-        let (form_sent, cookies) = (form.clone(), self.browser.cookies.clone());
+        let form_sent = form.clone();
+        let cookies = self.browser.cookies.clone();
         self.kept = Some(Kept { form: form_sent, cookies, wish: wish.clone() });
         let again = self.browser.rng.gen_bool(0.7);
         for _ in 0..=u32::from(again) {

@@ -47,8 +47,10 @@ fn again(command: &Command) -> Command {
 #[async_trait]
 impl Consensus for Witness {
     async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
-        let (node, run) = (self.inner.node(), RUN.try_with(|run| *run).ok());
-        let (mut when_done, mut when_taken_again) = (None, None);
+        let node = self.inner.node();
+        let run = RUN.try_with(|run| *run).ok();
+        let mut when_done = None;
+        let mut when_taken_again = None;
         match &command.action {
             Action::DecideAttempt { attempt, target: AttemptTarget::User(subject), right } => {
                 self.ledger.note(Fact::Checked(node, *attempt, *subject, *right));

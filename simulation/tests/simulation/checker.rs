@@ -156,11 +156,13 @@ fn operations_survive_the_file() {
 /// A small history. The answers come from a real order, but one of them may be falsified.
 fn random(rng: &mut SmallRng) -> Vec<Operation> {
     let mut history = Vec::new();
-    let (mut label, mut revision): (Option<(String, u64)>, u64) = (None, 0);
+    let mut label: Option<(String, u64)> = None;
+    let mut revision: u64 = 0;
     let length = rng.gen_range(3..8);
     for point in 0..length {
         let at = point * 10 + 100;
-        let (invoked, returned) = (at - rng.gen_range(0..30), at + rng.gen_range(0..30));
+        let invoked = at - rng.gen_range(0..30);
+        let returned = at + rng.gen_range(0..30);
         let key = "k".to_owned();
         let condition = match rng.gen_range(0..4) {
             0 => Condition::Absent,
@@ -235,7 +237,8 @@ fn brute(left: &[(&Operation, Step)], label: Known) -> bool {
 
 #[test]
 fn random_histories_are_judged_as_by_brute_force() {
-    let (mut yes, mut no) = (0, 0);
+    let mut yes = 0;
+    let mut no = 0;
     for seed in 0..4_000 {
         let history = random(&mut SmallRng::seed_from_u64(seed));
         let mut number = |value: &str| value.bytes().map(u32::from).sum();
@@ -250,12 +253,15 @@ fn random_histories_are_judged_as_by_brute_force() {
 /// Many operations on one label. A tenth of them have an unknown outcome.
 fn long(operations: u64) -> Vec<Operation> {
     let mut rng = SmallRng::seed_from_u64(5);
-    let (mut label, mut revision): (Option<(String, u64)>, u64) = (None, 0);
+    let mut label: Option<(String, u64)> = None;
+    let mut revision: u64 = 0;
     let mut history = Vec::new();
     for point in 0..operations {
         let at = point * 10 + 1_000;
-        let (invoked, returned) = (at - rng.gen_range(0..150), at + rng.gen_range(0..150));
-        let (key, unknown) = ("k".to_owned(), rng.gen_bool(0.1));
+        let invoked = at - rng.gen_range(0..150);
+        let returned = at + rng.gen_range(0..150);
+        let key = "k".to_owned();
+        let unknown = rng.gen_bool(0.1);
         let (op, result) = match rng.gen_range(0..10) {
             0..=4 => {
                 let value = format!("v{point}");

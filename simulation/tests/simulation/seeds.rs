@@ -19,7 +19,8 @@ fn line(seed: u64) -> Line {
 #[test]
 fn the_same_seed_gives_the_same_trace_in_two_processes() {
     for seed in [3, 13] {
-        let (first, second) = (line(seed), line(seed));
+        let first = line(seed);
+        let second = line(seed);
         assert!(first.operations > 0 && !first.trace.is_empty());
         assert_eq!(first, second);
     }

@@ -102,7 +102,8 @@ impl Attempt<'_> {
         mut names: AttemptNames,
         source: Option<SourceAttempts>,
     ) -> Result<Counted, Failure> {
-        let (ports, Claimant { counter: subject, policy, .. }) = (&self.app.ports, self.claimant);
+        let ports = &self.app.ports;
+        let Claimant { counter: subject, policy, .. } = self.claimant;
         let actor = self.operator.clone().unwrap_or(Actor::Anonymous);
         // Attempts of operators go to the log even during a lock, so that the audit has them.
         if self.operator.is_none() {
@@ -141,7 +142,8 @@ impl Attempt<'_> {
     }
 
     async fn details(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, Failure> {
-        let (app, config) = (self.app, self.config);
+        let app = self.app;
+        let config = self.config;
         let password_limit = match self.method {
             Some(GuessableMethod::Password) if config.general.attempts.one_password_counter => {
                 app.domain_lockouts.password_limit(&app.ports, config).await

@@ -226,7 +226,8 @@ async fn identifying_value(
     system: &ConnectedSystem,
     user: &UserRef,
 ) -> Result<String, SystemError> {
-    let (attribute, own) = (system.user_attribute, ports.directories.open(user.connection).await?);
+    let attribute = system.user_attribute;
+    let own = ports.directories.open(user.connection).await?;
     let name = attribute.ldap_name();
     let value = match <[String; 1]>::try_from(values(&*own, user, attribute).await?) {
         Ok([value]) => value,

@@ -263,7 +263,8 @@ impl LeaderRun<'_> {
                 }
             }
         }
-        let (counted, mails) = (step.counted, !step.mails.is_empty());
+        let counted = step.counted;
+        let mails = !step.mails.is_empty();
         let counted = if mails { TaskCount::default() } else { counted };
         if mails && !self.advance(step, begun).await? {
             return Ok(());

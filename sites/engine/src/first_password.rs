@@ -82,7 +82,8 @@ impl<'s> NewAccount<'s> {
         let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
             return Ok(Err(Key("link-not-in-policy")));
         };
-        let (directory, user) = (&matched.directory, &matched.record.user);
+        let directory = &matched.directory;
+        let user = &matched.record.user;
         let used = directory.account_use(user).await?;
         if used.has_logged_on {
             return Ok(Err(Key("link-has-logged-on")));
@@ -119,7 +120,8 @@ pub(crate) async fn open<'s>(
     code: &str,
 ) -> Result<(NewAccount<'s>, KeyedHash), Failure> {
     let source = limits::count_source(ports, origin).await?;
-    let (note, now) = (format!("link for a first password from {origin}"), ports.now());
+    let note = format!("link for a first password from {origin}");
+    let now = ports.now();
     let Some(code) = LinkCode::parse(code) else {
         return Err(Failure::bad_input(Key("link-not-whole")));
     };
@@ -169,7 +171,8 @@ pub(crate) async fn spend(
     }
     let held = state.passcode(subject, ports.now()).filter(|held| held.is(&secret, ports.now()));
     still_new(ports, &state, user, subject, held.ok_or_else(void)?, note).await?;
-    let (spend, detail) = (Action::SpendPasscode { subject, secret }, Some(ports.seal_detail(note)?));
+    let spend = Action::SpendPasscode { subject, secret };
+    let detail = Some(ports.seal_detail(note)?);
     match ports.commit_as(request, Actor::User(subject), spend, detail).await {
         Err(failure) if failure.code == ErrorCode::TokenInvalid => Err(void()),
         other => other.map(drop),

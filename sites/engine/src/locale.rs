@@ -245,7 +245,8 @@ impl Texts {
         else {
             return local;
         };
-        let (short_month, short_day) = (month.trim_start_matches('0'), day.trim_start_matches('0'));
+        let short_month = month.trim_start_matches('0');
+        let short_day = day.trim_start_matches('0');
         let parts = [
             ("YYYY", year),
             ("MM", month),

@@ -173,7 +173,8 @@ async fn calculate(
         Ok(found) => found,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    let (user, new) = (Uuid::from_bytes_le(asker.user.user.guid.0), new.clone());
+    let user = Uuid::from_bytes_le(asker.user.user.guid.0);
+    let new = new.clone();
     let response = app.hasher.run(move || pairing.response(challenge, user, new.expose())).await?;
     let response = response.map_err(Failure::internal)?;
     let named = [&computer.guid.0, challenge.letters().as_bytes()].concat();
@@ -188,7 +189,8 @@ async fn calculate(
             let Asker { subject, run, .. } = *asker;
             let sealed = ports.vault.seal(Purpose::OfflineResponse, &run.0, response.letters().as_bytes())?;
             let change = OfflineChange::Answer { challenge, subject, run, response: sealed };
-            let (actor, note) = (asker.actor.clone(), note.to_owned());
+            let actor = asker.actor.clone();
+            let note = note.to_owned();
             Ok(Prepared::New(Box::new(PendingResponse { response, actor, change, note })))
         }
     })

@@ -26,7 +26,8 @@ pub async fn table(ports: &Ports, config: &RealmConfig, query: &Query, rows: Row
         }
         _ => None,
     };
-    let (state, keys) = (ports.consensus.local(), |user| sign_in::counters(ports, user));
+    let state = ports.consensus.local();
+    let keys = |user| sign_in::counters(ports, user);
     let sources =
         ReportSources { history: &*ports.history, sign_in_keys: &keys, state: &state, with_questions };
     Ok(passquorum_reports::report(sources, config, query, rows).await?)

@@ -135,7 +135,8 @@ impl Stage {
         if progress.update {
             activities = update::inserted(activities);
         }
-        let (subject, now) = (progress.subject.hash(), app.ports.now());
+        let subject = progress.subject.hash();
+        let now = app.ports.now();
         let counter = state.counter(AttemptTarget::User(subject));
         let user = UserState {
             locked: counter.and_then(|counter| counter.locked_at(now)),
@@ -387,7 +388,8 @@ impl<'a> Context<'a> {
     }
 
     async fn ask_guard(&self, has_passcode: bool) -> Result<Clearance, Failure> {
-        let (run, strength) = (self.progress.session(&self.app.ports)?, self.progress.strength());
+        let run = self.progress.session(&self.app.ports)?;
+        let strength = self.progress.strength();
         let claim = Claim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
         guard::check(
             &claim,

@@ -182,7 +182,8 @@ async fn find_in(
             Ok(answer.ok_or(is_unused))
         }
     });
-    let (mut found, mut lacks_used_domain) = (Vec::new(), false);
+    let mut found = Vec::new();
+    let mut lacks_used_domain = false;
     for answer in try_join_all(asked).await? {
         match answer {
             Ok((is_named, Found::One(record), directory)) => {

@@ -20,7 +20,8 @@ pub fn passkeys(data: &[u8]) {
     let origin = "https://corp.example";
     let party = RelyingParty { id: "corp.example".into(), name: String::new(), origins: vec![origin.into()] };
     let client = json!({ "type": "webauthn.create", "challenge": "AA", "origin": origin }).to_string();
-    let (client, object) = (URL_SAFE_NO_PAD.encode(client), URL_SAFE_NO_PAD.encode(data));
+    let client = URL_SAFE_NO_PAD.encode(client);
+    let object = URL_SAFE_NO_PAD.encode(data);
     let around =
         json!({ "id": "aWQ", "response": { "clientDataJSON": client, "attestationObject": object } });
     let text = String::from_utf8_lossy(data);
@@ -35,7 +36,8 @@ pub fn passkeys(data: &[u8]) {
 /// A RADIUS answer, a Kerberos request, a key set with a token on the next line, and a telephone number. Without the secret none is
 /// accepted. The bytes are also read as what stands behind each right signature.
 pub fn service_answers(data: &[u8]) {
-    let (secret, password) = (b"unknown to the fuzzer".to_vec().into(), "pin".to_owned().into());
+    let secret = b"unknown to the fuzzer".to_vec().into();
+    let password = "pin".to_owned().into();
     let address = "radius.example:1812".parse().expect("an address");
     let server = Server { address, secret, timeout: Span(0), accept_unsigned: true, pushes: false };
     let question = Question { user: "alice".into(), password, nas_identifier: "nas".into(), state: None };
@@ -87,7 +89,9 @@ mod tests {
     #[test]
     fn every_input_of_service_answers_passes() {
         let sent = "20260921141320Z";
-        let (service_realm, realm, user) = ("CORP.EXAMPLE", "CORP.EXAMPLE", "alice");
+        let service_realm = "CORP.EXAMPLE";
+        let realm = "CORP.EXAMPLE";
+        let user = "alice";
         let request = Forged {
             service_realm,
             salt: "",

@@ -218,7 +218,8 @@ impl<'a> Encrypted<'a> {
         }
         // The library's own check of the checksum does not take constant time.
         let opened = cipher.decrypt_no_checksum(key, usage, self.bytes).ok()?;
-        let (clear, integrity_key) = (Zeroizing::new(opened.plaintext), Zeroizing::new(opened.ki));
+        let clear = Zeroizing::new(opened.plaintext);
+        let integrity_key = Zeroizing::new(opened.ki);
         let mut sum =
             hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &integrity_key));
         sum.update(&opened.confounder);

@@ -151,8 +151,8 @@ mod tests {
     #[async_trait]
     impl Services for TokenServer {
         async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
-            let (mut forms, form) =
-                (self.0.lock().unwrap(), String::from_utf8(request.body.to_vec()).unwrap());
+            let mut forms = self.0.lock().unwrap();
+            let form = String::from_utf8(request.body.to_vec()).unwrap();
             let status = if form.contains("s%26cret") { 200 } else { 401 };
             forms.push(form);
             let body = format!(r#"{{"access_token":"t{}","expires_in":"600"}}"#, forms.len());
@@ -166,7 +166,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_token_is_kept_for_its_secret_until_shortly_before_it_expires_or_is_refused() {
-        let (server, tokens) = (TokenServer::default(), AccessTokens::default());
+        let server = TokenServer::default();
+        let tokens = AccessTokens::default();
         let token_url = &"https://id.example/token".parse().unwrap();
         let own = ClientCredentials {
             token_url,

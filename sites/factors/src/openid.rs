@@ -156,7 +156,8 @@ impl OpenIdClient<'_> {
     }
 
     fn token_request(&self, metadata: &Metadata, secret: Option<&str>, grant: &Grant) -> HttpRequest {
-        let (client, verifier) = (self.issuer.client.as_str(), grant.flow.verifier());
+        let client = self.issuer.client.as_str();
+        let verifier = grant.flow.verifier();
         let mut request = self.request(&metadata.token_endpoint);
         let mut fields = vec![
             ("grant_type", "authorization_code"),

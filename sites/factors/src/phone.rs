@@ -49,7 +49,8 @@ impl PhoneNumber {
     }
 
     fn allowed_by(self, provider: &Provider) -> Result<Self, BadNumber> {
-        let (prefixes, full) = (&provider.allowed_prefixes, self.formatted(NumberFormat::Plus));
+        let prefixes = &provider.allowed_prefixes;
+        let full = self.formatted(NumberFormat::Plus);
         if !prefixes.is_empty() && !prefixes.iter().any(|prefix| full.starts_with(prefix)) {
             return Err(BadNumber::NotAllowed);
         }

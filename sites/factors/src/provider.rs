@@ -78,7 +78,8 @@ struct Answer {
 impl ProviderClient {
     /// Sends the message, and returns the provider's reference. `usual` applies if the provider has no message of its own.
     pub async fn start(&self, values: &Values, code: &str, usual: &str) -> Result<String, ProviderError> {
-        let (request, message) = (&self.provider.start, self.message(values, code, usual));
+        let request = &self.provider.start;
+        let message = self.message(values, code, usual);
         let answer = self.ask(request, values, code, &message).await?;
         match answer.is_accepted {
             Some(true) if request.reference.is_empty() => Ok(String::new()),
@@ -131,7 +132,8 @@ impl ProviderClient {
         message: &str,
     ) -> Result<Answer, ProviderError> {
         let response = self.send(request, || self.request(request, values, code, message)).await?;
-        let (status, is_good) = (response.status, (200..300).contains(&response.status));
+        let status = response.status;
+        let is_good = (200..300).contains(&response.status);
         let is_listed = request.statuses.contains(&status.to_string());
         if (300..400).contains(&status) {
             return Err(ProviderError::Redirect(status));
@@ -165,7 +167,9 @@ impl ProviderClient {
         else {
             return Ok(self.services.http(request()?).await?);
         };
-        let (client, secret, is_basic) = (user, &self.password, self.provider.basic_authentication);
+        let client = user;
+        let secret = &self.password;
+        let is_basic = self.provider.basic_authentication;
         let credentials =
             ClientCredentials { token_url, client, secret, scope: token_scope, is_basic, authorities };
         let mut is_new = template.statuses.iter().any(|status| status == "401");

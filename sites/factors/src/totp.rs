@@ -60,7 +60,8 @@ impl Key {
             let text = text.replace(':', " ");
             form_urlencoded::byte_serialize(text.as_bytes()).collect::<String>().replace('+', "%20")
         };
-        let (issuer, account) = (escaped(issuer), escaped(account));
+        let issuer = escaped(issuer);
+        let account = escaped(account);
         let secret = Zeroizing::new(BASE32_NOPAD.encode(&self.0));
         Zeroizing::new(format!("otpauth://totp/{issuer}:{account}?secret={}&issuer={issuer}", *secret))
     }

@@ -72,7 +72,8 @@ async fn list(
     table.name_columns(&["User", "Action", "Result", "By", "Detail"]);
     let visit = |entry: &Entry| match roster.subject_of(entry) {
         Some(subject) if is_meant(entry) => table.offer(|| {
-            let (action, result) = (Cell::text(&entry.text), Cell::text(entry.outcome.name()));
+            let action = Cell::text(&entry.text);
+            let result = Cell::text(entry.outcome.name());
             vec![
                 Cell::Time(entry.at),
                 roster.name(subject),

@@ -14,7 +14,8 @@ pub struct XlsxError(#[from] rust_xlsxwriter::XlsxError);
 
 impl Table {
     pub fn to_xlsx(&self) -> Result<Vec<u8>, XlsxError> {
-        let (bold, time) = (Format::new().set_bold(), Format::new().set_num_format("yyyy-mm-dd hh:mm:ss"));
+        let bold = Format::new().set_bold();
+        let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss");
         let mut book = Workbook::new();
         let sheet = book.add_worksheet().set_name(self.kind.name())?.set_freeze_panes(1, 0)?;
         let mut last = (0, 0);

@@ -135,7 +135,9 @@ impl AuditFilter {
             Some(None) => return Err(Failure::bad_input("This URL does not refer to a group of events.")),
             group => group.flatten().filter(|group| *group != EventGroup::Everything),
         };
-        let (of, before, each) = (number("of", 16)?, number("before", 10)?, given("each").is_some());
+        let of = number("of", 16)?;
+        let before = number("before", 10)?;
+        let each = given("each").is_some();
         Ok(Self { of, before, from: date("from")?, to: date("to")?, group, each })
     }
 
@@ -175,7 +177,8 @@ async fn show(
     nobody: Option<(String, Message)>,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
-    let (state, mut joiner) = (ports.consensus.local(), Joiner::default());
+    let state = ports.consensus.local();
+    let mut joiner = Joiner::default();
     // Records are joined before they are filtered, since a result may be on another page than its beginning.
     let mut found: Vec<FlatRecord<'_>> = state
         .audit()
@@ -219,7 +222,8 @@ pub(super) async fn page(
 /// Looks up a user by name and redirects to their records.
 pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
-    let (ports, config) = (&context.app.ports, context.config().await?);
+    let ports = &context.app.ports;
+    let config = context.config().await?;
     let why = match LoginName::parse(name) {
         Err(_) => text::NAME_INVALID.into(),
         Ok(parsed) => match users::find(ports, &config, &parsed).await? {

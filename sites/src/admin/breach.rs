@@ -107,8 +107,10 @@ pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
 
 /// Shows the dry run. If the administrator has seen the same one and confirms it, requests the task.
 pub(super) async fn submit(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
-    let (config, ports) = (context.config().await?, &context.app.ports);
-    let (mut sections, mut fields) = (form::sections(&config), Fields::new(form));
+    let config = context.config().await?;
+    let ports = &context.app.ports;
+    let mut sections = form::sections(&config);
+    let mut fields = Fields::new(form);
     lookup::resolve(&context.app.ports, &config, &sections, &mut fields).await;
     refill(&mut sections, &fields);
     if fields.raw(STAGE) == "back" {

@@ -88,7 +88,8 @@ fn role_in_words(state: &State, id: NodeId, now: MemberRole) -> &'static str {
 
 pub(super) fn present(context: &AdminContext) -> View {
     let consensus = &context.app.ports.consensus;
-    let (status, state) = (&consensus.status(), &*consensus.local());
+    let status = &consensus.status();
+    let state = &*consensus.local();
     let number = |number: Option<u64>| number.map_or("unknown".to_owned(), |number| number.to_string());
     let named =
         |id| state.instance(id).map_or(format!("node {id}"), |node| format!("{} (node {id})", node.name));

@@ -70,10 +70,12 @@ impl Activity {
 }
 
 pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
-    let (ports, page) = (&context.app.ports, context.page("Dashboard")?);
+    let ports = &context.app.ports;
+    let page = context.page("Dashboard")?;
     let state = ports.consensus.local();
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let (mut numbers, mut advice) = (None, Vec::new());
+    let mut numbers = None;
+    let mut advice = Vec::new();
     if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| context.rights.permit(one, None))
     {
         let late = || HistoryError("the history did not respond in time".to_owned());
@@ -101,7 +103,8 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
 }
 
 async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activity, HistoryError> {
-    let (history, calendar) = (&*context.app.ports.history, Calendar::of(config));
+    let history = &*context.app.ports.history;
+    let calendar = Calendar::of(config);
     let period = Period::ending(calendar.day(context.app.ports.now()), DAYS);
     let days = passquorum_reports::by_day(history, calendar, period).await?;
     let chart = |title, number: fn(&DayCount) -> u64| {
@@ -121,7 +124,8 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activi
 }
 
 fn users(config: &RealmConfig, counted: &UserStatistics) -> Users {
-    let (calendar, served) = (Calendar::of(config), counted.served());
+    let calendar = Calendar::of(config);
+    let served = counted.served();
     let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
     let questions = counted
         .with_questions

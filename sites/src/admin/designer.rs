@@ -351,7 +351,8 @@ pub(super) async fn press(
     let revision = edit.base;
     if !edit.problems.is_empty() && press != Press::Save {
         let status = StatusCode::UNPROCESSABLE_ENTITY;
-        let (problems, typed) = (edit.problems.as_slice(), Some(&fields));
+        let problems = edit.problems.as_slice();
+        let typed = Some(&fields);
         return page(
             &context,
             &subject,

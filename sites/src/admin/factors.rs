@@ -53,7 +53,8 @@ struct Reading {
 impl Reading {
     /// Reads the secret of the server, provider or issuer at `path`, whose inputs begin with `at`.
     fn secret(&mut self, path: String, at: &str, setting: &Setting) {
-        let (input, field) = (format!("{at}.{}", setting.field), format!("{path}.{}", setting.field));
+        let input = format!("{at}.{}", setting.field);
+        let field = format!("{path}.{}", setting.field);
         let typed = self.fields.raw(&input);
         if !typed.is_empty() {
             match ClearSecret::parse(typed.to_owned()) {

@@ -68,7 +68,8 @@ pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
     let mut entries = history::entries(&context.app.ports, &state, None, LATEST);
     entries.retain(|entry| may_see(&context, &state, entry.revision));
     let rows = entries.into_iter().map(Row::from).collect();
-    let (notice, page) = (Notice::after(context.saved), context.page("History")?);
+    let notice = Notice::after(context.saved);
+    let page = context.page("History")?;
     let may_act = context.rights.permit(Permission::TakeBack, None);
     render(&ListPage { page, part: PART, notice, current, may_act, rows })
 }

@@ -54,7 +54,8 @@ fn choices(config: &RealmConfig) -> BTreeSet<Language> {
 }
 
 pub(super) fn editor(config: &RealmConfig, app: &App) -> Editor {
-    let (locales, settings) = (app.settings.locales.in_realm(&config.general), &config.general.languages);
+    let locales = app.settings.locales.in_realm(&config.general);
+    let settings = &config.general.languages;
     let choice = |language: Language| {
         Input::check(
             format!("{OFFERED}{language}"),
@@ -94,13 +95,15 @@ pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
 
 pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let (mut fields, mut languages) = (Fields::new(form), LanguageSettings::clone(&config.general.languages));
+    let mut fields = Fields::new(form);
+    let mut languages = LanguageSettings::clone(&config.general.languages);
     let ticked: BTreeSet<Language> =
         fields.ticked(OFFERED).iter().filter_map(|tag| tag.parse().ok()).collect();
     if choices(&config).iter().any(|language| ticked.contains(language) != languages.offers(language)) {
         languages.offered = ticked.into_iter().chain([Language::english()]).collect();
     }
-    let (tag, name) = (fields.text(TAG).replace('_', "-"), fields.text(NAME));
+    let tag = fields.text(TAG).replace('_', "-");
+    let name = fields.text(NAME);
     let mut next = PART.to_owned();
     match tag.parse::<Language>() {
         _ if tag.is_empty() && name.is_empty() => {}

@@ -138,7 +138,8 @@ async fn page(
     asked: Option<RulesLookup>,
     checked: Option<SystemLookup>,
 ) -> Result<Response, PageError> {
-    let (state, config) = (context.app.ports.current().await?, context.config().await?);
+    let state = context.app.ports.current().await?;
+    let config = context.config().await?;
     let lists =
         config.general.passwords.word_lists.iter().map(|(name, words)| (name.clone(), words.iter().count()));
     let systems = config.general.passwords.connected_systems.iter().map(|system| SystemRow {

@@ -80,7 +80,8 @@ fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> E
         "You can change its methods, password rules and workflows once it is saved."
             .clone_into(&mut section.note);
     }
-    let (title, action) = ("New policy".to_owned(), format!("{PART}/{}", policy.id));
+    let title = "New policy".to_owned();
+    let action = format!("{PART}/{}", policy.id);
     Editor { title, part: PART, action, sections, related: Vec::new(), buttons: Vec::new() }
 }
 

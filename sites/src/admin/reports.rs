@@ -104,7 +104,8 @@ pub(super) async fn show(
     };
     let rows = Rows { skip: asked.page * MAX_ROWS, most: MAX_ROWS };
     let table = read(&context, &config, &query, rows, "page").await?;
-    let (page, asked) = (context.page(query.kind.title())?, asked.showing(&query));
+    let page = context.page(query.kind.title())?;
+    let asked = asked.showing(&query);
     render(&ReportPage {
         page,
         part: PART,
@@ -179,7 +180,8 @@ fn refuse(
     asked: ReportQuery,
     mistake: FilterError,
 ) -> Result<Response, PageError> {
-    let (page, notice) = (context.page(asked.kind.title())?, Notice::Bad(mistake.message.clone()));
+    let page = context.page(asked.kind.title())?;
+    let notice = Notice::Bad(mistake.message.clone());
     let page = ReportPage { page, part: PART, notice, asked, config, result: None, mistake: Some(mistake) };
     render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

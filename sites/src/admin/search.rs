@@ -99,8 +99,8 @@ impl Setting {
 
 /// The activities that a policy's workflows could have. Settings of an unused activity are on no form.
 fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
-    let (link, form) =
-        (format!("{}/{}/workflows", policy::PART, policy.id), format!("Workflows of {}", policy.name));
+    let link = format!("{}/{}/workflows", policy::PART, policy.id);
+    let form = format!("Workflows of {}", policy.name);
     let kinds: Vec<_> = activity::kinds().iter().map(activity::kind).collect();
     kinds.into_iter().map(move |kind| Setting {
         link: link.clone(),

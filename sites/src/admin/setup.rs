@@ -175,10 +175,8 @@ impl Admitted {
             None => (String::new(), problem.message),
         };
         let problems = problems.into_iter().map(listed).collect();
-        let (page, found) = (
-            Page::new(&app, &visit, Site::Admin, "Set up")?,
-            findings::before(step, &app.ports, &config).await,
-        );
+        let page = Page::new(&app, &visit, Site::Admin, "Set up")?;
+        let found = findings::before(step, &app.ports, &config).await;
         render_as(
             status,
             &SetupPage { page, step, key, found, sections, problems, discovers, presented, kind },

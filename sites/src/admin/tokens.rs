@@ -156,9 +156,11 @@ async fn show(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
-    let (api, join) = (token_register::api_tokens(ports, &state), token_register::join_tokens(ports, &state));
+    let api = token_register::api_tokens(ports, &state);
+    let join = token_register::join_tokens(ports, &state);
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let (page, now) = (context.page("Tokens")?, ports.now());
+    let page = context.page("Tokens")?;
+    let now = ports.now();
     render_as(status, &TokensPage { page, part: PART, notice, problems, made, wanted, api, join, now })
 }
 

@@ -75,7 +75,8 @@ pub(super) async fn forget_claim(
 
 /// A POST, so that no user name appears in a URL.
 pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
-    let (ports, typed) = (&context.app.ports, form.text("name").unwrap_or("").trim());
+    let ports = &context.app.ports;
+    let typed = form.text("name").unwrap_or("").trim();
     let mut page =
         UserPage { name: typed.chars().take(LoginName::MAX).collect(), ..UserPage::blank(&context)? };
     let Ok(name) = LoginName::parse(typed) else {
@@ -86,7 +87,8 @@ pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Resul
     if let PolicyExplanation::One { account, .. } = &explanation
         && context.rights.permit(Permission::SeeAudit, None)
     {
-        let (subject, display_name) = (account.subject, account.record.display_name.as_str());
+        let subject = account.subject;
+        let display_name = account.record.display_name.as_str();
         let events =
             history::of_user(ports, HistorySubject { subject, display_name, threshold: None }, LATEST).await;
         page.records = Some((credentials::list(ports, &ports.consensus.local(), subject), events));

@@ -230,7 +230,8 @@ pub(super) struct Pressed {
 
 /// Shows a new secret once, and carries it sealed in the form of a new webhook. Nothing is saved yet.
 async fn make_secret(context: &AdminContext) -> Result<Response, PageError> {
-    let (state, config) = (context.app.ports.current().await?, context.config().await?);
+    let state = context.app.ports.current().await?;
+    let config = context.config().await?;
     let mut random = [0; 32];
     context.app.ports.entropy.fill(&mut random);
     let secret = SigningKey::text_of(&random);
@@ -254,7 +255,8 @@ pub(super) async fn save(
         pressed.map_err(|_| Failure::bad_input("The URL does not refer to a button on this page."))?;
     if let Some(id) = pressed.test {
         let notice = trial::run(&context, id).await?;
-        let (state, config) = (context.app.ports.current().await?, context.config().await?);
+        let state = context.app.ports.current().await?;
+        let config = context.config().await?;
         return telling(&state, &config).show(&context, config.revision, notice);
     }
     if pressed.secret {

@@ -87,7 +87,8 @@ pub(super) async fn put(
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, ApiProblem> {
-    let (name, base) = (name_in(path)?, base_revision(&headers)?);
+    let name = name_in(path)?;
+    let base = base_revision(&headers)?;
     let NewSystem { label, user_attribute, target, policies } = body.secret_json()?;
     let present = ports.current_config().await?;
     if policies.iter().flatten().any(|id| present.policy(*id).is_none()) {
@@ -109,7 +110,8 @@ pub(super) async fn remove(
     path: NameInPath,
     headers: HeaderMap,
 ) -> Result<Response, ApiProblem> {
-    let (name, base) = (name_in(path)?, base_revision(&headers)?);
+    let name = name_in(path)?;
+    let base = base_revision(&headers)?;
     let present = ports.current_config().await?;
     let change = connected_systems::remove(&present, &stored(&present, &name)?.name);
     change_config(&ports, caller.actor, Edit::new(base, change, Passwords::SealedHere)).await
@@ -133,7 +135,8 @@ pub(super) async fn check(
     path: NameInPath,
     body: Body,
 ) -> Result<Json<SystemCheck>, ApiProblem> {
-    let (name, CheckRequest { user }) = (name_in(path)?, body.json()?);
+    let name = name_in(path)?;
+    let CheckRequest { user } = body.json()?;
     let user = user.map(|user| LoginName::parse(user.trim())).transpose();
     let user = user.map_err(|error| ApiProblem::bad_input("user", error.to_string()))?;
     let config = app.ports.current_config().await?;

@@ -35,7 +35,8 @@ pub(super) async fn send(
     let name =
         LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
     let (user, settings) = sending::find(&app.ports, &name).await?;
-    let (config, mut problems) = (app.ports.current_config().await?, Problems::default());
+    let config = app.ports.current_config().await?;
+    let mut problems = Problems::default();
     let Some(order) =
         LinkOrder::read(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
     else {

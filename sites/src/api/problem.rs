@@ -54,7 +54,9 @@ struct Body<'a> {
 impl ApiProblem {
     /// A refusal with the usual status of its code.
     pub fn new(code: ErrorCode, detail: impl Into<String>) -> Self {
-        let (status, detail, fields) = (status_of(code), detail.into(), Vec::new());
+        let status = status_of(code);
+        let detail = detail.into();
+        let fields = Vec::new();
         Self { status, code, detail, directory: None, fields, current: None, run: None, wait: None }
     }
 

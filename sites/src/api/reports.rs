@@ -36,7 +36,8 @@ struct ReportRequest {
 
 pub(super) async fn list() -> Json<Value> {
     let report = |kind: ReportKind| {
-        let (has_period, has_actions) = (kind.direction().is_some(), kind.has_actions());
+        let has_period = kind.direction().is_some();
+        let has_actions = kind.has_actions();
         json!({ "name": kind, "title": kind.title(), "about": kind.about(), "has_period": has_period, "has_actions": has_actions })
     };
     Json(
@@ -50,7 +51,8 @@ pub(super) async fn run(
     body: Body,
 ) -> Result<Response, ApiProblem> {
     let ReportRequest { report, from, to, policy, domain, unit, action, name, file } = body.json()?;
-    let (ports, config) = (&app.ports, app.ports.current_config().await?);
+    let ports = &app.ports;
+    let config = app.ports.current_config().await?;
     let refused = |error: FilterError| ApiProblem::bad_input(error.field, error.message);
     if report.direction().is_none() && from.as_ref().or(to.as_ref()).is_some() {
         return Err(ApiProblem::bad_input("from", "this report shows the present and has no period"));

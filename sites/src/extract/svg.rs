@@ -9,7 +9,8 @@ pub fn plain(picture: Vec<u8>) -> Vec<u8> {
     if std::str::from_utf8(&picture).is_ok_and(|text| !has_declaration(text)) {
         return picture;
     }
-    let (mut rest, mut plain) = (&*decoded.text, String::new());
+    let mut rest = &*decoded.text;
+    let mut plain = String::new();
     while let Some((before, tag)) = rest.split_once('<') {
         plain.push_str(before);
         let Some((text, after)) = replaced(tag) else {

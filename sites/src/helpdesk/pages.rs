@@ -140,7 +140,8 @@ impl WorkflowPage {
 pub(super) async fn verify(context: OperatorRequest, Checked(form): Checked) -> Result<Response, PageError> {
     let (user, mut said) = verify::verify(&context, &form).await?;
     let Some(Asking { form, run }) = said.asking.take() else { return person(&context, user, said).await };
-    let (back, problems) = (reload_address(&context, &user), said.problems);
+    let back = reload_address(&context, &user);
+    let problems = said.problems;
     let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("verify-title"))?
         .reloaded_from(back.clone());
     render_as(status_with(&problems), &MethodPage { page, problems, user, form, run, back })
@@ -225,12 +226,14 @@ pub(super) async fn person_with(
     offline: OfflineFields,
     events: usize,
 ) -> Result<Response, PageError> {
-    let (display_name, threshold) = (user.record.display_name.as_str(), Some(user.policy.lockout.threshold));
+    let display_name = user.record.display_name.as_str();
+    let threshold = Some(user.policy.lockout.threshold);
     let whose = HistorySubject { subject: user.subject, display_name, threshold };
     let history = history::of_user(&context.app.ports, whose, events).await;
     // The browser's history keeps the title, so it contains no name.
     let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("account"))?;
-    let (problems, proof) = (std::mem::take(&mut said.problems), said.proof.take());
+    let problems = std::mem::take(&mut said.problems);
+    let proof = said.proof.take();
     let status = match said.run.as_ref().and_then(|run| run.stopped.as_ref()) {
         Some(failure) => page_error::status(failure),
         None => status_with(&problems),

@@ -27,7 +27,8 @@ struct LinkPage {
 pub(super) async fn show(State(front): State<Front>, visit: Visit, uri: Uri) -> Result<Response, PageError> {
     let query = Form::parse(uri.query().unwrap_or_default().as_bytes())?;
     let code = query.text(CODE).ok_or_else(|| Failure::bad_input(Key("link-not-whole")))?.to_owned();
-    let (title, csrf) = (visit.spoken.texts.text("link-title"), front.enter(&visit).await?);
+    let title = visit.spoken.texts.text("link-title");
+    let csrf = front.enter(&visit).await?;
     let page = Page::with_token(&front.app, &visit, Site::SelfService, title, csrf);
     view::render(&LinkPage { page, action: PATH, code })
 }

@@ -50,7 +50,8 @@ impl Front {
         if self.app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return;
         }
-        let (port, visitor) = (Arc::clone(&self.port), visit.visitor());
+        let port = Arc::clone(&self.port);
+        let visitor = visit.visitor();
         let ending = tokio::spawn(async move {
             if let Err(failure) = port.end_run(&visitor, run).await {
                 let request = visitor.request();

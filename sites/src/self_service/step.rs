@@ -181,8 +181,9 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
     if !front.door.offers(shown.run.kind) {
         return Err(Failure::new(ErrorCode::SessionExpired).into());
     }
-    let (name, typed, marker) =
-        (visit.written(&shown.run.name), shown.run.typed.clone(), shown.run.marker.clone());
+    let name = visit.written(&shown.run.name);
+    let typed = shown.run.typed.clone();
+    let marker = shown.run.marker.clone();
     let kind = shown.run.kind;
     let RunPage { bar: parts, at } = shown.in_words(&visit.spoken.texts)?;
     match at {
@@ -201,7 +202,8 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
             )
         }
         PageContent::End(end) => {
-            let (app, title) = (&front.app, end.title.clone());
+            let app = &front.app;
+            let title = end.title.clone();
             let (page, problems) = match &end.retry {
                 Some(retry) => {
                     let problems = if problems.is_empty() { retry.problems.clone() } else { problems };
@@ -209,7 +211,8 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
                 }
                 None => (Page::without_forms(app, visit, Site::SelfService, title), Problems::default()),
             };
-            let (request, action) = (visit.request.to_string(), visit.tab.onto(front.door.step().to_owned()));
+            let request = visit.request.to_string();
+            let action = visit.tab.onto(front.door.step().to_owned());
             view::render_as(
                 view::status_with(&problems),
                 &FinishedPage { page, parts, end, request, action, marker, problems },

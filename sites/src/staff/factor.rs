@@ -55,7 +55,8 @@ pub(crate) async fn submit(
     visit: Visit,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    let (site, pending) = (site_of(&visit), pending(&app, &visit)?);
+    let site = site_of(&visit);
+    let pending = pending(&app, &visit)?;
     let answer = app.with_fixed_timing(signing_in(&app, &visit).submit(pending, &form)).await;
     match answer.map_err(|failure| again(site, failure))? {
         FactorOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),

@@ -60,7 +60,8 @@ pub(crate) async fn arrive(
 
 /// The page after a sign-out, if the user can sign out at their issuer too.
 pub(super) async fn signed_out(app: &App, visit: &Visit, staff: &Staff) -> Option<Response> {
-    let (site, sign_in) = (staff.site, sign_in_path(staff.site));
+    let site = staff.site;
+    let sign_in = sign_in_path(staff.site);
     let (issuer, address) =
         sign_out_link(app, visit.browser, staff.issuer()?, trip(visit, site).ok()).await?;
     let mut page = Page::without_forms(app, visit, site, Key("signed-out")).reloaded_from(sign_in.to_owned());

@@ -49,7 +49,8 @@ impl SignInPage {
         problems: Problems,
     ) -> Result<Self, Failure> {
         let page = Page::new(app, visit, site, Key("sign-in"))?;
-        let (config, usual) = (app.ports.local_config(), FactorSettings::default());
+        let config = app.ports.local_config();
+        let usual = FactorSettings::default();
         let settings = config.as_ref().map_or(&usual, |config| &config.general.factors);
         let action = sign_in_path(site);
         let issuers = settings.staff.issuers.iter().filter_map(|name| settings.issuer(name)).map(|issuer| {

@@ -17,8 +17,9 @@ pub(crate) fn preferred_coding(request: &HeaderMap) -> ContentCoding {
         })
     };
     let weight_of = |names: &[&str]| listed(names).or_else(|| listed(&["*"])).unwrap_or(0.0);
-    let (brotli, gzip, identity) =
-        (weight_of(&["br"]), weight_of(&["gzip", "x-gzip"]), weight_of(&["identity"]));
+    let brotli = weight_of(&["br"]);
+    let gzip = weight_of(&["gzip", "x-gzip"]);
+    let identity = weight_of(&["identity"]);
     if brotli > 0.0 && brotli >= gzip.max(identity) {
         ContentCoding::Brotli
     } else if gzip > 0.0 && gzip >= identity {

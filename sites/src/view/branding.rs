@@ -64,10 +64,12 @@ pub(crate) struct LogoPreview {
 impl LogoPreview {
     pub(crate) fn of(looks: &Looks) -> Vec<Self> {
         let preview = |(scheme, logo): (ColourScheme, Option<&Logo>)| {
-            let (kind, bytes) = (logo?.kind().ok()?.media_type(), logo?.as_bytes());
+            let kind = logo?.kind().ok()?.media_type();
+            let bytes = logo?.as_bytes();
             Some(Self { scheme, address: format!("data:{kind};base64,{}", STANDARD.encode(bytes)) })
         };
-        let (light, dark) = (looks.logo.as_ref(), looks.dark_logo.as_ref());
+        let light = looks.logo.as_ref();
+        let dark = looks.dark_logo.as_ref();
         [(ColourScheme::Light, light), (ColourScheme::Dark, dark.or(light))]
             .into_iter()
             .filter_map(preview)

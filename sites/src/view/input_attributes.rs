@@ -27,7 +27,8 @@ impl InputAttributes {
             is_checked: false,
             is_masked: false,
         };
-        let (password, text) = (Self { direction: "ltr", ..secret }, Self { kind: "text", ..secret });
+        let password = Self { direction: "ltr", ..secret };
+        let text = Self { kind: "text", ..secret };
         let digits = Self { direction: "ltr", keys: Some("numeric"), ..text };
         match typing {
             Typing::Words => Self { capitals: "sentences", is_checked: true, ..text },

@@ -52,7 +52,8 @@ fn change_policy(world: &World, change: impl FnOnce(&mut ManagementPolicy)) {
 #[tokio::test]
 async fn a_duration_is_typed_and_shown_with_its_unit_and_a_bare_number_means_seconds() {
     let world = World::new();
-    let (mut browser, path) = (administrator(&world).await, "/admin/general");
+    let mut browser = administrator(&world).await;
+    let path = "/admin/general";
     assert!(browser.get(path).await.html.contains("value=\"90 days\""));
     for (text, seconds, shown) in [("20 min", 1200, "20 min"), ("1H", 3600, "1 hour"), ("90", 90, "90 s")] {
         edit(&mut browser, path, &[("general.session", text)]).await;
@@ -68,7 +69,8 @@ async fn a_duration_is_typed_and_shown_with_its_unit_and_a_bare_number_means_sec
 #[tokio::test]
 async fn a_short_name_is_saved_only_if_exactly_one_object_has_it() {
     let world = World::new();
-    let (mut browser, path) = (administrator(&world).await, format!("/admin/policies/{POLICY}"));
+    let mut browser = administrator(&world).await;
+    let path = format!("/admin/policies/{POLICY}");
     let [groups, ous] = ["denied_groups", "allowed_ous"].map(|part| format!("scope.{CONNECTION}.{part}"));
     world.directory.edit("bob", |bob| bob.groups.push(dn("CN=Staff,OU=Old,DC=example,DC=com")));
     for (name, why) in [
@@ -100,7 +102,8 @@ async fn suggestions_go_to_editors_only_and_a_directory_that_is_down_is_no_empty
         let page = root.submit("/admin/lookup", &[("kind", kind), ("text", text)]).await;
         assert!(page.html.contains(found), "{kind} {text}: {}", page.html);
     }
-    let (mut olga, own) = (signed_in(&world, "olga").await, format!("/admin/policies/{POLICY}/lookup"));
+    let mut olga = signed_in(&world, "olga").await;
+    let own = format!("/admin/policies/{POLICY}/lookup");
     assert!(olga.submit(&own, &[("kind", "group"), ("text", "staff")]).await.html.contains("CN=Staff"));
     assert_eq!(
         olga.submit(&own, &[("kind", "user"), ("text", "ames")]).await.status,
@@ -114,7 +117,8 @@ async fn suggestions_go_to_editors_only_and_a_directory_that_is_down_is_no_empty
 #[tokio::test]
 async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_revision() {
     let world = World::raised();
-    let (mut mine, mut theirs) = (administrator(&world).await, administrator(&world).await);
+    let mut mine = administrator(&world).await;
+    let mut theirs = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}");
     let mut fields = typed(&mut mine, &path, &[("lockout.threshold", "3")]).await;
     edit(&mut theirs, &path, &[("lockout.duration", "2 hours")]).await;
@@ -140,7 +144,8 @@ async fn edits_of_different_fields_both_stay_and_a_second_confirmation_makes_no_
 #[tokio::test]
 async fn an_old_form_brings_back_nothing_that_was_removed_since() {
     let world = World::raised();
-    let (mut browser, path) = (administrator(&world).await, format!("/admin/policies/{POLICY}"));
+    let mut browser = administrator(&world).await;
+    let path = format!("/admin/policies/{POLICY}");
     for (place, name) in ["First", "Second"].into_iter().enumerate() {
         let [named, tasks] = ["name", "tasks"].map(|part| format!("helpdesk.workflows[{place}].{part}"));
         let page = edit(&mut browser, &path, &[(&named, name), (&tasks, "unlock account")]).await;
@@ -156,7 +161,8 @@ async fn an_old_form_brings_back_nothing_that_was_removed_since() {
 #[tokio::test]
 async fn rights_are_judged_on_the_merged_result() {
     let world = realm();
-    let (mut olga, path) = (signed_in(&world, "olga").await, format!("/admin/policies/{POLICY}"));
+    let mut olga = signed_in(&world, "olga").await;
+    let path = format!("/admin/policies/{POLICY}");
     let mut fields = typed(&mut olga, &path, &[("lockout.threshold", "3")]).await;
     change_policy(&world, |policy| policy.name = "Renamed".into());
     let mut wider = fields.clone();
@@ -176,7 +182,8 @@ async fn a_new_policy_behind_one_for_everybody_says_so_and_can_go_first() {
     let page = browser.get("/admin/policies/new").await;
     assert!(page.html.contains("The policy Everyone serves everybody") && !page.html.contains("lockout"));
     let id = page.html.split("action=\"/admin/policies/").nth(1).unwrap().split('"').next().unwrap();
-    let (path, mut fields) = (format!("/admin/policies/{id}"), fields_of(&page));
+    let path = format!("/admin/policies/{id}");
+    let mut fields = fields_of(&page);
     set(&mut fields, "name", "Desk");
     set(&mut fields, &format!("scope.{CONNECTION}.allowed_groups"), "PQ Helpdesk");
     let warning = "The policy Desk would serve no user, because the earlier policy Everyone";

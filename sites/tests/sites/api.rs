@@ -112,7 +112,8 @@ impl Api {
         let response: Response<Body> = self.router.clone().oneshot(request).await.unwrap();
         let header =
             |name: &str| response.headers().get(name).map(|value| value.to_str().unwrap().to_owned());
-        let (etag, content_type) = (header("etag"), header("content-type").unwrap_or_default());
+        let etag = header("etag");
+        let content_type = header("content-type").unwrap_or_default();
         let retry_after = header("retry-after");
         let status = response.status();
         let body = response.into_body().collect().await.unwrap().to_bytes().to_vec();

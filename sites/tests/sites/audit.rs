@@ -84,8 +84,8 @@ async fn a_wrong_answer_is_one_row_and_the_filters_narrow_by_day_and_group() {
     start(&mut visitor, "forgot-password", "alice").await;
     visitor.post(STEP, &ANSWERS.map(|(field, _)| (field, "wrong answer"))).await;
     let mut root = administrator(&world).await;
-    let (saved, wrong) =
-        ("alice saved security questions", "Wrong answer, password or code: 4 attempts left");
+    let saved = "alice saved security questions";
+    let wrong = "Wrong answer, password or code: 4 attempts left";
     for (query, expected) in [
         ("from=&to=&group=everything", [true, true, false]),
         ("each=on", [true, true, true]),

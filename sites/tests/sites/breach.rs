@@ -98,7 +98,8 @@ pub(crate) async fn lock_by_task(world: &World, account: &str) {
 async fn a_responder_and_an_approver_are_asked_to_sign_in_again_before_their_form() {
     let world = World::raised();
     give(&world, "olga", AdminRole::Responder);
-    let (mut olga, mut root) = (signed_in(&world, "olga").await, administrator(&world).await);
+    let mut olga = signed_in(&world, "olga").await;
+    let mut root = administrator(&world).await;
     let address = request(&mut olga, &[("users", "alice"), FORCE]).await;
     world.clock.forward(Span::minutes(6));
     for (browser, path) in [(&mut olga, PATH), (&mut root, &address)] {
@@ -111,7 +112,8 @@ async fn the_task_of_a_responder_waits_for_an_administrator_with_the_full_role()
     let world = World::raised();
     give(&world, "olga", AdminRole::Responder);
     give(&world, "hilda", AdminRole::Responder);
-    let (mut olga, mut hilda) = (signed_in(&world, "olga").await, signed_in(&world, "hilda").await);
+    let mut olga = signed_in(&world, "olga").await;
+    let mut hilda = signed_in(&world, "hilda").await;
     let address = request(&mut olga, &[("users", "alice"), FORCE]).await;
     for (browser, button) in [(&mut olga, "approve"), (&mut hilda, "stop")] {
         let path = format!("{address}/{button}");
@@ -171,7 +173,8 @@ async fn a_dry_run_changes_nothing_and_the_task_then_changes_exactly_its_users()
     take_methods(&world, 1);
     add_app(&world, "alice").await;
     let credential = world.consensus.state().all_credentials().next().unwrap().1.clone();
-    let (secret, life) = (KeyedHash([1; 32]), Span::hours(1));
+    let secret = KeyedHash([1; 32]);
+    let life = Span::hours(1);
     world.consensus.apply(Action::AssignPasscode { subject: subject(&world, "bob"), secret, life }).unwrap();
     let mut browser = administrator(&world).await;
     let users = ("users", "EXAMPLE\\hilda\r\n\r\n Alice@example.com \r\nnobody\r\nOTHER\\olga");
@@ -280,7 +283,8 @@ async fn only_another_administrator_approves_and_only_within_a_day() {
     let own = browser.submit(&format!("{address}/approve"), &[]).await;
     assert!(own.html.contains("who did not request it"), "{}", own.html);
     work_off(&world, 1).await;
-    let (id, subjects) = (only_task(&world).0, vec![subject(&world, "alice")]);
+    let id = only_task(&world).0;
+    let subjects = vec![subject(&world, "alice")];
     assert!(
         world.consensus.apply(Action::BulkTask { id, step: BulkStep::Take { from: 0, subjects } }).is_err()
     );
@@ -371,7 +375,8 @@ async fn a_stop_and_a_recovery_each_end_a_task_for_good() {
 #[tokio::test]
 async fn an_attempt_that_is_being_checked_does_not_lift_the_lock_and_operators_are_warned_of_it() {
     let world = World::raised();
-    let (attempt, target) = (AttemptId(Uuid::from_u128(1)), AttemptTarget::User(subject(&world, "alice")));
+    let attempt = AttemptId(Uuid::from_u128(1));
+    let target = AttemptTarget::User(subject(&world, "alice"));
     world.consensus.apply(Action::CountAttempt { attempt, target, policy: None }).unwrap();
     request(&mut administrator(&world).await, &[&[STAFF], &LOCK[..]].concat()).await;
     work_off(&world, 1).await;

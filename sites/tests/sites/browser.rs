@@ -110,7 +110,8 @@ impl Browser {
 
     /// Submits a form with the hidden fields of the last page.
     pub(crate) async fn submit(&mut self, path: &str, fields: &[(&str, &str)]) -> Page {
-        let (csrf, step) = (self.csrf.clone(), self.step.clone());
+        let csrf = self.csrf.clone();
+        let step = self.step.clone();
         let hidden = [("csrf", csrf.as_str()), ("step", step.as_str())];
         let pairs: Vec<_> =
             hidden.iter().chain(fields).map(|(n, v)| format!("{}={}", encode(n), encode(v))).collect();

@@ -39,8 +39,8 @@ async fn two_sessions_and_a_run_of_a_user_with_the_longest_names_fit_and_open_at
 #[tokio::test]
 async fn before_a_proof_the_cookies_are_as_long_for_a_user_as_for_an_unknown_name() {
     let world = registering();
-    let (user, unknown) =
-        (format!("{}@example.com", "a".repeat(200)), format!("{}@example.com", "b".repeat(200)));
+    let user = format!("{}@example.com", "a".repeat(200));
+    let unknown = format!("{}@example.com", "b".repeat(200));
     world.directory.edit("alice", |alice| {
         alice.record.upn = Some(user.clone());
         alice.record.user.dc = format!("{}.example.com", "d".repeat(200));

@@ -44,7 +44,8 @@ fn types(document: &str) -> Vec<(String, Vec<Setting>)> {
 
 /// The line of a property in the document.
 fn property<'d>(document: &'d str, schema: &str, field: &str) -> &'d str {
-    let (start, end) = (format!("    {schema}:"), format!("        {field}: {{"));
+    let start = format!("    {schema}:");
+    let end = format!("        {field}: {{");
     let mut lines = document.lines().skip_while(|line| *line != start).skip(1);
     let found =
         lines.by_ref().take_while(|line| line.starts_with("      ")).find(|line| line.starts_with(&end));

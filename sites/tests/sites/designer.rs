@@ -191,7 +191,8 @@ async fn workflows_are_copied_and_custom_ones_removed() {
     let path = action(&page);
     assert_eq!(location(&send(&mut browser, &path, &fields).await), format!("{path}?saved=1"));
     let all = kept(&world);
-    let (original, copy) = (&all[0], &all[5]);
+    let original = &all[0];
+    let copy = &all[5];
     assert_eq!((copy.kind, &copy.activities), (WorkflowKind::Custom, &original.activities));
     assert!(copy.id != original.id);
 

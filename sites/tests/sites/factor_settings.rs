@@ -102,8 +102,8 @@ async fn every_template_becomes_a_provider_that_an_untouched_form_does_not_chang
     let mut browser = administrator(&world).await;
     for template in ProviderTemplate::ALL {
         add_provider(&mut browser, template.key()).await;
-        let (made, blank) =
-            (factors(&world).providers.pop().unwrap(), template.provider(template.key().parse().unwrap()));
+        let made = factors(&world).providers.pop().unwrap();
+        let blank = template.provider(template.key().parse().unwrap());
         assert_eq!((made.start, made.poll, made.check), (blank.start, blank.poll, blank.check));
         let page = outlook(&mut browser, &format!("/admin/factors/provider-{}", template.key()), &[]).await;
         assert!(page.contains("Nothing would change"), "{page}");

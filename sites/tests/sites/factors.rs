@@ -29,7 +29,8 @@ pub(crate) fn reset() -> Activity {
 pub(crate) fn registering() -> World {
     let world = World::raised();
     let config = world.consensus.state().config().unwrap().clone();
-    let (mut general, mut policy) = (config.general.clone(), config.policies.first().unwrap().clone());
+    let mut general = config.general.clone();
+    let mut policy = config.policies.first().unwrap().clone();
     general.factors.sites = vec![SITE.parse().unwrap()];
     world.consensus.configure(ConfigChange::SetGeneral(general));
     let offered =
@@ -142,12 +143,14 @@ async fn a_code_lets_one_run_in_and_its_repetitions_at_three_nodes() {
         [(Factor::App, CredentialKind::App), (Factor::RecoveryCode, CredentialKind::RecoveryCodes)]
     {
         let (world, mut alice) = asking(factor).await;
-        let (key, mut codes) = (add_app(&world, &mut alice, 0).await, add_codes(&mut alice).await);
+        let key = add_app(&world, &mut alice, 0).await;
+        let mut codes = add_codes(&mut alice).await;
         let mut next = || {
             world.clock.forward(Span::seconds(30));
             if kind == CredentialKind::App { code(&world, &key, 0) } else { codes.pop().unwrap() }
         };
-        let (typed, (mut one, _)) = (next(), forgot(&world, "alice").await);
+        let typed = next();
+        let (mut one, _) = forgot(&world, "alice").await;
         assert_eq!(
             thrice(&world, [one.clone(), one.clone(), one.clone()], &[("code", &typed)]).await,
             [PASSED; 3]
@@ -191,7 +194,8 @@ async fn the_code_that_registered_an_app_and_earlier_ones_prove_nothing() {
 #[tokio::test]
 async fn each_app_of_a_user_works_with_its_own_clock() {
     let (world, mut alice) = asking(Factor::App).await;
-    let (late, right) = (add_app(&world, &mut alice, -8).await, add_app(&world, &mut alice, 0).await);
+    let late = add_app(&world, &mut alice, -8).await;
+    let right = add_app(&world, &mut alice, 0).await;
     assert_ne!(late.text(), right.text());
     assert!(!lets_in(&world, &code(&world, &right, 2)).await);
     assert!(lets_in(&world, &code(&world, &right, 0)).await);
@@ -221,7 +225,8 @@ async fn a_replayed_guess_is_counted_again_in_each_time_step() {
 #[tokio::test]
 async fn a_passkey_proves_its_user_in_the_run_that_asked_and_at_the_realms_sites() {
     let (world, mut alice) = asking(Factor::Passkey).await;
-    let (first, second) = (add_passkey(&mut alice, 1).await, add_passkey(&mut alice, 2).await);
+    let first = add_passkey(&mut alice, 1).await;
+    let second = add_passkey(&mut alice, 2).await;
     add_passkey(&mut overview(&world, "bob", "Bob-0ld-Secret").await.0, 3).await;
     let (browser, page) = forgot(&world, "alice").await;
     let response = first.get(&options(&page)).unwrap();
@@ -241,7 +246,8 @@ async fn a_passkey_proves_its_user_in_the_run_that_asked_and_at_the_realms_sites
 #[tokio::test]
 async fn a_restored_realm_takes_no_recovery_code_and_keeps_the_other_credentials() {
     let (world, mut alice) = asking(Factor::RecoveryCode).await;
-    let (codes, key) = (add_codes(&mut alice).await, add_app(&world, &mut alice, 0).await);
+    let codes = add_codes(&mut alice).await;
+    let key = add_app(&world, &mut alice, 0).await;
     world.consensus.begin_epoch(9);
     assert!(!lets_in(&world, codes.first().unwrap()).await);
     world.set_steps(vec![

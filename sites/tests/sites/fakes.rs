@@ -166,7 +166,8 @@ impl World {
     /// Raises the realm to the newest feature level.
     pub(crate) fn raise(&self) {
         for from in 1..FeatureLevel::CURRENT.number() {
-            let (from, asked) = (FeatureLevel::from(from), vec![NodeId(1)]);
+            let from = FeatureLevel::from(from);
+            let asked = vec![NodeId(1)];
             self.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked }).unwrap();
         }
     }

@@ -38,7 +38,8 @@ async fn register_keeps_a_sealed_profile_without_a_clear_answer() {
 #[tokio::test]
 async fn forgot_my_password_sets_a_new_one_with_each_step_on_another_node() {
     let world = World::new();
-    let (one, two) = (world.node("n1"), world.node("n2"));
+    let one = world.node("n1");
+    let two = world.node("n2");
     register(&one, "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.locked = true);
     let mut browser = Browser::new(one.clone());

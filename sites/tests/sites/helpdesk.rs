@@ -133,7 +133,8 @@ async fn a_lock_is_shown_and_lifted_once_by_the_operator_who_is_named_in_the_aud
     let mut browser = operator(&world).await;
     let page = browser.submit("/helpdesk/find", &[("name", "alice")]).await;
     assert!(page.html.contains("Locked for 15 minutes"), "{}", page.html);
-    let (name, guid) = (page.hidden("name").unwrap(), page.hidden("guid").unwrap());
+    let name = page.hidden("name").unwrap();
+    let guid = page.hidden("guid").unwrap();
     let fields = [("name", name.as_str()), ("guid", guid.as_str())];
     let page = browser.submit("/helpdesk/unlock", &fields).await;
     assert!(
@@ -193,7 +194,8 @@ async fn the_address_of_a_user_who_is_not_served_answers_like_that_of_nobody() {
     let world = World::raised();
     let mut browser = operator(&world).await;
     let alice = address_of(&mut browser, "alice").await;
-    let (olga, unknown) = (alice.replace("01", "03"), alice.replace("01", "77"));
+    let olga = alice.replace("01", "03");
+    let unknown = alice.replace("01", "77");
     let nobody = look(&mut browser, &unknown).await;
     assert!(nobody.html.contains("This user does not exist, or you may not help"), "{}", nobody.html);
     world.consensus.configure(ConfigChange::RemovePolicy(policy().id));

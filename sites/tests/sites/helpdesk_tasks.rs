@@ -296,7 +296,8 @@ async fn a_form_for_a_passcode_that_is_sent_again_leaves_the_first_one_good() {
     let world = World::raised();
     configure(&world, all());
     let mut browser = hilda(&world).await;
-    let (fields, more) = (named(&world, "alice", "1"), [("length", "10"), ("hours", "1")]);
+    let fields = named(&world, "alice", "1");
+    let more = [("length", "10"), ("hours", "1")];
     let page = act(&mut browser, "/helpdesk/passcode", &fields, &more).await;
     assert!(page.html.contains("<code class=\"passcode\">"), "{}", page.html);
     let again = act(&mut browser, "/helpdesk/passcode", &fields, &more).await;

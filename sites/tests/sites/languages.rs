@@ -175,12 +175,13 @@ async fn a_user_resets_their_password_and_gets_the_email_in_each_language() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     with_mail(&world, Notices { user: true, administrators: false });
-    let (mut general, locales) =
-        (world.consensus.state().config().unwrap().general.clone(), Locales::built_in());
+    let mut general = world.consensus.state().config().unwrap().general.clone();
+    let locales = Locales::built_in();
     general.languages.offered = locales.known();
     world.consensus.configure(ConfigChange::SetGeneral(general));
     for (number, tag) in locales.known().iter().enumerate() {
-        let (mut browser, texts) = (Browser::new(world.node("n1")), locales.texts(tag));
+        let mut browser = Browser::new(world.node("n1"));
+        let texts = locales.texts(tag);
         let new = format!("Correct-Horse-{number}");
         let home = browser.get(&format!("{HOME}?lang={tag}")).await;
         let questions = start(&mut browser, "forgot-password", "alice").await;

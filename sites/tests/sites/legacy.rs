@@ -21,7 +21,8 @@ fn mirror(world: &World) -> Option<MirrorSettings> {
 async fn the_mirror_is_turned_on_moved_and_off_in_the_general_settings() {
     let world = World::new();
     let mut browser = administrator(&world).await;
-    let (container, connection) = ("general.mirror.container", "general.mirror.connection");
+    let container = "general.mirror.container";
+    let connection = "general.mirror.connection";
     for (typed, alias, field) in [("nonsense", "", container), (CONTAINER, "ELSEWHERE", connection)] {
         let mut fields = fields_of(&browser.get("/admin/general").await);
         set(&mut fields, container, typed);

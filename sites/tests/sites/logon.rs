@@ -32,7 +32,8 @@ async fn reset_from_the_logon_screen(router: Router, entrance: &str, door: &str)
     let page = browser.get(entrance).await;
     assert_eq!(page.status, StatusCode::OK);
     stays_inside(&page, door);
-    let (start, step) = (format!("{door}start/forgot-password"), format!("{door}step"));
+    let start = format!("{door}start/forgot-password");
+    let step = format!("{door}step");
     assert!(page.html.contains(&format!("href=\"{start}\"")), "{}", page.html);
     stays_inside(&browser.get(&start).await, door);
     let page = browser.post(&start, &[("name", "not a name!\"\"")]).await;

@@ -185,7 +185,8 @@ async fn everybody_is_shown_an_address_and_the_same_pages() {
     }
     assert_eq!(codes(&world).len(), 1, "only one of them has an address");
     let again = |page: &Page| page.html.split_once("***@").unwrap().0.chars().last();
-    let (one, two) = (begin(&world, "zelda").await.1, begin(&world, "ZELDA").await.1);
+    let one = begin(&world, "zelda").await.1;
+    let two = begin(&world, "ZELDA").await.1;
     assert_eq!(again(&one), again(&two), "a made-up address stays the same");
 }
 

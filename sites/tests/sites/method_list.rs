@@ -43,7 +43,8 @@ const METHODS: &str = "Your methods";
 const ADD_MORE: &str = "You do not have enough yet";
 
 fn with_defaults() -> World {
-    let (world, mut numbers) = (registering(), 900..);
+    let world = registering();
+    let mut numbers = 900..;
     edit_policy(&world, |policy| {
         policy.workflows = Workflow::defaults(|| WorkflowId(Uuid::from_u128(numbers.next().unwrap())));
     });
@@ -96,7 +97,8 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
     let done = choose(&mut browser, "Tide lamp cork 7").await;
     assert_eq!(world.directory.user("alice").password, "Tide lamp cork 7");
 
-    let (home, desk) = (browser.get("/self-service/").await, find(&mut hilda(&world).await, "alice").await);
+    let home = browser.get("/self-service/").await;
+    let desk = find(&mut hilda(&world).await, "alice").await;
     assert!(desk.html.contains("<dt>Methods</dt><dd>Registered</dd>"), "{}", desk.html);
     let emails = letters(&world).into_iter().map(|mail| serde_json::to_string(&mail).unwrap());
     let pages = [registration, registered, choice, rules, done, home, desk].map(|page| page.html);
@@ -177,7 +179,8 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
 
 #[tokio::test]
 async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_and_a_password() {
-    let (world, fields) = (world(Preset::Standard), |hours| [("length", "10"), ("hours", hours)]);
+    let world = world(Preset::Standard);
+    let fields = |hours| [("length", "10"), ("hours", hours)];
     let mut desk = hilda(&world).await;
     let early = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "1"), &fields("1")).await;
     assert_eq!(early.status, StatusCode::FORBIDDEN);
@@ -250,7 +253,8 @@ async fn the_classic_preset_asks_questions_and_says_that_they_are_weak() {
 #[tokio::test]
 async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_marked() {
     for world in [with_defaults(), world(Preset::Standard), world(Preset::Strict), world(Preset::Classic)] {
-        let (before, mut root) = (policy(&world), administrator(&world).await);
+        let before = policy(&world);
+        let mut root = administrator(&world).await;
         let path = format!("/admin/policies/{}", before.id);
         let mut fields = fields_of(&root.get(&path).await);
         set(&mut fields, "name", "Renamed");
@@ -258,7 +262,8 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
         assert_eq!(policy(&world), ManagementPolicy { name: "Renamed".into(), ..before });
     }
     let world = world(Preset::Standard);
-    let (path, mut root) = (format!("/admin/policies/{}", policy(&world).id), administrator(&world).await);
+    let path = format!("/admin/policies/{}", policy(&world).id);
+    let mut root = administrator(&world).await;
     assert!(!root.get(&path).await.html.contains("override the list"));
     edit_policy(&world, |own| own.workflows[1] = policy(&with_defaults()).workflows.remove(1));
     assert!(root.get(&path).await.html.contains("override the list: Unlock My Account."));

@@ -55,8 +55,8 @@ fn allow(world: &World, offline: bool) {
 pub(crate) fn enrol(world: &World, number: u8, edit: impl FnOnce(&mut Computer)) -> Pairing {
     let mut guid = ObjectGuid([number; 16]);
     guid.0[0] = 0xff;
-    let (own, realm) =
-        (SecretKey::from_bytes([number; 32]), world.consensus.state().offline_offer().unwrap().key);
+    let own = SecretKey::from_bytes([number; 32]);
+    let realm = world.consensus.state().offline_offer().unwrap().key;
     let keys = vec![Keys { computer: own.public(), realm, made: 1 }];
     let enrolment = Some(Enrolment { keys, client: "linux 1".into(), seen: u64::MAX });
     let name = ComputerName::parse(&format!("LAP{number}")).unwrap();
@@ -124,7 +124,8 @@ async fn a_user_gets_the_response_through_the_perimeter_and_only_that_run_gets_i
     let laptop = enrol(&world, 1, |_| {});
     let challenge = laptop.challenge(1);
     let mut phone = Phone::at(world.perimeter(Wire::to(&world)), "lap1.example.com", challenge).await;
-    let (mut lost, mut other) = (phone.twin(), phone.twin());
+    let mut lost = phone.twin();
+    let mut other = phone.twin();
     let page = phone.set(NEW).await;
     let right = Some(expected(&world, &laptop, challenge, NEW));
     assert_eq!(response(&page), right, "{}", page.html);
@@ -245,7 +246,8 @@ async fn without_the_policys_consent_or_a_challenge_the_password_is_set_without_
 #[tokio::test]
 async fn an_older_key_serves_until_it_is_retired() {
     let world = world().await;
-    let (ports, laptop) = (world.ports(), enrol(&world, 1, |_| {}));
+    let ports = world.ports();
+    let laptop = enrol(&world, 1, |_| {});
     let older = world.consensus.state().offline().offered().unwrap().fingerprint();
     assert!(fleet::retire(&ports, Actor::Realm, &older).await.is_err(), "the realm still offers it");
     fleet::rotate(&ports, Actor::Realm).await.unwrap();

@@ -115,7 +115,8 @@ async fn each_door_of_a_perimeter_node_gets_its_return_at_the_host_that_the_brow
     let (world, issuer) = by_identity();
     for door in ["self-service", "logon", "logon-old"] {
         let mut browser = Browser::new(world.perimeter(Wire::to(&world)));
-        let (first, step) = (format!("/{door}/start/forgot-password"), format!("/{door}/step"));
+        let first = format!("/{door}/start/forgot-password");
+        let step = format!("/{door}/step");
         browser.get(&first).await;
         browser.post(&first, &[("name", "alice")]).await;
         let unlisted = get_at(&mut browser, "other.example.com", &step).await;

@@ -28,7 +28,8 @@ fn password() -> Activity {
 }
 
 fn workflow(kind: WorkflowKind, activities: Vec<Activity>) -> Workflow {
-    let (name, description) = ("Something of ours".to_owned(), "What we do.".to_owned());
+    let name = "Something of ours".to_owned();
+    let description = "What we do.".to_owned();
     Workflow {
         id: OWN,
         kind,

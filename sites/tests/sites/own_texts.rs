@@ -44,7 +44,8 @@ async fn put_file(browser: &mut Browser, tag: &str, content: &[u8]) -> Page {
 #[tokio::test]
 async fn a_realm_keeps_its_languages_until_an_administrator_offers_more_after_the_upgrade() {
     let world = World::new();
-    let (mut root, mut user) = (administrator(&world).await, Browser::new(world.node("n2")));
+    let mut root = administrator(&world).await;
+    let mut user = Browser::new(world.node("n2"));
     let french = [("general.languages.offered.fr", "on")];
     assert!(edit(&mut root, LANGUAGES, &french).await.html.contains("needs feature level 8"));
     world.raise();
@@ -60,7 +61,8 @@ async fn a_realm_keeps_its_languages_until_an_administrator_offers_more_after_th
 #[tokio::test]
 async fn a_changed_text_is_previewed_shows_on_every_node_as_text_and_can_be_taken_back() {
     let world = World::raised();
-    let (mut root, path) = (administrator(&world).await, "/admin/languages/de/texts/home-title");
+    let mut root = administrator(&world).await;
+    let path = "/admin/languages/de/texts/home-title";
     let mut users = [world.node("n2"), world.perimeter(Wire::to(&world))].map(Browser::new);
     let built_in = accepting(&mut users[0], HOME, "de").await.heading().to_owned();
     assert!(root.get("/admin/languages/de?search=LIKE+mochten").await.html.contains(path));

@@ -70,7 +70,8 @@ async fn a_display_name_is_shown_to_whoever_has_proved_that_it_is_theirs() {
     let said = reset(PersonalData::DisplayName).await;
     assert!(!said.iter().any(|line| line.contains("alice")), "{said:#?}");
     let named: Vec<_> = said.iter().filter(|line| line.contains("class=\"for\"")).collect();
-    let (typed, display) = (of("EXAMPLE\\a****"), of("Alice Ames"));
+    let typed = of("EXAMPLE\\a****");
+    let display = of("Alice Ames");
     assert_eq!(named, [&typed, &typed, &display, &display, &display]);
     assert!(said.contains(&"<p>I am a****, known as Alice Ames.</p>".to_owned()), "{said:#?}");
 }

@@ -220,7 +220,8 @@ async fn a_profile_that_another_hand_put_there_brings_its_address_to_nobodys_use
     assert!(page.html.contains("PQ-PROFILE-REWRITTEN") && page.html.contains("Choose new questions first"));
     assert_eq!(world.directory.user("alice").profile, earlier, "its questions are not lost");
 
-    let (bob, password) = ("bob", "Bob-0ld-Secret");
+    let bob = "bob";
+    let password = "Bob-0ld-Secret";
     register_address(&world, bob, password, "other@far.example").await;
     let earlier = world.directory.user(bob).profile;
     register_address(&world, bob, password, "bob@far.example").await;

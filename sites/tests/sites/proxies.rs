@@ -59,7 +59,8 @@ async fn the_root_is_served_too_and_a_proxy_may_remove_only_the_nodes_own_prefix
 
 #[tokio::test]
 async fn a_helpdesk_server_serves_nothing_else() {
-    let (world, monitoring) = (World::raised(), Router::new().route("/metrics", get("")));
+    let world = World::raised();
+    let monitoring = Router::new().route("/metrics", get(""));
     let mut browser = Browser::new(world.sites("n1", 512).router_with(&[ServedSite::Helpdesk], monitoring));
     assert_eq!(location(&look(&mut browser, "/").await), "/helpdesk/");
     for path in

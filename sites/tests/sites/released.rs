@@ -59,7 +59,8 @@ impl Released {
     }
 
     fn of(held: Value) -> Self {
-        let (world, mut state) = (World::new(), State::default());
+        let world = World::new();
+        let mut state = State::default();
         for (key, cell) in typed::<Vec<_>>(&held["state"]) {
             state.restore_cell(key, cell).unwrap();
         }
@@ -73,7 +74,8 @@ impl Released {
 
     fn raised(self) -> Self {
         for from in self.world.consensus.state().level().number()..FeatureLevel::CURRENT.number() {
-            let (from, asked) = (FeatureLevel::from(from), vec![NodeId(1)]);
+            let from = FeatureLevel::from(from);
+            let asked = vec![NodeId(1)];
             self.world.consensus.apply(Action::RaiseLevel { from, to: from.next(), asked }).unwrap();
         }
         self
@@ -152,8 +154,8 @@ async fn staff_stay_signed_in() {
 #[tokio::test]
 async fn a_pending_sign_in_takes_its_second_factor() {
     for released in Released::all() {
-        let (mut browser, code) =
-            (released.browser("pending sign-in"), typed::<String>(&released.held["code"]));
+        let mut browser = released.browser("pending sign-in");
+        let code = typed::<String>(&released.held["code"]);
         assert_eq!(location(&browser.submit(FACTOR, &[("code", &code)]).await), "/admin/");
         assert_eq!(look(&mut browser, "/admin/").await.status, StatusCode::OK);
     }
@@ -173,13 +175,15 @@ async fn a_caller_stays_verified() {
 #[tokio::test]
 async fn a_session_a_verification_and_a_run_of_the_api_go_on() {
     for released in Released::all() {
-        let (world, api) = (&released.world, &released.held["api"]);
+        let world = &released.world;
+        let api = &released.held["api"];
         let task = json!({ "session": api["session"], "person": alice(world, &api["proof"]), "task": "force-change" });
         call(world, &api["token"], "helpdesk/task", task).await;
         assert!(!world.directory.changes.lock().unwrap().is_empty());
     }
     for released in Released::all() {
-        let (world, api) = (&released.world, &released.held["api"]);
+        let world = &released.world;
+        let api = &released.held["api"];
         call(world, &api["token"], "workflows/step", json!({ "run": api["run"], "fields": fields(&NEW) }))
             .await;
         released.assert_reset();

@@ -35,7 +35,8 @@ pub(crate) async fn busy_day() -> World {
     lock_out(&world, "bob", "Bob-0ld-Secret").await;
     let mut hilda = operator(&world).await;
     let page = hilda.post("/helpdesk/find", &[("name", "bob")]).await;
-    let (name, guid) = (page.hidden("name").unwrap(), page.hidden("guid").unwrap());
+    let name = page.hidden("name").unwrap();
+    let guid = page.hidden("guid").unwrap();
     hilda.submit("/helpdesk/unlock", &[("name", &name), ("guid", &guid)]).await;
     world
 }

@@ -114,7 +114,8 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
             // Signing out ends the session for every clone of the browser, so that route gets its own session.
             let ends = route.path == "/admin/sign-out";
             let mut own = if ends { signed_in(&world, name).await } else { browser.clone() };
-            let (before, count) = (config(&world), refused(&world));
+            let before = config(&world);
+            let count = refused(&world);
             let page = ask(&mut own, &route.method, &address(route.path)).await;
             let is_refused = page.status == StatusCode::FORBIDDEN;
             // Olga sees only revisions about her policy, and this revision added another policy.
@@ -134,7 +135,8 @@ async fn no_page_leads_to_what_its_reader_may_not() {
     let world = realm();
     for (name, _) in PASSWORDS {
         let mut browser = signed_in(&world, name).await;
-        let (mut seen, mut next) = (BTreeSet::new(), vec!["/admin/".to_owned()]);
+        let mut seen = BTreeSet::new();
+        let mut next = vec!["/admin/".to_owned()];
         while let Some(path) = next.pop() {
             if !seen.insert(path.clone()) || path.contains("/sign-") {
                 continue;
@@ -235,7 +237,8 @@ async fn an_administrator_of_a_policy_takes_back_what_changed_it_and_nothing_els
     let mut general = config(&world).general.clone();
     general.organisation = "Renamed".to_owned();
     world.consensus.configure(ConfigChange::SetGeneral(general));
-    let (own, foreign) = (revision.0 + 1, revision.0 + 2);
+    let own = revision.0 + 1;
+    let foreign = revision.0 + 2;
 
     let history = olga.get("/admin/history").await;
     assert!(history.html.contains(&format!("/admin/history/{own}/undo")), "{}", history.html);
@@ -317,7 +320,8 @@ pub(crate) fn borrowed(fields: &[(String, String)]) -> Vec<(&str, &str)> {
 #[tokio::test]
 async fn while_the_domain_cannot_be_asked_nobody_has_more_than_before() {
     let world = realm();
-    let (mut bob, mut olga) = (signed_in(&world, "bob").await, signed_in(&world, "olga").await);
+    let mut bob = signed_in(&world, "bob").await;
+    let mut olga = signed_in(&world, "olga").await;
     let path = format!("/admin/policies/{POLICY}");
     let fields = fields_of(&olga.get(&path).await);
     world.directory.set_controller(Controller::Fails(DirectoryReason::Unreachable));

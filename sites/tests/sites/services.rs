@@ -47,13 +47,16 @@ pub(crate) fn play(world: &World) -> Arc<Played> {
     *world.services.0.lock().unwrap() = Some(played.clone());
     let seal = |context: &[u8]| world.vault.seal(Purpose::ServiceSecret, context, played::SECRET).unwrap();
     let server = |address: &str| {
-        let (address, timeout) = (address.parse().unwrap(), Span::seconds(5));
+        let address = address.parse().unwrap();
+        let timeout = Span::seconds(5);
         let server =
             RadiusServer { address, secret: seal(b""), timeout, accept_unsigned: true, pushes: false };
         RadiusServer { secret: seal(&server.context()), ..server }
     };
-    let (label, nas_identifier) = ("Token".into(), "passquorum".into());
-    let (user_attribute, servers) = ("sAMAccountName".parse().unwrap(), vec![server(FIRST), server(SECOND)]);
+    let label = "Token".into();
+    let nas_identifier = "passquorum".into();
+    let user_attribute = "sAMAccountName".parse().unwrap();
+    let servers = vec![server(FIRST), server(SECOND)];
     let provider = |name: &str, template: ProviderTemplate| {
         let blank = template.provider(name.parse().unwrap());
         Provider {
@@ -102,7 +105,8 @@ async fn thrice(world: &World, browser: &mut Browser, fields: &[(&str, &str)]) -
 
 /// What a stranger sees of these forms for a name: the card of each page without its random parts, and the simulated time.
 async fn seen(world: &World, name: &str, forms: &[&[(&str, &str)]]) -> Vec<(u16, String, Duration)> {
-    let (mut browser, mut all) = (begin(world, name).await, Vec::new());
+    let mut browser = begin(world, name).await;
+    let mut all = Vec::new();
     for form in forms {
         let began = Instant::now();
         let page = browser.post(STEP, form).await;

@@ -50,7 +50,8 @@ async fn admitted(world: &World) -> (Browser, Page) {
 #[tokio::test]
 async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_ous() {
     let world = realm(RealmConfig { administrators: Vec::new(), ..config() });
-    let ((mut browser, _), mut stranger) = (admitted(&world).await, Browser::new(world.node("n2")));
+    let (mut browser, _) = admitted(&world).await;
+    let mut stranger = Browser::new(world.node("n2"));
     stranger.get("/self-service/start/register").await;
     browser.get(PATH).await;
     let ask = async |browser: &mut Browser, kind| {
@@ -65,7 +66,8 @@ async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_
 #[tokio::test]
 async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let world = realm(RealmConfig::empty());
-    let (first, mut stranger) = (link(&world).await, Browser::new(world.node("n2")));
+    let first = link(&world).await;
+    let mut stranger = Browser::new(world.node("n2"));
     assert!(stranger.get("/admin/").await.html.contains("This service is not set up yet"));
     let of_another_day = first.replacen("key=A", "key=B", 1);
     for address in
@@ -102,7 +104,8 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
 #[tokio::test]
 async fn a_new_link_withdraws_an_unused_older_one() {
     let world = realm(RealmConfig::empty());
-    let (older, newer) = (link(&world).await, link(&world).await);
+    let older = link(&world).await;
+    let newer = link(&world).await;
     let mut browser = Browser::new(world.node("n2"));
     assert_eq!(browser.get(&older).await.status, StatusCode::NOT_FOUND);
     assert_eq!(browser.get(&newer).await.status, StatusCode::OK);

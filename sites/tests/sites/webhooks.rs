@@ -111,7 +111,8 @@ async fn an_auditor_sees_that_an_address_changed_and_not_the_token_in_it() {
 #[tokio::test]
 async fn what_was_typed_stays_with_its_webhook_when_somebody_else_edits_meanwhile() {
     let world = World::raised();
-    let (mut one, mut other) = (administrator(&world).await, administrator(&world).await);
+    let mut one = administrator(&world).await;
+    let mut other = administrator(&world).await;
     for name in ["First", "Second"] {
         add(&mut one, name).await;
     }

@@ -108,8 +108,12 @@ impl JournalEngine {
         else {
             return Err(corrupt("files are missing".to_owned()));
         };
-        let (mark, mut index) = (Mark::open(path)?, Index::default());
-        let (mut last, mut oldest, mut end, mut unmarked) = (None::<u64>, 1, 0, Vec::new());
+        let mark = Mark::open(path)?;
+        let mut index = Index::default();
+        let mut last = None::<u64>;
+        let mut oldest = 1;
+        let mut end = 0;
+        let mut unmarked = Vec::new();
         for &segment in &numbers {
             let file = segment_path(path, segment);
             let bytes = fs::read(&file).map_err(StoreError::io("read", &file))?;
@@ -137,7 +141,9 @@ impl JournalEngine {
         if first > oldest || oldest > newest || (newest - first) as usize >= numbers.len() {
             return Err(corrupt(format!("one of the segments from {oldest} on is missing")));
         }
-        let (last, end, file) = (last.unwrap_or(0), end as u64, open_segment(path, newest, false)?);
+        let last = last.unwrap_or(0);
+        let end = end as u64;
+        let file = open_segment(path, newest, false)?;
         mark.check(last)?;
         // After a failed sync the kernel may still show records that it will never write. And later records of a torn write must not
         // come back to life behind new ones.
@@ -145,7 +151,9 @@ impl JournalEngine {
         let shortened = rewritten.and_then(|()| file.set_len(end)).and_then(|()| file.sync_all());
         shortened.map_err(StoreError::io("settle the last segment of", path))?;
         let tail = Mutex::new(Tail { file, segment: newest, end, size: end, last, oldest });
-        let (mark, index, failure) = (Mutex::new(mark), Mutex::new(index), OnceLock::new());
+        let mark = Mutex::new(mark);
+        let index = Mutex::new(index);
+        let failure = OnceLock::new();
         let engine = Self { path: path.to_owned(), tail, mark, index, failure, _lock: lock };
         engine.sync()?;
         locked(&engine.mark).sync()?;
@@ -189,7 +197,8 @@ impl JournalEngine {
 
     fn begin_segment(&self, tail: &mut Tail) -> Result<(), StoreError> {
         self.sync_to(&tail.file, tail.last)?;
-        let (segment, file) = (tail.segment + 1, open_segment(&self.path, tail.segment + 1, true)?);
+        let segment = tail.segment + 1;
+        let file = open_segment(&self.path, tail.segment + 1, true)?;
         sync_directory(&self.path)?;
         locked(&self.index).add_segment(segment, Arc::clone(&file));
         *tail = Tail { file, segment, end: 0, size: 0, ..*tail };
@@ -247,7 +256,8 @@ impl Engine for JournalEngine {
 
     fn sync(&self) -> Result<(), StoreError> {
         let tail = locked(&self.tail);
-        let (file, last) = (Arc::clone(&tail.file), tail.last);
+        let file = Arc::clone(&tail.file);
+        let last = tail.last;
         // Buffered writes of other threads do not wait for the disk.
         drop(tail);
         self.sync_to(&file, last)

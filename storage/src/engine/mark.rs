@@ -24,7 +24,8 @@ impl Mark {
     pub(super) fn open(directory: &Path) -> Result<Self, StoreError> {
         let path = directory.join(Self::NAME);
         let opened = File::options().create(true).truncate(false).read(true).write(true).open(&path);
-        let (mut file, mut found) = (opened.map_err(StoreError::io("open", &path))?, Vec::new());
+        let mut file = opened.map_err(StoreError::io("open", &path))?;
+        let mut found = Vec::new();
         file.read_to_end(&mut found).map_err(StoreError::io("read", &path))?;
         let number = found.first_chunk::<8>().map_or(0, |number| u64::from_be_bytes(*number));
         if !found.is_empty() && found != encode(number) {

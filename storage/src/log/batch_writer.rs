@@ -85,7 +85,8 @@ pub(crate) struct Write<C: RaftConfig> {
 
 impl<C: RaftConfig> Write<C> {
     fn after(last: Option<LogId<u64>>) -> Self {
-        let (batch, waiting) = (Batch::default(), Vec::new());
+        let batch = Batch::default();
+        let waiting = Vec::new();
         Self { batch, waiting, written: None, last, durability: Durability::Buffered }
     }
 

@@ -33,7 +33,8 @@ pub(crate) fn write<C: RaftConfig>(
         .map_err(|e| StoreError::Refused(format!("the snapshot header cannot be stored: {e}")))?;
     output.put(&length(&header)?.to_be_bytes())?;
     output.put(&header)?;
-    let (mut count, mut last_key) = (0_u64, None);
+    let mut count = 0_u64;
+    let mut last_key = None;
     for (key, value) in cells {
         // Such a snapshot could not be read, and must not replace one that can.
         if last_key.is_some_and(|last| last >= key) {

@@ -24,7 +24,8 @@ impl MemoryDisk {
     /// Creates a separate disk with the same content, like a restored image.
     #[must_use]
     pub fn image(&self) -> Self {
-        let (raft, snapshots) = (self.raft.image(), self.snapshots.image());
+        let raft = self.raft.image();
+        let snapshots = self.snapshots.image();
         Self { raft, snapshots }
     }
 

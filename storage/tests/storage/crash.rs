@@ -62,11 +62,13 @@ async fn kill_9_during_a_move_to_the_other_engine_loses_nothing() {
 /// Starts a writer with the engine that `choose` names for the present one, kills it and checks the log. With `during_moves`, every
 /// second kill comes at another moment after the files of two engines exist. Returns how many kills left such files.
 async fn kill_repeatedly(choose: impl Fn(EngineKind) -> EngineKind, during_moves: bool) -> usize {
-    let (directory, mut interrupted) = (directory_for_any_engine(), 0);
+    let directory = directory_for_any_engine();
+    let mut interrupted = 0;
     let present = || EngineKind::of(directory.path()).unwrap();
     let is_moving =
         || ["raft", "log", "log.part"].iter().filter(|name| directory.path().join(name).exists()).count() > 1;
-    let (mut vote, mut entry) = (0, None);
+    let mut vote = 0;
+    let mut entry = None;
     for round in 0..ROUNDS {
         let engine = choose(present());
         let starting = SPAWNING.write().unwrap();

@@ -86,7 +86,8 @@ proptest! {
 
 #[test]
 fn purged_segments_are_deleted_and_their_vote_stays() {
-    let (directory, model) = (TempDir::new().unwrap(), MemoryEngine::default());
+    let directory = TempDir::new().unwrap();
+    let model = MemoryEngine::default();
     let journal = create(directory.path());
     let write = |batch: Batch| {
         model.write(batch.clone(), Durability::Buffered).unwrap();
@@ -236,7 +237,8 @@ fn after_a_failed_write_the_journal_confirms_nothing() {
 
 #[tokio::test]
 async fn the_log_moves_out_of_sled_at_the_new_format_whatever_a_crash_has_left() {
-    let (directory, before) = (TempDir::new().unwrap(), TempDir::new().unwrap());
+    let directory = TempDir::new().unwrap();
+    let before = TempDir::new().unwrap();
     let has = |directory: &Path| ["raft", "log.part", "log"].map(|name| directory.join(name).exists());
     let mut entries: Vec<_> =
         (0..600).map(|index| note(index, "other", "x".repeat(index as usize * 10))).collect();
@@ -299,7 +301,8 @@ async fn the_log_moves_to_sled_whatever_a_crash_has_left() {
     copy(journal.path(), sled.path());
     drop(machine::open_with(sled.path(), EngineKind::Sled).unwrap());
 
-    let (old, new) = (journal.path().join("log"), sled.path().join("raft"));
+    let old = journal.path().join("log");
+    let new = sled.path().join("raft");
     // Before the rename the copy may be torn. After it the old journal may be half removed.
     for (journal_at, torn) in [("log", "raft/db"), ("log.part", "log.part/0000000001.segment")] {
         for engine in machine::ENGINES {

@@ -155,10 +155,11 @@ fn format_of(directory: &TempDir) -> String {
 
 #[tokio::test]
 async fn the_format_rises_with_the_state_and_never_falls() {
-    let (directory, other) = (TempDir::new().unwrap(), TempDir::new().unwrap());
+    let directory = TempDir::new().unwrap();
+    let other = TempDir::new().unwrap();
     let beyond = NEWEST + 1;
-    let (second, too_new) =
-        ("passquorum storage format 2\n", format!("passquorum storage format {beyond}\n"));
+    let second = "passquorum storage format 2\n";
+    let too_new = format!("passquorum storage format {beyond}\n");
     let Store { mut log, mut state } = open(&directory);
     append(&mut log, vec![note(0, "other", "1")]).await.unwrap();
     state.apply(vec![note(0, "other", "1")]).await.unwrap();

@@ -297,7 +297,8 @@ fn with_cells(empty: &SnapshotBody, cells: &[(&[u8], &[u8])]) -> Vec<u8> {
 async fn duplicate_cells_and_cells_out_of_order_are_refused() {
     let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
     let empty = build(&mut state).await;
-    let (a, b) = ((&b"a"[..], &b"1"[..]), (&b"b"[..], &b"2"[..]));
+    let a = (&b"a"[..], &b"1"[..]);
+    let b = (&b"b"[..], &b"2"[..]);
     for (cells, right) in [([a, b], true), ([a, a], false), ([b, a], false)] {
         let mut body = state.begin_receiving_snapshot().await.unwrap();
         body.append(0, &with_cells(&empty.snapshot, &cells)).unwrap();

@@ -16,7 +16,8 @@ use tempfile::TempDir;
 const SECTOR: usize = 512;
 
 fn open(directory: &Path, is_sled: bool) -> Box<dyn Engine> {
-    let (path, lock) = (directory.join("engine"), Arc::new(File::create(directory.join("LOCK")).unwrap()));
+    let path = directory.join("engine");
+    let lock = Arc::new(File::create(directory.join("LOCK")).unwrap());
     match (is_sled, path.exists()) {
         (true, _) => Box::new(SledEngine::open(&path, lock).unwrap()),
         (false, true) => Box::new(JournalEngine::open(&path, lock).unwrap()),

@@ -113,7 +113,8 @@ fn conditional(request: RequestBuilder, condition: Condition) -> RequestBuilder 
 }
 
 async fn told(op: &Op, response: Response) -> Reply {
-    let (status, tag) = (response.status(), revision(response.headers()));
+    let status = response.status();
+    let tag = revision(response.headers());
     let Ok(text) = response.text().await else { return Reply::Unknown };
     let answer = match (op, status, tag) {
         (Op::Get { .. }, StatusCode::OK, Some(revision)) => {

@@ -28,7 +28,8 @@ pub async fn run(by: Duration, jitter: Duration) -> Result<(), RigError> {
     queue.set_nonblocking(true);
     let mut random = SmallRng::seed_from_u64(by.as_millis() as u64);
     let mut held: BTreeMap<(Instant, u64), Message> = BTreeMap::new();
-    let (mut number, mut ticks) = (0, tokio::time::interval(TICK));
+    let mut number = 0;
+    let mut ticks = tokio::time::interval(TICK);
     loop {
         ticks.tick().await;
         loop {

@@ -60,7 +60,8 @@ impl Network {
         let mut holder = Spawn::new("unshare");
         holder.args(["--net", "--", "sleep", "infinity"]);
         let holder = Group::start(holder, &self.log, Output::Log)?;
-        let (pid, cable) = (holder.pid().to_string(), format!("cable{place}"));
+        let pid = holder.pid().to_string();
+        let cable = format!("cable{place}");
         let own = std::fs::read_link("/proc/self/ns/net").ok();
         wait::until("the network namespace is there", SOON, || async {
             let other = std::fs::read_link(format!("/proc/{pid}/ns/net")).ok()?;
@@ -140,7 +141,8 @@ impl Network {
                 std::fs::read_to_string(&queues).ok().filter(|text| !text.trim().is_empty())
             })
             .await?;
-            let (queue, out) = (delay::QUEUE.to_string(), ["iptables", "-w", "-A", "OUTPUT", "-o", CABLE]);
+            let queue = delay::QUEUE.to_string();
+            let out = ["iptables", "-w", "-A", "OUTPUT", "-o", CABLE];
             let to_queue = ["!", "-d", CLIENTS, "-j", "NFQUEUE", "--queue-num", &queue];
             self.inside(place, &[out.as_slice(), &to_queue].concat()).await?;
         }

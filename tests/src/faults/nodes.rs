@@ -153,7 +153,8 @@ pub fn name(place: u64) -> String {
 /// A command of the product with the name and addresses of the node at a place.
 fn with_own(command: &[&str], place: u64) -> Vec<String> {
     let at = |port: u16| format!("{}:{port}", network::address(place));
-    let (sites, peers) = (at(PORT), at(PORT + 1));
+    let sites = at(PORT);
+    let peers = at(PORT + 1);
     let own = ["--name", &name(place), "--site-address", &sites, "--cluster-address", &peers];
     command.iter().chain(&own).map(|word| (*word).to_owned()).collect()
 }

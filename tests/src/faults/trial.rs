@@ -88,9 +88,11 @@ pub async fn run(plan: Plan, dir: &Path) -> Result<Report, RigError> {
     world.all_equal().await?;
     let first_term = world.term().await;
 
-    let (prefix, places) = (format!("{}-{}", plan.kind.name, plan.seed), world.nodes.places());
+    let prefix = format!("{}-{}", plan.kind.name, plan.seed);
+    let places = world.nodes.places();
     let course = Course { api: world.api.clone(), places, prefix, begin: Instant::now() };
-    let (load, editor) = (Workload::start(&course, plan.seed), Editor::start(&course));
+    let load = Workload::start(&course, plan.seed);
+    let editor = Editor::start(&course);
     wait::last(plan.length / 5).await;
     (plan.kind.strike)(&mut world).await?;
     let healed = Instant::now();

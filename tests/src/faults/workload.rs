@@ -137,7 +137,8 @@ impl Client {
     }
 
     async fn perform(&mut self, op: Op, pace: &mut tokio::time::Interval) -> Operation {
-        let (client, invoked) = (self.number, self.course.now());
+        let client = self.number;
+        let invoked = self.course.now();
         let began = Instant::now();
         let key = format!("{}/{client}/{}", self.course.prefix, self.asked);
         let mut maybe = false;
@@ -199,7 +200,8 @@ pub async fn read_all(course: &Course) -> Result<Vec<Operation>, RigError> {
                 }
             };
             let (invoked, answer) = wait::until(&what, LAST_READ, read).await?;
-            let (client, returned) = (u32::MAX, Some(course.now()));
+            let client = u32::MAX;
+            let returned = Some(course.now());
             history.push(Operation { client, invoked, returned, op, result: Some(answer) });
         }
     }

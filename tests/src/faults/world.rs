@@ -107,7 +107,8 @@ impl World {
     /// # Errors
     /// [`RigError::Elapsed`] when it is neither within a minute.
     pub async fn serves_or_ended(&mut self, place: u64) -> Result<bool, RigError> {
-        let (cluster, api) = (&mut self.nodes.cluster, &self.api);
+        let cluster = &mut self.nodes.cluster;
+        let api = &self.api;
         let serves = wait::until("the node is ready or ends", LONG, || {
             let running = cluster.is_running(place);
             async move { if running { api.is_ready(place).await.then_some(true) } else { Some(false) } }
@@ -140,7 +141,8 @@ impl World {
     pub async fn all_ready(&mut self) -> Result<(), RigError> {
         let deadline = Instant::now() + LONG;
         for place in self.nodes.places() {
-            let (cluster, api) = (&mut self.nodes.cluster, &self.api);
+            let cluster = &mut self.nodes.cluster;
+            let api = &self.api;
             let what = format!("the node at place {place} is ready, and those before it");
             let left = deadline.saturating_duration_since(Instant::now());
             let serves = wait::until(&what, left, || {

@@ -188,7 +188,8 @@ impl Cluster {
         let nodes: BTreeMap<_, _> = nodes.into_iter().map(|node| (node.id, node)).collect();
         let ids: Vec<u64> = nodes.keys().copied().collect();
         let client = https::client(Trust::Anyone)?;
-        let (pids, started) = (BTreeMap::new(), BTreeMap::new());
+        let pids = BTreeMap::new();
+        let started = BTreeMap::new();
         let mut cluster = Self { dir: dir.to_owned(), nodes, pids, started, demo: None, client };
         for id in &ids {
             cluster.launch(*id)?;

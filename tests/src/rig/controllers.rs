@@ -32,7 +32,8 @@ pub async fn start_two(
         let environment = vec![("RIG_DC_NAME", name.to_owned()), ("RIG_FIRST_DC_IP", first.to_string())];
         Samba::stopped(&dir.join(name), address, &options, environment)
     };
-    let (first, second) = (stopped("dc1", first, first_options), stopped("dc2", second, second_options));
+    let first = stopped("dc1", first, first_options);
+    let second = stopped("dc2", second, second_options);
     // Both starts run to their end, so that a controller is never dropped while it is still starting.
     let started = tokio::join!(start(&first), start(&second));
     started.0.and(started.1).map(|()| [first, second])

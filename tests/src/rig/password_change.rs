@@ -86,7 +86,8 @@ impl Samba {
     }
 
     async fn run_tool(&self, way: Way, user: &str, old: &str, new: &str) -> Result<ToolOutput, RigError> {
-        let (settings, address) = (self.dir().join("etc/smb.conf"), self.address().to_string());
+        let settings = self.dir().join("etc/smb.conf");
+        let address = self.address().to_string();
         let typed = format!("{old}\n{new}\n{new}\n");
         match way {
             Way::Ldap => {

@@ -164,7 +164,8 @@ mod tests {
     #[tokio::test]
     async fn a_stopped_group_is_gone_and_so_is_a_dropped_one() {
         let dir = tempfile::tempdir().unwrap();
-        let (stopped, dropped) = (sleeper(dir.path()), sleeper(dir.path()));
+        let stopped = sleeper(dir.path());
+        let dropped = sleeper(dir.path());
         let pids = [stopped.pid(), dropped.pid()];
         assert!(pids.iter().all(|pid| is_alive(*pid)));
         stopped.stop().await.unwrap();

@@ -361,7 +361,8 @@ fn settle(dir: &Path, id: u64) -> Result<(), RigError> {
 
 /// Configures the domain connection, a policy for everyone in `OU=People`, and the administrator and helpdesk groups.
 async fn connect(dir: &Path, domain: &Samba) -> Result<(), RigError> {
-    let (url, authority) = (domain.url(), domain.authority().display().to_string());
+    let url = domain.url();
+    let authority = domain.authority().display().to_string();
     let bind_name = format!("{}@{}", samba::SERVICE_ACCOUNT, samba::DOMAIN);
     let arguments = [
         "connection",

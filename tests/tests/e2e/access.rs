@@ -72,7 +72,8 @@ impl Inspector {
 
     /// Checks the pages that links reach from `start`, one of each kind.
     async fn walk(&mut self, start: &str) {
-        let (mut seen, mut pending) = (BTreeSet::new(), vec![start.to_owned()]);
+        let mut seen = BTreeSet::new();
+        let mut pending = vec![start.to_owned()];
         while let Some(path) = pending.pop() {
             if !seen.insert(kind(&path)) {
                 continue;

@@ -43,8 +43,8 @@ async fn five_wrong_answers_lock_alike_on_one_node_and_over_three_with_the_leade
     }
     let leader = world.leader(1).await;
     world.realm.cluster.kill9(leader).await.unwrap();
-    let (fourth, fifth) =
-        (world.other_than(&[leader]), world.other_than(&[leader, world.other_than(&[leader])]));
+    let fourth = world.other_than(&[leader]);
+    let fifth = world.other_than(&[leader, world.other_than(&[leader])]);
     let new_leader =
         passquorum_tests::wait::until("another leader", std::time::Duration::from_secs(20), || async {
             world.realm.leader(fourth).await.filter(|id| *id != leader)

@@ -71,7 +71,8 @@ impl Load {
         let count = Arc::clone(&acknowledged);
         let task = tokio::spawn(async move {
             for number in 1.. {
-                let (key, value) = (format!("load-{number}"), number.to_string());
+                let key = format!("load-{number}");
+                let value = number.to_string();
                 // Without a leader the write has no effect, and the client has to retry.
                 let written = || async { api.put(&key, &value).await.then_some(()) };
                 wait::until("a label is written", LONG, written).await.unwrap();
@@ -106,7 +107,8 @@ async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
 
     let secret = world.dir.path().join("passphrase");
     passquorum_tests::rig::realm::write_secret(&secret, PASSPHRASE).unwrap();
-    let (secret, file) = (secret.display().to_string(), world.dir.path().join("realm.backup"));
+    let secret = secret.display().to_string();
+    let file = world.dir.path().join("realm.backup");
     let file = file.display().to_string();
     let load = Load::begin(api.clone());
     load.reaches(50).await;
@@ -146,7 +148,8 @@ async fn a_realm_comes_back_from_a_backup_that_was_taken_under_load() {
     }
     the_audit_goes_on(&records, &api.audit().await);
 
-    let (mut visitor, base) = (Visitor::new(), balancer.url());
+    let mut visitor = Visitor::new();
+    let base = balancer.url();
     visitor.identify(&base, "forgot-password", "alice").await;
     visitor.answer(&base, ANSWERS).await;
     let status = visitor.step(&base, &[("new", NEW), ("confirm", NEW)]).await;

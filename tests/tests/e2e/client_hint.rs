@@ -33,7 +33,8 @@ impl Machine {
 #[tokio::test]
 async fn a_client_tells_its_user_to_register_then_nothing_and_to_update_once_more_is_asked() {
     let world = World::start().await;
-    let (alice, hugo) = (world.machine_of("alice"), world.machine_of("hugo"));
+    let alice = world.machine_of("alice");
+    let hugo = world.machine_of("hugo");
     let told = alice.tells().await;
     assert!(told.ends_with("the domain holds no mirror that this account may read"), "{told}");
     world.reconfigure(1, mirror).await;

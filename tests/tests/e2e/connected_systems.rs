@@ -48,7 +48,8 @@ impl Relay {
 }
 
 async fn configure(world: &World, directory: &LdapServer, scim_url: &str) {
-    let (realm, authority) = (&world.realm, directory.authority().display().to_string());
+    let realm = &world.realm;
+    let authority = directory.authority().display().to_string();
     let connection = format!(
         "connection set --alias UNIX --kind openldap --passwords-only --server {} --base {} --authorities {authority} --bind-name {}",
         directory.start_tls_url(),
@@ -116,11 +117,14 @@ async fn reset(browser: &Browser, site: &str, password: &str, picture: &str) -> 
 #[tokio::test]
 async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
     let mut world = World::start().await;
-    let (port, dir) = (ports::block(3).unwrap(), world.dir.path());
-    let (unix, wiki) = (dir.join("ldap"), dir.join("scim"));
+    let port = ports::block(3).unwrap();
+    let dir = world.dir.path();
+    let unix = dir.join("ldap");
+    let wiki = dir.join("scim");
     let (directory, service) =
         tokio::try_join!(LdapServer::start(&unix, port), ScimServer::start(&wiki, port + 2)).unwrap();
-    let (relay, listener) = (Arc::new(Relay::default()), TcpListener::bind("127.0.0.1:0").await.unwrap());
+    let relay = Arc::new(Relay::default());
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let scim_url = format!("http://{}/v2", listener.local_addr().unwrap());
     let relaying = tokio::spawn(Arc::clone(&relay).serve(listener, service.address().to_owned()));
     fill(&service).await;
@@ -165,8 +169,10 @@ async fn one_reset_reaches_three_systems_and_a_failed_one_is_tried_again() {
     browser.stop().await.unwrap();
 
     let leader = world.leader(1).await;
-    let (dying, other) = (world.base(leader), world.other_than(&[leader]));
-    let (mut visitor, form) = (Visitor::new(), [("new", node_dies), ("confirm", node_dies)]);
+    let dying = world.base(leader);
+    let other = world.other_than(&[leader]);
+    let mut visitor = Visitor::new();
+    let form = [("new", node_dies), ("confirm", node_dies)];
     visitor.identify(&dying, "forgot-password", "alice").await;
     visitor.answer(&dying, ANSWERS).await;
     relay.holds.store(true, Ordering::SeqCst);

@@ -41,7 +41,8 @@ async fn every_way_to_change_a_password_gets_one_verdict_and_each_fault_of_a_con
 }
 
 async fn the_self_test_sees_the_filter(domain: &Domain) {
-    let (ou, account) = ("OU=People,DC=corp,DC=example,DC=test", "Administrator@corp.example.test");
+    let ou = "OU=People,DC=corp,DC=example,DC=test";
+    let account = "Administrator@corp.example.test";
     let command = ["directory", "selftest", "--yes", "--alias", "CORP", "--ou", ou, "--account", account];
     let table = domain.realm.passquorum_told(domain.node, &command, ADMINISTRATOR_PASSWORD).await.unwrap();
     assert_eq!(table.matches("passed   password filter").count(), 2, "{table}");
@@ -97,7 +98,8 @@ async fn faults_are_shown(domain: &mut Domain) {
 
 async fn operators_see_it(domain: &Domain) {
     const FINDING: &str = "The domain controller dc2.corp.example.test runs old password rules.";
-    let (realm, node) = (&domain.realm, domain.node);
+    let realm = &domain.realm;
+    let node = domain.node;
     let status = realm.passquorum(node, &["status"]).await.unwrap();
     assert!(
         status.contains(FINDING) && status.contains("that enforce the password rules: 1 of 2"),

@@ -28,10 +28,12 @@ pub(crate) fn data_of(cluster: &Cluster, id: u64) -> PathBuf {
 
 /// Changes a resource of the API, such as `config`.
 pub(crate) async fn put(cluster: &Cluster, resource: &str, change: impl FnOnce(&mut serde_json::Value)) {
-    let (client, token) = (https::client(Trust::Anyone).unwrap(), &cluster.demo_line().unwrap().api_token);
+    let client = https::client(Trust::Anyone).unwrap();
+    let token = &cluster.demo_line().unwrap().api_token;
     let url = format!("{}/{resource}", cluster.node(1).unwrap().api);
     let read = client.get(&url).bearer_auth(token).send().await.unwrap();
-    let (revision, mut value) = (read.headers()["etag"].clone(), read.json().await.unwrap());
+    let revision = read.headers()["etag"].clone();
+    let mut value = read.json().await.unwrap();
     change(&mut value);
     let answer =
         client.put(&url).bearer_auth(token).header("if-match", revision).json(&value).send().await.unwrap();

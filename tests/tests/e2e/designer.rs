@@ -115,7 +115,8 @@ impl Designer {
 
     /// Follows a link to a field of the policy, picks a group by keyboard, and corrects an error in another tab.
     async fn edit_policy(&self, list: &str) {
-        let (browser, policy) = (&self.browser, list.trim_end_matches("/workflows"));
+        let browser = &self.browser;
+        let policy = list.trim_end_matches("/workflows");
         browser.open(&format!("{}{policy}#f-length-min", self.site)).await.unwrap();
         assert_eq!(browser.execute("return document.activeElement.name").await.unwrap(), "length.min");
         assert_eq!(browser.execute(WOULD_ASK).await.unwrap(), false);

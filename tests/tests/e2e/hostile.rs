@@ -50,7 +50,8 @@ fn node_identity(world: &World, node: u64) -> Identity {
 }
 
 fn foreign_identity(world: &World) -> Identity {
-    let (certificate, key) = (world.dir.path().join("foreign.pem"), world.dir.path().join("foreign.key"));
+    let certificate = world.dir.path().join("foreign.pem");
+    let key = world.dir.path().join("foreign.key");
     let made = std::process::Command::new("openssl")
         .args([
             "req",

@@ -201,7 +201,8 @@ async fn an_auditor_finds_nothing_to_change(world: &World) {
     let group = format!("CN=SSPR-Helpdesk,OU=Svc,{BASE}");
     let role = ["--site", "admin", "--alias", "CORP", "--role", "auditor", "--group", &group];
     world.realm.passquorum(1, &[&["access", "set"], &role[..]].concat()).await.unwrap();
-    let (base, mut auditor) = (world.base(2), crate::visitor::Visitor::new());
+    let base = world.base(2);
+    let mut auditor = crate::visitor::Visitor::new();
     auditor.open(&base, "/admin/sign-in").await;
     let fields = [("name", "hugo"), ("password", &*seeded_password("hugo"))];
     auditor.send(&base, "/admin/sign-in", &fields).await;

@@ -60,7 +60,8 @@ impl Seen {
                 keywords.iter().filter_map(|keyword| keyword.strip_prefix(name)?.strip_prefix('='));
             found.next().filter(|_| found.next().is_none())
         };
-        let (url, stamp) = (keyword("CONFIGURATION.SERVER_URLS")?, keyword("CONFIGURATION.TIME_STAMP")?);
+        let url = keyword("CONFIGURATION.SERVER_URLS")?;
+        let stamp = keyword("CONFIGURATION.TIME_STAMP")?;
         keyword("VERSION.ProductVersion")?;
         let name = object.value("cn")?;
         let told = format!("passquorum-{}-{}", keyword("passquorum.realm")?, keyword("passquorum.node")?);
@@ -216,7 +217,8 @@ fn the_reader_tells_what_is_torn_went_back_or_was_written_twice() {
              serviceBindingInformation: {url}\n{keywords}\n"
         ))
     };
-    let (first, second) = ("https://round-1.example/PMUser/", "https://round-2.example/PMUser/");
+    let first = "https://round-1.example/PMUser/";
+    let second = "https://round-2.example/PMUser/";
     let good = point("5.2", second, "2026-11-25T23:00:00Z", 5);
     let ends_in = |later: Option<Object>| {
         let good = good.clone();

@@ -76,7 +76,8 @@ async fn response(browser: &Browser) -> String {
 async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop_while_the_leader_dies() {
     let mut world = World::start_with_own_domain().await;
     let balancer = balance(&world).await;
-    let (site, old) = (balancer.url(), seeded_password("alice"));
+    let site = balancer.url();
+    let old = seeded_password("alice");
     world.reconfigure(1, |config| turn_on(config, &site)).await;
     let laptop = Laptop::join(&world.dir.path().join("laptop"), &world.domain).await.unwrap();
     let first_key = world.enrols(&laptop).await;
@@ -111,7 +112,8 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     world.domain.interrupt().await.unwrap();
     let began = Instant::now();
     let reset = laptop.begin_reset("alice").await.unwrap();
-    let (link, to_challenge) = (reset.link.clone().unwrap(), began.elapsed());
+    let link = reset.link.clone().unwrap();
+    let to_challenge = began.elapsed();
     assert!(link.starts_with(&site), "{link}");
     world.controller_returns(&[1, 2, 3]).await;
     let began = Instant::now();
@@ -121,7 +123,8 @@ async fn a_user_far_from_the_network_resets_on_a_phone_and_logs_on_at_the_laptop
     save_screenshot(&phone, "40-offline-new-password").await;
     phone.submit().await.unwrap();
     phone.wait_for_text("Type this response at your computer").await.unwrap();
-    let (code, at_site) = (response(&phone).await, began.elapsed());
+    let code = response(&phone).await;
+    let at_site = began.elapsed();
     for language in ["ar", "de", "en"] {
         phone.click(&format!(".languages a[href$='lang={language}']")).await.unwrap();
         assert_eq!(response(&phone).await, code);

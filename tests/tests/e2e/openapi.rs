@@ -32,7 +32,8 @@ async fn each_operation_answers_as_the_document_says_while_the_leader_is_killed(
         .spawn()
         .unwrap();
     let mut lines = BufReader::new(tool.stdout.take().unwrap()).lines();
-    let (mut said, mut killed) = (Vec::new(), None);
+    let mut said = Vec::new();
+    let mut killed = None;
     while let Some(line) = lines.next_line().await.unwrap() {
         if line.starts_with(KILLED_AFTER) {
             let known = wait::until("a leader", Duration::from_secs(20), || leader(&cluster, 1)).await;

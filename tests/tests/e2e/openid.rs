@@ -42,7 +42,8 @@ async fn an_administrator_signs_in_and_out_and_a_user_resets_by_an_outside_ident
     let mut world = World::start().await;
     let balancer = balance(&world).await;
     let site = balancer.url();
-    let (dir, back) = (world.dir.path().join("provider"), format!("{site}/openid/return"));
+    let dir = world.dir.path().join("provider");
+    let back = format!("{site}/openid/return");
     let provider =
         IdentityProvider::start(&dir, ports::block(1).unwrap(), &back, &["ada", "alice"]).await.unwrap();
     configure(&world, &site, &provider).await;

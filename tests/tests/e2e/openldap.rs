@@ -25,7 +25,9 @@ async fn prove(browser: &Browser, site: &str) {
 #[tokio::test]
 async fn the_set_up_detects_openldap_and_a_user_resets_there_though_the_leader_dies() {
     let dir = tempfile::Builder::new().prefix("passquorum-e2e-").tempdir().unwrap();
-    let (nodes, folder, port) = (dir.path().join("realm"), dir.path().join("ldap"), ports::block(2).unwrap());
+    let nodes = dir.path().join("realm");
+    let folder = dir.path().join("ldap");
+    let port = ports::block(2).unwrap();
     let (mut realm, server) =
         tokio::try_join!(Realm::empty(&nodes), LdapServer::start(&folder, port)).unwrap();
     let _turn = Turn::take().await;

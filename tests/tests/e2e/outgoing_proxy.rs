@@ -55,7 +55,8 @@ fn tls(dir: &Path) -> TlsAcceptor {
 }
 
 async fn page_after_the_code(cluster: &Cluster, node: u64) -> String {
-    let (mut visitor, site) = (Visitor::new(), &cluster.node(node).unwrap().health);
+    let mut visitor = Visitor::new();
+    let site = &cluster.node(node).unwrap().health;
     visitor.identify(site, "forgot-password", "alice").await;
     visitor.step(site, &[("code", "7654321")]).await;
     visitor.page().to_owned()
@@ -92,7 +93,8 @@ async fn a_provider_is_reached_only_through_the_proxy_and_with_its_password() {
     .await;
     fails_with(&cluster, &dir.path().join("demo/node-1.log"), "the OAuth token server").await;
 
-    let (port, password) = (ports::block(1).unwrap(), dir.path().join("proxy-password"));
+    let port = ports::block(1).unwrap();
+    let password = dir.path().join("proxy-password");
     let mut tinyproxy = proxy(dir.path(), port, &format!("BasicAuth node right\nBind {PROXY}")).await;
     write_secret(&password, "wrong\n").unwrap();
     let section = format!(

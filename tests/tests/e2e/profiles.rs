@@ -58,7 +58,8 @@ impl World {
 
 #[tokio::test]
 async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_taken_away() {
-    let (wanted, begun) = (wanted(), Instant::now());
+    let wanted = wanted();
+    let begun = Instant::now();
     let since = |what: &str| eprintln!("{:.1} s: {what}", begun.elapsed().as_secs_f64());
     let mut world = World::start_with_own_domain().await;
     world.domain.crowd(wanted).await.unwrap();
@@ -102,10 +103,14 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
         config["connections"][0]["former_profile_attribute"] = json!("comment");
     };
     world.reconfigure(1, attributes).await;
-    let (looks, reads, mut before) = (Cell::new(0), Cell::new(0), 0);
+    let looks = Cell::new(0);
+    let reads = Cell::new(0);
+    let mut before = 0;
     for round in 1..=KILLED {
         // The goal leaves most profiles to do, so that the node cannot finish before the test sees its progress.
-        let (via, other, goal) = (round, round % KILLED + 1, before + wanted / 10);
+        let via = round;
+        let other = round % KILLED + 1;
+        let goal = before + wanted / 10;
         let migrate = ["profiles", "migrate", "--alias", "CORP"];
         let migration = world.realm.passquorum_within(limit(), via, &migrate);
         let watch = wait::until("a part of the profiles has moved", limit(), || async {
@@ -137,7 +142,8 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
     let moved = world.profiles(1, &["migrate", "--alias", "CORP"]).await;
     assert_eq!((&moved["failed"], world.holding("(comment=*)").await), (&json!(0), 0), "{moved}");
     assert_eq!(world.holding("(carLicense=pq2:*)").await, wanted);
-    let (looks, reads) = (looks.get(), reads.get());
+    let looks = looks.get();
+    let reads = reads.get();
     since(&format!("all have moved; looked {looks} times whether one is missing, opened all {reads} times"));
     let again = world.profiles(2, &["migrate", "--alias", "CORP"]).await;
     assert_eq!((&again["changed"], &again["unchanged"]), (&json!(0), &json!(wanted)), "{again}");
@@ -164,7 +170,8 @@ async fn profiles_are_brought_in_moved_while_nodes_are_killed_sealed_anew_and_ta
 
 async fn a_bulk_task_outlives_its_leader(world: &mut World) {
     let leader = world.leader(1).await;
-    let (base, mut ada) = (world.base(world.other_than(&[leader])), Visitor::new());
+    let base = world.base(world.other_than(&[leader]));
+    let mut ada = Visitor::new();
     ada.open(&base, "/admin/sign-in").await;
     ada.send(&base, "/admin/sign-in", &[("name", "ada"), ("password", &seeded_password("ada"))]).await;
     ada.open(&base, "/admin/breach").await;
@@ -190,7 +197,8 @@ async fn a_bulk_task_outlives_its_leader(world: &mut World) {
     world.realm.cluster.kill9(leader).await.unwrap();
     let left = world.holding("(carLicense=*)").await;
     assert!(left > 0, "the task ended before its leader was killed");
-    let (ada, all) = (tokio::sync::Mutex::new(ada), wanted() + 1);
+    let ada = tokio::sync::Mutex::new(ada);
+    let all = wanted() + 1;
     let page = wait::until("the next leader has finished the task", limit(), || async {
         let mut ada = ada.lock().await;
         ada.open(&base, &format!("/admin/breach/{task}?only=problems")).await;

@@ -10,7 +10,8 @@ const LONG: Duration = Duration::from_secs(60);
 /// HAProxy with the shipped configuration, which contains no node ids.
 pub(crate) async fn balance_as_shipped(world: &World, places: [u64; 3]) -> HaProxy {
     let nodes = places.map(|place| world.base(place).trim_start_matches("https://").to_owned());
-    let (dir, port) = (world.dir.path().join("haproxy"), ports::block(2).unwrap());
+    let dir = world.dir.path().join("haproxy");
+    let port = ports::block(2).unwrap();
     HaProxy::as_shipped(&dir, port, &nodes, &world.realm.authority()).await.unwrap()
 }
 

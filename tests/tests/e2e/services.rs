@@ -106,8 +106,8 @@ async fn put_factors(world: &World, servers: &[(&str, &str)], gateway: &Gateway)
         }],
     });
     let client = https::client(Trust::Authority(&std::fs::read(world.realm.authority()).unwrap())).unwrap();
-    let (url, token) =
-        (format!("{}/factors", world.realm.cluster.node(1).unwrap().api), &world.realm.api_token);
+    let url = format!("{}/factors", world.realm.cluster.node(1).unwrap().api);
+    let token = &world.realm.api_token;
     let revision = client.get(&url).bearer_auth(token).send().await.unwrap().headers()["etag"].clone();
     let answer =
         client.put(&url).bearer_auth(token).header("if-match", revision).json(&factors).send().await.unwrap();
@@ -186,12 +186,14 @@ async fn users_reset_by_radius_and_by_a_text_message_while_nodes_die_and_no_fail
     let mut world = World::start().await;
     let own = tempfile::Builder::new().prefix("passquorum-radius-").tempdir().unwrap();
     let port = ports::block(2).unwrap();
-    let (radius, gateway) = (RadiusServer::start(own.path(), port).await.unwrap(), Gateway::start().await);
+    let radius = RadiusServer::start(own.path(), port).await.unwrap();
+    let gateway = Gateway::start().await;
     let closed = format!("127.0.0.1:{}", port + 1);
     put_factors(&world, &[(&closed, SECRET), (radius.address(), SECRET)], &gateway).await;
     configure(&world).await;
     let balancer = balance(&world).await;
-    let (site, mut dead) = (balancer.url(), None);
+    let site = balancer.url();
+    let mut dead = None;
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
 
     choose(&browser, &site, "alice", 0).await;

@@ -66,7 +66,8 @@ pub(crate) async fn register_and_reset(browser: &Browser, site: &str) {
 #[tokio::test]
 async fn the_link_of_init_leads_to_the_first_reset_and_its_report_though_the_leader_dies() {
     let dir = tempfile::Builder::new().prefix("passquorum-e2e-").tempdir().unwrap();
-    let (nodes, folder) = (dir.path().join("realm"), dir.path().join("domain"));
+    let nodes = dir.path().join("realm");
+    let folder = dir.path().join("domain");
     let (mut realm, domain) =
         tokio::try_join!(Realm::empty(&nodes), Samba::start(&folder, own_address())).unwrap();
     let _turn = Turn::take().await;

@@ -52,8 +52,8 @@ async fn on_client(world: &World, arguments: &[&str], input: &str) -> String {
 /// Follows the Kerberos link of the Helpdesk site at this address, as a browser without cookies.
 async fn curl(world: &World, base: &str, more: &[&str]) -> String {
     let port = base.trim_end_matches('/').rsplit(':').next().unwrap();
-    let (host, url) =
-        (format!("{HOST}:{port}:127.0.0.1"), format!("https://{HOST}:{port}/helpdesk/sign-in/kerberos"));
+    let host = format!("{HOST}:{port}:127.0.0.1");
+    let url = format!("https://{HOST}:{port}/helpdesk/sign-in/kerberos");
     let usual = ["curl", "-sSvkL", "--noproxy", "*", "--cookie", "", "--resolve", &host, &url];
     on_client(world, &[&usual, more].concat(), "").await
 }
@@ -70,7 +70,8 @@ async fn sign_in(browser: &Browser, site: &str) {
 async fn staff_sign_in_by_kerberos_and_with_a_second_factor_while_nodes_die() {
     let mut world = World::start_with_own_domain().await;
     let balancer = balance(&world).await;
-    let (site, mut dead) = (balancer.url(), None);
+    let site = balancer.url();
+    let mut dead = None;
     register_service(&world).await;
     world
         .reconfigure(1, |config| {

@@ -54,9 +54,11 @@ async fn a_visitor_takes_the_tour_with_an_app_a_passkey_and_a_killed_leader() {
     let site = line.tour.clone().unwrap().trim_end_matches('/').to_owned();
     let browser = Browser::start(&screenshots(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     let visitor = Visitor { browser, site };
-    let (browser, site) = (&visitor.browser, &visitor.site);
+    let browser = &visitor.browser;
+    let site = &visitor.site;
 
-    let (client, kill) = (https::client(Trust::Anyone).unwrap(), "/tour/nodes/1/kill");
+    let client = https::client(Trust::Anyone).unwrap();
+    let kill = "/tour/nodes/1/kill";
     for (name, value) in [("origin", "http://other.example"), ("host", "other.example")] {
         assert_eq!(
             client.post(format!("{site}{kill}")).header(name, value).send().await.unwrap().status(),

@@ -52,7 +52,9 @@ fn seq(record: &Value) -> u64 {
 
 /// What rsyslog has of the flat, the CEF and the OCSF receiver.
 fn logged(rsyslog: &Rsyslog) -> (Vec<Value>, Vec<String>, Vec<Value>) {
-    let (mut flat, mut cef, mut ocsf) = (Vec::new(), Vec::new(), Vec::new());
+    let mut flat = Vec::new();
+    let mut cef = Vec::new();
+    let mut ocsf = Vec::new();
     for message in rsyslog.messages() {
         assert!(message.facility == "13" && message.text.contains(&message.id), "{message:?}");
         if message.text.starts_with("CEF:0|") {
@@ -148,7 +150,8 @@ impl World {
         self.tell(2, body("Flat", "flat", &[])).await;
         self.tell(CEF, body(HOSTILE, "cef", &["note"])).await;
         self.tell(4, body("OCSF", "ocsf-1.8", &["note"])).await;
-        let (mut untrusted, mut unwelcome) = (body("Untrusted", "flat", &[]), body("Unwelcome", "flat", &[]));
+        let mut untrusted = body("Untrusted", "flat", &[]);
+        let mut unwelcome = body("Unwelcome", "flat", &[]);
         untrusted["authorities"] = "".into();
         unwelcome["url"] = rsyslog.strict_url().into();
         self.tell(UNTRUSTED, untrusted).await;

@@ -32,7 +32,8 @@ fn tool() -> Command {
 async fn passes(fault: &str) -> Value {
     let _turn = TURN.lock().await;
     let output = tool().arg(fault).output().await.unwrap();
-    let (said, errors) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    let said = String::from_utf8_lossy(&output.stdout);
+    let errors = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{said}{errors}");
     let report: Value = serde_json::from_str(&said).unwrap();
     assert_eq!((&report["fault"], &report["checker"]), (&Value::from(fault), &Value::from(LINEARIZABLE)));

@@ -75,12 +75,16 @@ async fn nobody_notices_that_a_node_drains_and_only_a_trusted_proxy_names_client
         assert_eq!(status, StatusCode::OK, "HAProxy passed on what a client claims of itself");
     }
 
-    let (failed, answered) = (Arc::new(AtomicU64::new(0)), Arc::new(AtomicU64::new(0)));
+    let failed = Arc::new(AtomicU64::new(0));
+    let answered = Arc::new(AtomicU64::new(0));
     let over = Arc::new(AtomicBool::new(false));
     let load: Vec<_> = (0..4)
         .map(|_| {
-            let (client, url) = (client.clone(), format!("{}/self-service/", balancer.url()));
-            let (failed, answered, over) = (Arc::clone(&failed), Arc::clone(&answered), Arc::clone(&over));
+            let client = client.clone();
+            let url = format!("{}/self-service/", balancer.url());
+            let failed = Arc::clone(&failed);
+            let answered = Arc::clone(&answered);
+            let over = Arc::clone(&over);
             tokio::spawn(async move {
                 while !over.load(Ordering::SeqCst) {
                     let good = client.get(&url).send().await.is_ok_and(|answer| answer.status().is_success());
@@ -98,7 +102,8 @@ async fn nobody_notices_that_a_node_drains_and_only_a_trusted_proxy_names_client
         })
     };
     more(50).await.unwrap();
-    let (first, served) = (base(1), async { realm.terminate(1).await });
+    let first = base(1);
+    let served = async { realm.terminate(1).await };
     let drains = async {
         let not_ready = || async {
             let ready = direct.get(format!("{first}/ready")).send().await.ok()?;
@@ -185,7 +190,8 @@ impl Losses {
     async fn make(&mut self, place: u64, verb: &[&str]) {
         let settings = std::fs::read_to_string(self.dir(place).join("node.toml")).unwrap();
         std::fs::remove_dir_all(self.dir(place)).unwrap();
-        let (site, name) = (address(&self.realm, place), format!("node-{place}"));
+        let site = address(&self.realm, place);
+        let name = format!("node-{place}");
         let port: u16 = site.rsplit_once(':').unwrap().1.parse().unwrap();
         let peers = format!("127.0.0.1:{}", port + 100);
         let own = ["--name", &name, "--site-address", &site, "--cluster-address", &peers];
@@ -231,9 +237,11 @@ impl Losses {
 async fn people_are_served_again_after_a_server_was_lost_replaced_recovered_and_restored() {
     let _turn = TURN.lock().await;
     let mut realm = Losses::prepare().await;
-    let (backup, secret) = (realm.folder.path().join("realm.backup"), realm.folder.path().join("secret"));
+    let backup = realm.folder.path().join("realm.backup");
+    let secret = realm.folder.path().join("secret");
     write_secret(&secret, "planted correct horse battery staple").unwrap();
-    let (backup, secret) = (backup.to_str().unwrap().to_owned(), secret.to_str().unwrap().to_owned());
+    let backup = backup.to_str().unwrap().to_owned();
+    let secret = secret.to_str().unwrap().to_owned();
     realm.passquorum(1, &["backup", &backup, "--passphrase-file", &secret]).await;
 
     let since = Instant::now();

@@ -107,7 +107,8 @@ async fn a_node_is_made_in_the_image_becomes_healthy_without_root_and_stops_on_s
         example.contains(&format!("[CMD, {}]", check.join(", "))),
         "the example has another health check"
     );
-    let (end, mut pace) = (Instant::now() + crate::LIMIT, tokio::time::interval(Duration::from_millis(250)));
+    let end = Instant::now() + crate::LIMIT;
+    let mut pace = tokio::time::interval(Duration::from_millis(250));
     loop {
         pace.tick().await;
         let checked = bundle.runc(&["exec"]).args(check).output().unwrap();

@@ -62,7 +62,8 @@ fn start_prometheus(folder: &Path, realm: &Cluster, realm_folder: &Path, port: u
 
 /// Adds a webhook, since some metrics need one. No server listens at its URL.
 async fn add_webhook(client: &Client, realm: &Cluster) {
-    let (api, token) = (&realm.node(1).unwrap().api, &realm.demo_line().unwrap().api_token);
+    let api = &realm.node(1).unwrap().api;
+    let token = &realm.demo_line().unwrap().api_token;
     let config = client.get(format!("{api}/config")).bearer_auth(token).send().await.unwrap();
     let seen = config.json::<Value>().await.unwrap()["revision"].clone();
     let secret = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";

@@ -18,7 +18,8 @@ async fn the_rpm_needs_no_newer_glibc_than_rhel_9_has_and_its_program_runs_the_d
     let folder = tempfile::Builder::new().prefix("passquorum-rpm-").tempdir().unwrap();
     let built = build_rpm(&binary().unwrap(), folder.path());
     assert!(built.status.success(), "{}", String::from_utf8_lossy(&built.stderr));
-    let (package, root) = (String::from_utf8(built.stdout).unwrap(), folder.path().join("root"));
+    let package = String::from_utf8(built.stdout).unwrap();
+    let root = folder.path().join("root");
     let rpm = |arguments: &[&str]| run(Command::new("rpm").arg("--root").arg(&root).args(arguments));
 
     // What it requires is on this machine, not in the folder.
@@ -45,7 +46,8 @@ async fn the_rpm_needs_no_newer_glibc_than_rhel_9_has_and_its_program_runs_the_d
 #[test]
 fn a_program_that_needs_a_newer_glibc_gets_no_rpm() {
     let folder = tempfile::tempdir().unwrap();
-    let (source, program) = (folder.path().join("main.c"), folder.path().join("program"));
+    let source = folder.path().join("main.c");
+    let program = folder.path().join("program");
     std::fs::write(&source, "#include <stdlib.h>\nint main(void) { return arc4random(); }\n").unwrap();
     run(Command::new("gcc").arg("-o").args([&program, &source]));
     let built = build_rpm(&program, folder.path());

@@ -29,12 +29,14 @@ impl Service {
     async fn start() -> Self {
         let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
         let port = ports::block(2).unwrap();
-        let (site, peers) = (format!("127.0.0.1:{port}"), format!("127.0.0.1:{}", port + 1));
+        let site = format!("127.0.0.1:{port}");
+        let peers = format!("127.0.0.1:{}", port + 1);
         let init = ["init", "--name", "one", "--cluster-address", &peers, "--site-address", &site];
         passquorum(folder.path(), &init).await;
         let settings = folder.path().join("node/node.toml");
         let text = std::fs::read_to_string(&settings).unwrap();
-        let (log, status) = (folder.path().join("node.log"), folder.path().join("Local.storage"));
+        let log = folder.path().join("node.log");
+        let status = folder.path().join("Local.storage");
         let added = format!(
             "format = \"json\"\nfile = {:?}\nfile_mib = 1\nfiles_kept = 1\n",
             log.display().to_string()
@@ -193,7 +195,8 @@ async fn looks_on_at_a_terminal(service: &Service) {
 fn written(folder: &Path) -> Vec<(PathBuf, SystemTime)> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(folder).unwrap().map(Result::unwrap) {
-        let (path, metadata) = (entry.path(), entry.metadata().unwrap());
+        let path = entry.path();
+        let metadata = entry.metadata().unwrap();
         if metadata.is_dir() {
             found.extend(written(&path));
         }
@@ -207,7 +210,8 @@ fn written(folder: &Path) -> Vec<(PathBuf, SystemTime)> {
 async fn root_is_told_how_to_start_the_node_of_another_user_and_changes_nothing_of_it() {
     let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
     let port = ports::block(2).unwrap();
-    let (site, peers) = (format!("127.0.0.1:{port}"), format!("127.0.0.1:{}", port + 1));
+    let site = format!("127.0.0.1:{port}");
+    let peers = format!("127.0.0.1:{}", port + 1);
     let node = ["--name", "one", "--cluster-address", &peers, "--site-address", &site];
     passquorum(folder.path(), &[&["init"][..], &node].concat()).await;
     let data = folder.path().join("node");

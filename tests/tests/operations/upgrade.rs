@@ -40,7 +40,8 @@ struct Site {
 impl Site {
     async fn of_the_release_before() -> Self {
         let folder = tempfile::Builder::new().prefix("passquorum-ops-").tempdir().unwrap();
-        let (old, new) = (cluster::previous_binary().unwrap(), cluster::binary().unwrap());
+        let old = cluster::previous_binary().unwrap();
+        let new = cluster::binary().unwrap();
         let realm = Cluster::demo_of(&old, folder.path(), ports::block(103).unwrap()).await.unwrap();
         let token = realm.demo_line().unwrap().api_token.clone();
         Self { realm, token, old, new, folder }
@@ -67,7 +68,8 @@ impl Site {
     }
 
     async fn balance(&self) -> HaProxy {
-        let (dir, port) = (self.folder.path().join("haproxy"), ports::block(2).unwrap());
+        let dir = self.folder.path().join("haproxy");
+        let port = ports::block(2).unwrap();
         HaProxy::as_shipped(&dir, port, &self.addresses(), &authority(self.folder.path())).await.unwrap()
     }
 
@@ -108,7 +110,8 @@ impl Site {
     async fn post(&self, client: &Client, id: u64, path: &str, body: &Value) -> Value {
         let url = format!("{}{path}", self.realm.node(id).unwrap().api);
         let answer = client.post(url).bearer_auth(&self.token).json(body).send().await.unwrap();
-        let (status, body) = (answer.status(), answer.json().await.unwrap_or(Value::Null));
+        let status = answer.status();
+        let body = answer.json().await.unwrap_or(Value::Null);
         assert!(status.is_success(), "{path} at node {id}: {body}");
         body
     }
@@ -167,8 +170,10 @@ impl Load {
             writers: JoinSet::new(),
         };
         for _ in 0..READERS {
-            let (client, url) = (client.clone(), format!("{base}/self-service/"));
-            let (count, over) = (load.counter(), Arc::clone(&load.over));
+            let client = client.clone();
+            let url = format!("{base}/self-service/");
+            let count = load.counter();
+            let over = Arc::clone(&load.over);
             load.readers.spawn(async move {
                 while !over.load(Ordering::SeqCst) {
                     count(client.get(&url).send().await);
@@ -176,16 +181,19 @@ impl Load {
             });
         }
         for writer in 0..WRITERS {
-            let (client, base, token) = (client.clone(), base.to_owned(), token.to_owned());
-            let (count, over) = (load.counter(), Arc::clone(&load.over));
+            let client = client.clone();
+            let base = base.to_owned();
+            let token = token.to_owned();
+            let count = load.counter();
+            let over = Arc::clone(&load.over);
             load.writers.spawn(async move {
                 let mut told = BTreeMap::new();
                 for number in 0_u64.. {
                     if over.load(Ordering::SeqCst) {
                         break;
                     }
-                    let (label, value) =
-                        (format!("upgrade-{writer}-{}", number % LABELS), number.to_string());
+                    let label = format!("upgrade-{writer}-{}", number % LABELS);
+                    let value = number.to_string();
                     let request = client.put(format!("{base}/api/v1/labels/{label}"));
                     let answer = request.bearer_auth(&token).body(value.clone()).send().await;
                     if count(answer) {
@@ -200,7 +208,8 @@ impl Load {
 
     /// Returns a function that counts a response and returns whether it was successful.
     fn counter(&self) -> impl Fn(reqwest::Result<reqwest::Response>) -> bool + Send + use<> {
-        let (failures, answered) = (Arc::clone(&self.failures), Arc::clone(&self.answered));
+        let failures = Arc::clone(&self.failures);
+        let answered = Arc::clone(&self.answered);
         move |answer| {
             let failure = match answer {
                 Ok(answer) if answer.status().is_success() => {
@@ -240,7 +249,8 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
     let _turn = TURN.lock().await;
     let mut site = Site::of_the_release_before().await;
     site.drain().await;
-    let (old, new) = (site.old.clone(), site.new.clone());
+    let old = site.old.clone();
+    let new = site.new.clone();
     let balancer = site.balance().await;
     let client = https::client(Trust::Authority(&balancer.authority().unwrap())).unwrap();
     let direct = https::client(Trust::Anyone).unwrap();
@@ -314,7 +324,8 @@ async fn a_realm_is_upgraded_under_load_and_a_node_can_go_back_until_the_level_r
 
 /// The raises of the feature level in the audit window.
 async fn in_the_audit(site: &Site, client: &Client) -> Vec<Value> {
-    let (mut after, mut found) = (0, Vec::new());
+    let mut after = 0;
+    let mut found = Vec::new();
     loop {
         let url = format!("{}/audit?after={after}&limit=1000", site.realm.node(1).unwrap().api);
         let page: Value =
@@ -330,7 +341,8 @@ async fn in_the_audit(site: &Site, client: &Client) -> Vec<Value> {
 /// Checks that the old program cannot start on a disk of the new level, join, or read a backup. Its attempts must
 /// damage nothing.
 async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
-    let (old, new) = (site.old.clone(), site.new.clone());
+    let old = site.old.clone();
+    let new = site.new.clone();
     site.realm.terminate(id).await.unwrap();
     let refusal = site.refusal(&old, id, &["run"]).await;
     let reason = format!("storage format {}, and this release supports up to {OLD_LEVEL}", OLD_LEVEL + 1);
@@ -340,7 +352,8 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     let token = site.json(asked, &["token", "create", "--role", "voter", "--json"]).await;
     let server = site.realm.node(asked).unwrap().health.clone();
     let free = ports::block(2).unwrap();
-    let (own, peers) = (format!("127.0.0.1:{free}"), format!("127.0.0.1:{}", free + 1));
+    let own = format!("127.0.0.1:{free}");
+    let peers = format!("127.0.0.1:{}", free + 1);
     let token = token["token"].as_str().unwrap();
     let join = ["join", "--name", "late", "--site-address", &own, "--cluster-address", &peers];
     let join = [&join[..], &["--server", &server, "--token", token]].concat();
@@ -348,8 +361,10 @@ async fn keeps_the_old_program_out(site: &mut Site, id: u64) {
     assert!(refusal.contains("PQ-PROGRAM-TOO-OLD"), "{refusal}");
     site.ask(&new, 9, &join).await.unwrap();
 
-    let (backup, key) = (site.folder.path().join("realm.backup"), site.folder.path().join("key"));
-    let (backup, key) = (backup.to_str().unwrap(), key.to_str().unwrap());
+    let backup = site.folder.path().join("realm.backup");
+    let key = site.folder.path().join("key");
+    let backup = backup.to_str().unwrap();
+    let key = key.to_str().unwrap();
     let recipient = site.ask(&new, asked, &["backup", "keygen", key]).await.unwrap();
     site.ask(&new, asked, &["backup", backup, "--recipient", recipient.trim()]).await.unwrap();
     let refusal = site.refusal(&old, asked, &["backup", "verify", backup, "--key", key]).await;

@@ -46,7 +46,8 @@ async fn settle(cluster: &mut Cluster, id: u64, line: &str) {
 
 /// Adds the rule against breached passwords to the policy for everyone, through node 1.
 async fn refuse_breached(cluster: &Cluster) {
-    let (api, token) = (&cluster.node(1).unwrap().api, &cluster.demo_line().unwrap().api_token);
+    let api = &cluster.node(1).unwrap().api;
+    let token = &cluster.demo_line().unwrap().api_token;
     let client = https::client(Trust::Anyone).unwrap();
     let config = client.get(format!("{api}/config")).bearer_auth(token).send().await.unwrap();
     let config: Value = config.json().await.unwrap();

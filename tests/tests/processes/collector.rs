@@ -62,11 +62,13 @@ impl Collector {
     /// Listens again.
     pub(crate) async fn open(&mut self) {
         let listener = TcpListener::bind(("127.0.0.1", self.port)).await.unwrap();
-        let (manner, got) = (self.manner.subscribe(), Arc::clone(&self.got));
+        let manner = self.manner.subscribe();
+        let got = Arc::clone(&self.got);
         self.served = Some(tokio::spawn(async move {
             let mut connections = tokio::task::JoinSet::new();
             while let Ok((stream, _)) = listener.accept().await {
-                let (manner, got) = (manner.clone(), Arc::clone(&got));
+                let manner = manner.clone();
+                let got = Arc::clone(&got);
                 connections.spawn(async move { serve(stream, manner, &got).await.ok() });
             }
         }));

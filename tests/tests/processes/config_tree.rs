@@ -45,7 +45,8 @@ impl Demo {
             command.arg("config").args(arguments).env("PASSQUORUM_DIR", data).kill_on_drop(true);
             let output = command.output().await.unwrap();
             let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-            let (out, err) = (text(&output.stdout), text(&output.stderr));
+            let out = text(&output.stdout);
+            let err = text(&output.stderr);
             (!command_line::is_put_off(&err)).then(|| Ran { code: output.status.code().unwrap(), out, err })
         })
         .await
@@ -150,7 +151,8 @@ async fn a_tree_is_exported_edited_planned_applied_and_rolled_back() {
 #[tokio::test]
 async fn a_tree_that_is_stale_or_wrong_changes_nothing_and_says_why() {
     let demo = Demo::start().await;
-    let (mine, theirs) = (demo.export(1, "mine").await, demo.export(2, "theirs").await);
+    let mine = demo.export(1, "mine").await;
+    let theirs = demo.export(2, "theirs").await;
     edit(&theirs, "general.toml", "session = \"15m\"", "session = \"30m\"");
     assert_eq!(demo.on(2, "apply", &theirs, &["--comment", "theirs"]).await.code, 0);
 

@@ -162,7 +162,8 @@ async fn a_collector_gets_the_log_with_its_fields_and_the_traces_of_requests() {
 #[tokio::test]
 async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_comes_later() {
     let mut world = World::start().await;
-    let (worse, better) = ("does not accept records", "accepts records again");
+    let worse = "does not accept records";
+    let better = "accepts records again";
     world.flows().await;
     let none = world.metric("pq_otlp_dropped_total{signal=\"traces\"}").await;
     assert_eq!(none, 0);
@@ -173,7 +174,8 @@ async fn a_collector_in_trouble_holds_nobody_up_is_told_of_once_and_gets_what_co
     world.page().await;
     world.told(worse, 1).await;
     let flood = (0..CLIENTS).map(|_| {
-        let (client, url) = (world.client.clone(), format!("{}/self-service/", world.base));
+        let client = world.client.clone();
+        let url = format!("{}/self-service/", world.base);
         tokio::spawn(async move {
             for _ in 0..FLOOD / CLIENTS {
                 assert!(client.get(&url).send().await.unwrap().status().is_success());

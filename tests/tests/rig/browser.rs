@@ -12,7 +12,8 @@ static ALONE: Mutex<()> = Mutex::const_new(());
 #[tokio::test]
 async fn a_form_is_filled_in_by_label_and_sent_and_no_process_is_left() {
     let _alone = ALONE.lock().await;
-    let (address, pictures) = (page::serve().await, tempfile::tempdir().unwrap());
+    let address = page::serve().await;
+    let pictures = tempfile::tempdir().unwrap();
     let browser = Browser::start(pictures.path(), Viewport::Desktop, Scripts::Allowed).await.unwrap();
     browser.open(&format!("http://{address}/")).await.unwrap();
     assert_eq!(browser.title().await.unwrap(), "A form");
@@ -32,7 +33,8 @@ async fn a_form_is_filled_in_by_label_and_sent_and_no_process_is_left() {
 #[tokio::test]
 async fn on_a_phone_without_scripts_the_page_is_narrow_and_no_script_runs() {
     let _alone = ALONE.lock().await;
-    let (address, pictures) = (page::serve().await, tempfile::tempdir().unwrap());
+    let address = page::serve().await;
+    let pictures = tempfile::tempdir().unwrap();
     let browser = Browser::start(pictures.path(), Viewport::Phone, Scripts::Blocked).await.unwrap();
     browser.open(&format!("http://{address}/")).await.unwrap();
     browser.wait_for_text("no script ran").await.unwrap();

@@ -46,15 +46,18 @@ fn named_below(folder: &str, sources: &[Source]) -> Vec<String> {
 
 #[test]
 fn every_command_of_the_reliability_page_runs_some_test() -> std::io::Result<()> {
-    let (text, sources) = (document("reliability.md")?, sources());
-    let (mut looked, mut wrong) = (0, Vec::new());
+    let text = document("reliability.md")?;
+    let sources = sources();
+    let mut looked = 0;
+    let mut wrong = Vec::new();
     for command in code(&text).filter(|code| code.starts_with("--test ") || code.starts_with("--lib ")) {
         let mut words = command.split(' ');
         let folder = match words.next() {
             Some("--test") => format!("/tests/{}/", words.next().unwrap_or_default()),
             _ => "/src/".to_owned(),
         };
-        let (name, known) = (words.next().unwrap_or_default(), named_below(&folder, &sources));
+        let name = words.next().unwrap_or_default();
+        let known = named_below(&folder, &sources);
         looked += 1;
         if !known.iter().any(|known| known.contains(name)) {
             wrong.push(command);
@@ -67,7 +70,8 @@ fn every_command_of_the_reliability_page_runs_some_test() -> std::io::Result<()>
 
 #[test]
 fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
-    let (text, sources) = (document("asvs.md")?, sources());
+    let text = document("asvs.md")?;
+    let sources = sources();
     let mut known: BTreeSet<&str> =
         sources.iter().filter(|source| source.is_rust()).flat_map(functions).collect();
     // The simulation's invariants are named after their files.
@@ -89,9 +93,11 @@ fn every_test_that_the_asvs_page_names_exists() -> std::io::Result<()> {
 
 #[test]
 fn every_yes_of_the_features_page_names_tests_that_exist() -> std::io::Result<()> {
-    let (text, sources) = (document("features.md")?, sources());
+    let text = document("features.md")?;
+    let sources = sources();
     let known: BTreeSet<&str> = sources.iter().filter(|source| source.is_rust()).flat_map(tests).collect();
-    let (mut looked, mut wrong) = (0, Vec::new());
+    let mut looked = 0;
+    let mut wrong = Vec::new();
     for row in text.lines().filter(|line| line.starts_with('|')) {
         let cells: Vec<_> = row.split('|').skip(1).map(str::trim).collect();
         let [feature, built, rest @ ..] = cells.as_slice() else { continue };

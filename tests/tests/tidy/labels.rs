@@ -102,7 +102,8 @@ fn has(product: &str, label: &str) -> bool {
 
 #[test]
 fn every_label_that_the_manual_quotes_is_a_text_of_the_product() {
-    let (quoted, product) = (quoted(), product());
+    let quoted = quoted();
+    let product = product();
     assert!(quoted.len() > 150, "only {} labels were found", quoted.len());
     let is_other = |label: &str| OTHERS.iter().any(|(_, others)| others.contains(&label));
     let wrong = quoted.iter().filter(|(_, label)| !is_other(label) && !has(&product, label));
@@ -112,7 +113,8 @@ fn every_label_that_the_manual_quotes_is_a_text_of_the_product() {
 
 #[test]
 fn every_exception_among_the_labels_is_still_needed() {
-    let (quoted, product) = (quoted(), product());
+    let quoted = quoted();
+    let product = product();
     let mut needless = Vec::new();
     for (reason, others) in OTHERS {
         let is_needed = |other: &str| quoted.iter().any(|(_, label)| label == other) && !has(&product, other);

@@ -18,7 +18,9 @@ type Graph<'s> = BTreeMap<ModulePath<'s>, BTreeSet<ModulePath<'s>>>;
 /// Every path with several parts in some code. Each member of a group in braces is a path of its own.
 fn paths(code: &str) -> Vec<Vec<&str>> {
     let is_word = |letter: char| letter.is_alphanumeric() || letter == '_';
-    let (mut found, mut path, mut groups) = (Vec::new(), Vec::new(), Vec::<Vec<&str>>::new());
+    let mut found = Vec::new();
+    let mut path = Vec::new();
+    let mut groups = Vec::<Vec<&str>>::new();
     let mut continues = false;
     for piece in code.split_inclusive(|letter| !is_word(letter)) {
         let word = piece.trim_end_matches(|letter| !is_word(letter));
@@ -68,7 +70,8 @@ fn graph<'s>(modules: &'s [Module<'s>]) -> Graph<'s> {
         let statements = module.code.split(';').filter_map(|statement| statement.split_once("use "));
         (module.path.clone(), statements.flat_map(|(_, tree)| paths(tree)).collect())
     };
-    let (all, mut graph) = (modules.iter().map(imports).collect(), Graph::new());
+    let all = modules.iter().map(imports).collect();
+    let mut graph = Graph::new();
     for module in modules.iter().filter(|module| module.path != EXEMPT) {
         for path in paths(&module.code) {
             let used = target(&all, &module.path, &path);
@@ -84,7 +87,8 @@ fn graph<'s>(modules: &'s [Module<'s>]) -> Graph<'s> {
 /// The modules that depend on themselves by way of their siblings.
 fn in_cycles(graph: &Graph<'_>) -> Vec<String> {
     let reaches_itself = |start: &&ModulePath<'_>| {
-        let (mut seen, mut next) = (BTreeSet::new(), vec![*start]);
+        let mut seen = BTreeSet::new();
+        let mut next = vec![*start];
         while let Some(module) = next.pop() {
             next.extend(graph.get(module).into_iter().flatten().filter(|used| seen.insert(*used)));
         }
@@ -135,7 +139,8 @@ fn the_top_level_has_its_twelve_folders() -> std::io::Result<()> {
 fn the_architecture_names_the_top_level_modules_of_the_node() -> std::io::Result<()> {
     let page = std::fs::read_to_string(root().join("ARCHITECTURE.md"))?;
     let (_, table) = page.split_once("### Modules\n").unwrap_or_default();
-    let (sources, mut crates) = (sources(), BTreeMap::<_, Vec<_>>::new());
+    let sources = sources();
+    let mut crates = BTreeMap::<_, Vec<_>>::new();
     for module in modules(&sources) {
         if let [folder, name] = module.path[..]
             && !["client", "controller", "simulation", "tests"].iter().any(|other| folder.starts_with(other))

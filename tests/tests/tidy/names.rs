@@ -15,7 +15,8 @@ fn shared_type(line: &str) -> Option<&str> {
 #[test]
 fn no_two_shared_types_of_a_crate_have_one_name() {
     let sources = sources();
-    let (modules, mut places) = (modules(&sources), BTreeMap::<_, Vec<_>>::new());
+    let modules = modules(&sources);
+    let mut places = BTreeMap::<_, Vec<_>>::new();
     for module in &modules {
         for name in module.code.lines().filter_map(shared_type) {
             places.entry((module.path.first(), name)).or_default().push(module.path.join("::"));

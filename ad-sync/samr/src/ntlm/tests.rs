@@ -66,7 +66,9 @@ fn the_server_cannot_choose_the_service_or_the_channel_or_switch_off_the_mic() {
         (TARGET_NAME, &utf16("host/dc1")),
         (END_OF_LIST, &[]),
     ]);
-    let (lm_response, proof, start_of_blob) = (24, 16, 28);
+    let lm_response = 24;
+    let proof = 16;
+    let start_of_blob = 28;
     let message = answer(FLAGS, &list).unwrap();
     assert!(message[AUTHENTICATE_HEADER + lm_response + proof + start_of_blob..].starts_with(&expected));
 }

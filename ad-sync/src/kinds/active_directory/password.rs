@@ -135,7 +135,8 @@ pub(crate) async fn demand_change(connection: &Connection, guid: ObjectGuid) -> 
 /// False if the account has *User cannot change password*. That box is no flag: it denies the extended right to the user. True if
 /// the access account may not read the user's rights.
 pub(crate) async fn may_change(connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
-    let (dn, controls) = (dn_of(guid), vec![security::list_only()]);
+    let dn = dn_of(guid);
+    let controls = vec![security::list_only()];
     let found = connection
         .search_with(&dn, Scope::Base, connection.schema().users, &[security::LIST], 1, controls)
         .await?;
@@ -157,7 +158,8 @@ pub(crate) async fn owner(
     origin: Origin<'_>,
     guid: ObjectGuid,
 ) -> Result<PasswordOwner, Fault> {
-    let (dn, controls) = (dn_of(guid), vec![security::list_only()]);
+    let dn = dn_of(guid);
+    let controls = vec![security::list_only()];
     let attributes =
         [find::record_attributes(dialect).as_slice(), &[security::LIST, password_rules::RESULTANT_PSO]]
             .concat();

@@ -118,7 +118,8 @@ impl Descriptor {
                 && entry.class.is_none_or(|for_class| for_class == class)
                 && token.contains(&entry.sid)
         };
-        let (mut may_allow, mut may_deny) = (false, false);
+        let mut may_allow = false;
+        let mut may_deny = false;
         for entry in entries.iter().filter(matches) {
             if !entry.is_conditional {
                 return match (entry.allows, may_allow, may_deny) {
@@ -137,7 +138,8 @@ impl Entry {
     /// Returns `Some(None)` for an entry that does not apply to the object itself, or of a kind that grants nothing
     /// (audit).
     fn parse(bytes: &[u8]) -> Option<Option<Self>> {
-        let (kind, flags) = (*bytes.first()?, *bytes.get(1)?);
+        let kind = *bytes.first()?;
+        let flags = *bytes.get(1)?;
         let (allows, is_object, is_conditional) = match kind {
             0 => (true, false, false),
             1 => (false, false, false),
@@ -151,7 +153,8 @@ impl Entry {
         };
         let mask = u32_at(bytes, 4)?;
         let mut at = 8;
-        let (mut object, mut class) = (None, None);
+        let mut object = None;
+        let mut class = None;
         if is_object {
             let present = u32_at(bytes, 8)?;
             at = 12;
@@ -222,7 +225,8 @@ mod tests {
     #[test]
     fn an_entry_with_a_condition_cannot_be_judged_unless_what_follows_says_the_same() {
         let of = |kind| entry(kind, 0, CONTROL_ACCESS, None, None, 7);
-        let (allow, deny) = (of(0), of(1));
+        let allow = of(0);
+        let deny = of(1);
         for (conditional, plain, other) in [(of(9), &allow, &deny), (of(10), &deny, &allow)] {
             assert_eq!(grant(&[conditional.clone(), other.clone()]), Grant::Conditional);
             let same = if plain == &allow { Grant::Given } else { Grant::Withheld };
@@ -241,7 +245,9 @@ mod tests {
 
     #[test]
     fn an_entry_grants_its_right_to_its_owner_on_its_class() {
-        let (right, user, other) = (Some(RIGHT), Some(USER), Some(Uuid::from_u128(9)));
+        let right = Some(RIGHT);
+        let user = Some(USER);
+        let other = Some(Uuid::from_u128(9));
         assert!(grants(&[entry(5, 0, CONTROL_ACCESS, right, user, 7)]));
         assert!(grants(&[entry(5, 0x12, CONTROL_ACCESS, right, None, 11)]), "inherited, or for children too");
         assert!(grants(&[entry(0, 0, CONTROL_ACCESS, None, None, 7)]), "every extended right");
@@ -269,7 +275,8 @@ mod tests {
 
     #[test]
     fn an_attribute_is_granted_by_itself_or_by_its_set() {
-        let (token, set) = (BTreeSet::from([sid(7)]), Uuid::from_u128(3));
+        let token = BTreeSet::from([sid(7)]);
+        let set = Uuid::from_u128(3);
         for (object, expected) in
             [(RIGHT, Grant::Given), (set, Grant::Given), (Uuid::from_u128(9), Grant::Withheld)]
         {

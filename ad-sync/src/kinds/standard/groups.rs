@@ -118,7 +118,8 @@ pub(super) async fn members(
     let all = connection.search_all(connection.domain(), GROUPS.0, &["1.1"]).await?;
     let all = all.iter().filter_map(|one| DistinguishedName::parse(one.dn()).ok());
     let mut unvisited: BTreeMap<_, _> = all.map(|dn| (dn.normalised(), dn)).collect();
-    let (mut members, mut waiting) = (KnownMembers::default(), vec![group.clone()]);
+    let mut members = KnownMembers::default();
+    let mut waiting = vec![group.clone()];
     while let Some(next) = waiting.pop() {
         let found =
             searchable(connection, &next, &[BY_NAME.as_slice(), &[BY_ACCOUNT, NUMBER]].concat()).await?;

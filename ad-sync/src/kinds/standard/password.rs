@@ -41,7 +41,8 @@ pub(super) async fn bind(
     password: &Password,
 ) -> Result<(PasswordCheck, Option<Connection>), Fault> {
     let (answer, connection) = lease.bind_as(user.entry.dn(), password.expose()).await?;
-    let (status, is_bound) = (user.state.status, answer.rc == 0);
+    let status = user.state.status;
+    let is_bound = answer.rc == 0;
     let check = match (answer.rc, policy_error(&answer)) {
         _ if status.disabled => PasswordCheck::Barred(BarredReason::Disabled),
         (0, Some(EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(EXPIRED)) => {
@@ -122,7 +123,8 @@ async fn set_at_any_age(
     user: &PolicyUser,
     new: &Password,
 ) -> Result<(), Fault> {
-    let (dn, (attribute, exempt)) = (user.entry.dn(), server.minimum_age_exemption());
+    let dn = user.entry.dn();
+    let (attribute, exempt) = server.minimum_age_exemption();
     let is_young = user.policy.minimum_age.is_some();
     match set(connection, user, None, new).await {
         Err(Fault::Because(DirectoryReason::PasswordRule(BrokenRule::TooYoung))) => {}

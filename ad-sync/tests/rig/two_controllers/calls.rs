@@ -149,7 +149,8 @@ pub(super) async fn undo(at: &DomainController) {
             "dn: CN={account},OU=People,{BASE}\nchangetype: modify\nreplace: {attribute}\n{attribute}: {value}\n\n"
         )
     };
-    let (heidi, frank) = (person("heidi", "userAccountControl", "514"), person("frank", "pwdLastSet", "-1"));
+    let heidi = person("heidi", "userAccountControl", "514");
+    let frank = person("frank", "pwdLastSet", "-1");
     at.modify(&(heidi + &frank)).await;
     for _ in 0..5 {
         assert!(!at.bind_works("dave", "Not-It-1").await);
@@ -187,8 +188,11 @@ impl Visit {
 
     /// Makes the call. A successful answer must be right and come from the other controller.
     pub(super) async fn go_on(&mut self) -> Result<(), DirectoryError> {
-        let (directory, record, dc) = (self.directory.as_ref(), &self.user, self.user.user.dc.as_str());
-        let (user, name) = (&record.user, LoginName::parse(self.call.account()).unwrap());
+        let directory = self.directory.as_ref();
+        let record = &self.user;
+        let dc = self.user.user.dc.as_str();
+        let user = &record.user;
+        let name = LoginName::parse(self.call.account()).unwrap();
         match self.call {
             Call::Find => is_another_controllers(record, &directory.find(&name).await?),
             Call::FindNear => {

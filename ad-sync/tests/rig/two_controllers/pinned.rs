@@ -83,7 +83,8 @@ pub(super) struct Leader {
 impl Leader {
     pub(super) fn new(duty: Duty, settings: &LdapsSettings, names: &Arc<Names>) -> Self {
         let name = dn(&format!("CN=Container {},OU=Svc,{BASE}", duty.number()));
-        let (to_container, to_points) = (Arc::clone(names), Arc::clone(names));
+        let to_container = Arc::clone(names);
+        let to_points = Arc::clone(names);
         let container =
             container::open(REALM, CONNECTION, settings, to_container, SERVICE_PASSWORD.into(), &name);
         let points = points::open(REALM, CONNECTION, settings, to_points, SERVICE_PASSWORD.into());

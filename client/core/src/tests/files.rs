@@ -31,7 +31,8 @@ fn only_the_remembered_site_can_be_read_by_others() {
 #[test]
 fn keys_in_the_first_format_stay_readable() {
     let world = World::enrolled();
-    let (secret, key) = ([1; 32], super::realm_key(1).public());
+    let secret = [1; 32];
+    let key = super::realm_key(1).public();
     let stored = format!(
         r#"{{"format":1,"content":{{"guid":"{}","computer":"PC","next":null,
         "current":{{"secret":{secret:?},"realm":"r","realm_key":"{key}","origin":null,"made":5}}}}}}"#,

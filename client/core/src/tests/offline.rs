@@ -69,7 +69,8 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
 #[test]
 fn typing_errors_cost_no_try() {
     let mut world = World::enrolled();
-    let (challenge, response) = (world.begin().challenge, world.response_for(ALICE));
+    let challenge = world.begin().challenge;
+    let response = world.response_for(ALICE);
     let letters = response.letters();
     let wrong = format!("{}{}", if letters.starts_with('7') { '8' } else { '7' }, &letters[1..]);
     for _ in 0..3 {
@@ -84,7 +85,8 @@ fn typing_errors_cost_no_try() {
 #[test]
 fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pause() {
     let mut world = World::enrolled();
-    let (challenge, right) = (world.begin().challenge, world.response_for(ALICE));
+    let challenge = world.begin().challenge;
+    let right = world.response_for(ALICE);
     let own = world.published().unwrap().keys[0].computer;
     let of = |computer, key| {
         Pairing::at_realm(computer, &realm_key(key), &own).unwrap().response(challenge, ALICE, NEW).unwrap()
@@ -153,7 +155,8 @@ fn no_challenge_is_shown_without_the_setting_the_enrolment_or_a_cached_logon() {
 #[test]
 fn a_disk_that_cannot_count_tries_does_not_tell_right_from_wrong() {
     let mut world = World::enrolled();
-    let (right, wrong) = (world.response_for(ALICE), world.response_for(BOB));
+    let right = world.response_for(ALICE);
+    let wrong = world.response_for(BOB);
     fs::create_dir(world.laptop.path("state/challenges.new")).unwrap();
     assert_eq!(world.check(right), world.check(wrong));
     assert_refused(world.finish(right, NEW), "the reason is in the client's log", Next::Stop);

@@ -114,7 +114,8 @@ fn groups_and_ous_allow_and_deny_as_at_the_realm() {
 #[test]
 fn a_mirror_below_an_account_or_of_another_realm_is_ignored() {
     let mut directory = domain();
-    let (everybody, deeper) = (json!({"allowed_ous": [STAFF]}), format!("CN=x,{ACCOUNT}"));
+    let everybody = json!({"allowed_ous": [STAFF]});
+    let deeper = format!("CN=x,{ACCOUNT}");
     directory.set("CN=Computers,DC=corp,DC=example", "objectClass", &["container"]);
     directory.set(&deeper, "objectClass", &["serviceConnectionPoint"]);
     mirror(&mut directory, ACCOUNT, "r", &everybody);

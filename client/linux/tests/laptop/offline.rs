@@ -111,7 +111,8 @@ pub(crate) async fn the_new_password_replaces_the_old(laptop: &Laptop, realm: &R
         format!("{ORIGIN}/self-service/offline?computer=LAP1&challenge={}", first.challenge.replace('-', ""));
     assert_eq!(first.link, Some(link));
     shows(&first.screen.text, "█▀▀");
-    let (challenge, response) = (first.challenge.clone(), realm.response(&first.challenge, realm.alice, NEW));
+    let challenge = first.challenge.clone();
+    let response = realm.response(&first.challenge, realm.alice, NEW);
     is_refused(&first.finish(&response, "Another one 1").await.unwrap(), "not the password that you set");
 
     let mut again = laptop.begin_reset("alice").await.unwrap();

@@ -116,7 +116,8 @@ impl Site {
         // SAFETY: as the caller promises. Each type is checked before its value is used.
         unsafe {
             let typed = |argument: &VARIANT, wanted: VARENUM| {
-                let (kind, value) = (argument.vt(), &raw const argument.Anonymous.Anonymous.Anonymous);
+                let kind = argument.vt();
+                let value = &raw const argument.Anonymous.Anonymous.Anonymous;
                 let inner = if kind == TO_VARIANT { (*value).pvarVal.as_ref() } else { None };
                 let direct = &*inner.unwrap_or(argument).Anonymous.Anonymous;
                 (direct.vt == wanted).then_some(&raw const direct.Anonymous)

@@ -111,7 +111,8 @@ pub(crate) struct Layout(Pointer);
 impl Layout {
     /// The file can name the objects in `given`.
     pub(crate) fn build(xml: &str, given: &[(&CStr, &Object)]) -> Result<Self, String> {
-        let (builder, mut error) = (gtk_builder_new(), null_mut());
+        let builder = gtk_builder_new();
+        let mut error = null_mut();
         // SAFETY: the builder and the objects are alive, and the strings are C strings.
         unsafe {
             for (name, object) in given {
@@ -161,13 +162,16 @@ impl Object {
     }
 
     pub(crate) fn place(&self, place: ScreenArea) {
-        let (screen, mut monitor, mut size) = (gdk_screen_get_default(), [0; 4], [0; 2]);
+        let screen = gdk_screen_get_default();
+        let mut monitor = [0; 4];
+        let mut size = [0; 2];
         // SAFETY: the arrays have the layout of `GdkRectangle` and `GtkRequisition`.
         unsafe {
             gdk_screen_get_monitor_geometry(screen, gdk_screen_get_primary_monitor(screen), &mut monitor);
             gtk_widget_get_preferred_size(self.pointer(), null_mut(), &mut size);
         }
-        let ([left, top, width, height], [own_width, own_height]) = (monitor, size);
+        let [left, top, width, height] = monitor;
+        let [own_width, own_height] = size;
         let down = match place {
             ScreenArea::Centre => (height - own_height) / 2,
             ScreenArea::Bottom => height - own_height - height / 10,
@@ -198,7 +202,8 @@ pub(crate) struct Focus(c_ulong);
 
 impl Focus {
     pub(crate) fn current() -> Self {
-        let (mut window, mut revert) = (0, 0);
+        let mut window = 0;
+        let mut revert = 0;
         // SAFETY: `start` has opened the display.
         unsafe { XGetInputFocus(gdk_x11_get_default_xdisplay(), &mut window, &mut revert) };
         Self(window)

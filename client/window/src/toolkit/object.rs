@@ -181,7 +181,8 @@ impl Signal<'_> {
     /// The key symbol of an event, and whether Control is held.
     pub(crate) fn key(&self, at: usize) -> Option<(u32, bool)> {
         let event = self.pointer(at, gdk_event_get_type())?;
-        let (mut key, mut state) = (0, 0);
+        let mut key = 0;
+        let mut state = 0;
         // SAFETY: the value holds an event.
         let is_key = unsafe {
             gdk_event_get_keyval(event, &mut key) != 0 && gdk_event_get_state(event, &mut state) != 0

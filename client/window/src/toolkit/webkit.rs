@@ -58,7 +58,8 @@ unsafe extern "C" {
 
 /// A browser session that stores nothing, accepts no bad certificate and connects only through `proxy`.
 pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> Option<Object> {
-    let (proxy, language) = (c_text(&format!("http://{proxy}")), c_text(language));
+    let proxy = c_text(&format!("http://{proxy}"));
+    let language = c_text(language);
     // SAFETY: the context owns the manager. WebKit copies the strings, the list that ends in null, and the settings.
     unsafe {
         let context = Object::share(webkit_web_context_new_ephemeral())?;

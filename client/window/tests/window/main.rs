@@ -123,7 +123,8 @@ fn the_window_explains_a_site_that_it_cannot_reach_or_trust_and_takes_the_proxy_
 #[test]
 fn the_window_and_the_site_use_the_language_of_the_screen() {
     let authority = authority();
-    let (site, broken) = (Server::site(&authority, &plain_page(), ""), Server::broken());
+    let site = Server::site(&authority, &plain_page(), "");
+    let broken = Server::broken();
     let screen = Screen::start(&authority, &site.url("/logon/"), &[("RIG_LANG", "ar_EG.UTF-8")]);
     screen.open();
     screen.until("the page loads in Arabic", || site.count("/saw/fresh/ar-EG") == 1);

@@ -160,7 +160,8 @@ impl Screen {
         let all = Command::new("ps").args(["-eo", "pid=,ppid=,user=,pidns=,args="]).output().unwrap().stdout;
         let all = String::from_utf8_lossy(&all);
         let rows: Vec<Vec<_>> = all.lines().map(|line| line.split_whitespace().collect()).collect();
-        let (mut parents, mut found) = (vec![self.rig.id().to_string()], Vec::new());
+        let mut parents = vec![self.rig.id().to_string()];
+        let mut found = Vec::new();
         while let Some(parent) = parents.pop() {
             for row in rows.iter().filter(|row| row[1] == parent) {
                 parents.push(row[0].to_owned());

@@ -27,7 +27,8 @@ impl Server {
         std::thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 log.lock().unwrap().push("connection".to_owned());
-                let (serve, log) = (serve.clone(), Arc::clone(&log));
+                let serve = serve.clone();
+                let log = Arc::clone(&log);
                 std::thread::spawn(move || serve(stream, &log));
             }
         });
@@ -41,7 +42,8 @@ impl Server {
         let config = ServerConfig::builder().with_no_client_auth();
         let config =
             Arc::new(config.with_single_cert(chain, PrivateKeyDer::from_pem_file(&pem).unwrap()).unwrap());
-        let (page, away) = (page.to_owned(), format!("302 Found\r\nLocation: {other}"));
+        let page = page.to_owned();
+        let away = format!("302 Found\r\nLocation: {other}");
         Self::start(move |stream, log| {
             let mut stream = StreamOwned::new(ServerConnection::new(Arc::clone(&config)).unwrap(), stream);
             let target = target(&mut stream)?;
@@ -73,7 +75,8 @@ impl Server {
             log.lock().unwrap().push(target);
             let mut site = TcpStream::connect(("127.0.0.1", port))?;
             client.write_all(b"HTTP/1.1 200 Connection established\r\n\r\n")?;
-            let (mut from, mut to) = (client.try_clone()?, site.try_clone()?);
+            let mut from = client.try_clone()?;
+            let mut to = site.try_clone()?;
             std::thread::spawn(move || io::copy(&mut from, &mut to));
             io::copy(&mut site, &mut client).map(drop)
         })

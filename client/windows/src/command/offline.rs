@@ -64,7 +64,8 @@ struct Dialog {
 
 /// `sid` is that of the user whose tile had the link.
 pub(super) fn run(sid: Option<&str>) -> io::Result<()> {
-    let (mut settings, language) = (policy::read().0, policy::language());
+    let mut settings = policy::read().0;
+    let language = policy::language();
     // The response proves a reset, not that the user is at the computer.
     settings.offline_reset &= !computer::is_remote_session();
     let dialog = Dialog { title: settings.offline_text(&language).to_owned(), language };
@@ -89,7 +90,8 @@ impl Dialog {
         let logons = &mut Logons { users: logons::users(), principal_names };
         let known = logons.users.iter().find(|user| Some(user.sid.as_str()) == sid);
         let mut user = known.map(|user| format!(r"{}\{}", user.domain, user.name)).unwrap_or_default();
-        let (mut refused, mut response): (Option<Refused>, _) = (None, None);
+        let mut refused: Option<Refused> = None;
+        let mut response = None;
         let mut next = None;
         loop {
             let problem = refused.take().map(|refused| match refused {

@@ -17,7 +17,8 @@ pub(super) fn repeat(controller: Option<&str>) -> io::Result<()> {
     // Windows sets this for users of a domain only.
     let Ok(domain) = std::env::var("USERDNSDOMAIN") else { return Ok(()) };
     loop {
-        let (settings, began) = (policy::read().0, Instant::now());
+        let settings = policy::read().0;
+        let began = Instant::now();
         let log = policy::users_log(&settings, "reminders");
         let wait = match settings
             .reminders
@@ -43,7 +44,8 @@ fn remind(
     domain: &str,
     time: Duration,
 ) -> io::Result<bool> {
-    let (remembered, language) = (machine::remembered(log), policy::language());
+    let remembered = machine::remembered(log);
+    let language = policy::language();
     let realm = settings.affinity.as_deref().or(remembered.realm.as_deref());
     let registration =
         reminder::registration(&mut Ldap::open(controller, Some(domain))?, &computer::user()?, realm);

@@ -19,7 +19,8 @@ const DAY: u64 = 24 * 60 * 60;
 /// Returns whether no check has failed.
 pub(super) fn run() -> io::Result<bool> {
     let (settings, errors) = policy::read();
-    let (remembered, mut test) = (machine::remembered(&Log::default()), SelfTest::default());
+    let remembered = machine::remembered(&Log::default());
+    let mut test = SelfTest::default();
     test.check("registration", registration());
     test.check("logon screen", logon_screen(&settings));
     test.check("service", service::check_running(machine::SERVICE, "the Application log"));
@@ -161,7 +162,8 @@ fn enrolment(settings: &Settings) -> Outcome {
 }
 
 fn cached_logons(settings: &Settings) -> Vec<Outcome> {
-    let (size, users) = (logons::cache_size(), logons::users());
+    let size = logons::cache_size();
+    let users = logons::users();
     if !settings.offline_reset {
         return vec![Outcome::skipped("OfflineResetButton is off")];
     }

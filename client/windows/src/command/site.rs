@@ -23,7 +23,8 @@ const IDLE: Duration = Duration::from_mins(5);
 const NOT_LOADED: u8 = 2;
 
 pub(super) fn open() -> io::Result<()> {
-    let (settings, language) = (policy::read().0, computer::language());
+    let settings = policy::read().0;
+    let language = computer::language();
     let state = State::open(&settings, "logon-screen");
     let log = state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
     let urls = machine::remembered(&log).urls(&settings);
@@ -39,7 +40,8 @@ pub(super) fn open() -> io::Result<()> {
 
 /// Tries each URL, on each way to it, until one loads. Each try is a process, since a proxy holds for a process.
 fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> io::Result<bool> {
-    let (program, owner) = (std::env::current_exe()?, logon_screen::owner().addr().to_string());
+    let program = std::env::current_exe()?;
+    let owner = logon_screen::owner().addr().to_string();
     for (url, site) in urls.iter().filter_map(|url| Some((url, Target::parse(url)?))) {
         for proxy in ways(settings, &site, log) {
             let way = proxy.as_ref().map_or("directly".into(), |proxy| format!("through {proxy}"));
@@ -66,8 +68,8 @@ pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
     let settings = policy::read().0;
     let shown =
         Target::parse(url).ok_or_else(|| io::Error::other(format!("{url} is not a site"))).and_then(|site| {
-            let (title, proxy) =
-                (settings.link_text(&Language::of(language)), Some(proxy).filter(|proxy| !proxy.is_empty()));
+            let title = settings.link_text(&Language::of(language));
+            let proxy = Some(proxy).filter(|proxy| !proxy.is_empty());
             Visit { title, url, proxy, allows: Box::new(move |url| is_at(&site, url)), idle: IDLE }.show()
         });
     match shown {

@@ -121,7 +121,8 @@ fn signed(rules: &RuleSet, issued: u64, key: &EcdsaKeyPair) -> String {
 impl World {
     /// A controller that has installed the policy `first`, issued at 10, with its member `ada`.
     fn new() -> Self {
-        let (key, temporary) = (new_key(), tempfile::tempdir().unwrap());
+        let key = new_key();
+        let temporary = tempfile::tempdir().unwrap();
         let config = Config {
             realm: "realm".into(),
             realm_key: key.public_key().as_ref().into(),
@@ -181,7 +182,8 @@ fn a_damaged_forged_foreign_or_older_document_is_reported_once_and_changes_nothi
     let mut world = World::new();
     let next = RuleSet { on_failure: OnFailure::Closed, ..rules("next") };
     let foreign = |realm: &str, container: &str| {
-        let (realm, container) = (realm.to_owned(), container.to_owned());
+        let realm = realm.to_owned();
+        let container = container.to_owned();
         let rules = RuleSet { realm: realm.clone(), container: container.clone(), ..next.clone() };
         (signed(&rules, 11, &world.key), NotTaken::Foreign { realm, container })
     };

@@ -15,7 +15,8 @@ const INSTALL_AGAIN: &str = "install the MSI package again";
 
 /// Returns whether no check has failed.
 pub(crate) fn run(config: &Path) -> io::Result<bool> {
-    let (local, mut test) = (Folder::default(), SelfTest::default());
+    let local = Folder::default();
+    let mut test = SelfTest::default();
     test.check(
         "registration",
         registration().unwrap_or_else(|error| Outcome::of_error(error, INSTALL_AGAIN)),

@@ -33,8 +33,8 @@ pub(crate) fn run(arguments: &[OsString]) -> ExitCode {
 
 fn remember() -> io::Result<()> {
     let _ = LOCAL_MACHINE.remove_tree(REMEMBERED);
-    let (local, key) =
-        (Folder::default(), LOCAL_MACHINE.options().write().create().volatile().open(REMEMBERED)?);
+    let local = Folder::default();
+    let key = LOCAL_MACHINE.options().write().create().volatile().open(REMEMBERED)?;
     // A folder that is refused holds no settings of ours.
     let held = local.root().exists().then(|| folder::private(local.root()).ok()).flatten();
     if let Some(settings) =

@@ -71,7 +71,8 @@ impl Rig {
 
     /// The policy and the rules that refuse the password.
     fn refusal(&self, account: &str, password: &str) -> String {
-        let (folder, mut refusal) = (self.folder(), String::new());
+        let folder = self.folder();
+        let mut refusal = String::new();
         judge(
             Request { account, full_name: "", password },
             &folder,
@@ -179,7 +180,8 @@ fn fill(leader: &mut Leader) {
 #[test]
 fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     let mut rig = Rig { temporary: tempfile::tempdir().unwrap(), agent: None };
-    let (socket, key) = (rig.at("dc/private/ldap_priv/ldapi").display().to_string(), new_key());
+    let socket = rig.at("dc/private/ldap_priv/ldapi").display().to_string();
+    let key = new_key();
     let config = format!(
         "realm = '{REALM}'\nrealm_key = '{}'\ncontainer = '{CONTAINER}'\nfolder = '{}'\nsocket = '{socket}'\ninterval = 1",
         STANDARD.encode(key.public_key()),

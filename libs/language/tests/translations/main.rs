@@ -82,7 +82,8 @@ fn no_text_needs_translating() {
         .filter_map(|line| line.split_once(' '))
         .map(|(name, hashes)| (name, hashes.split(' ').collect()))
         .collect();
-    let (mut work, mut record) = (Vec::new(), String::new());
+    let mut work = Vec::new();
+    let mut record = String::new();
     for (name, path) in CATALOGUES {
         let english = Catalogue::read(path, "en");
         let translated: Vec<_> = languages()
@@ -94,7 +95,8 @@ fn no_text_needs_translating() {
             work.extend(unknown.map(|key| format!("{}: {key} is not in English", catalogue.path)));
         }
         for (key, source) in &english.texts {
-            let (name, source_hash) = (format!("{name}/{key}"), format!("{:08x}", source.hash));
+            let name = format!("{name}/{key}");
+            let source_hash = format!("{:08x}", source.hash);
             let outdated =
                 recorded.get(name.as_str()).filter(|hashes| hashes[0] != source_hash && !is_accepting());
             record += &format!("{name} {source_hash}");

@@ -8,7 +8,8 @@ const BOB: Uuid = Uuid::from_u128(2);
 const PASSWORD: &str = "Sommer-am-See-7";
 
 fn pairing(computer: u8, realm: u8) -> Pairing {
-    let (own, realm) = (SecretKey::from_bytes([computer; 32]), SecretKey::from_bytes([realm; 32]));
+    let own = SecretKey::from_bytes([computer; 32]);
+    let realm = SecretKey::from_bytes([realm; 32]);
     Pairing::at_computer(Uuid::from_u128(computer.into()), &own, &realm.public()).unwrap()
 }
 
@@ -22,7 +23,8 @@ fn restarted(uptime: u64) -> Moment {
 
 /// A keeper with a challenge of second 100, and the response for Alice.
 fn opened() -> (ChallengeState, Pairing, Response) {
-    let (mut keeper, pairing) = (ChallengeState::default(), pairing(10, 20));
+    let mut keeper = ChallengeState::default();
+    let pairing = pairing(10, 20);
     let challenge = keeper.challenge(&pairing, at(100), 7).unwrap().challenge;
     let response = pairing.response(challenge, ALICE, PASSWORD).unwrap();
     (keeper, pairing, response)

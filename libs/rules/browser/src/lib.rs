@@ -33,7 +33,8 @@ pub extern "C" fn judge() -> u32 {
 fn meets(input: &[u8]) -> Option<bool> {
     let (requirements, password) = std::str::from_utf8(input).ok()?.split_once('\n')?;
     let requirements: Vec<Requirement> = serde_json::from_str(requirements).ok()?;
-    let (owner, lists) = (Owner::default(), WordLists::new());
+    let owner = Owner::default();
+    let lists = WordLists::new();
     Some(requirements.iter().all(|requirement| requirement.is_met(password, &Facts::of(&owner, &lists))))
 }
 

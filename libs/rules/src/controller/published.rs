@@ -196,8 +196,10 @@ mod tests {
             scope: Scope::Both { ous: vec!["OU=People,DC=x".into()], groups: Vec::new() },
             rules: vec![Rule::Length(LengthRule { min: 12, max: 64 })],
         };
-        let (realm, container) = ("r".into(), "CN=rules,DC=x".into());
-        let (lists, on_failure) = (WordLists::new(), OnFailure::Open);
+        let realm = "r".into();
+        let container = "CN=rules,DC=x".into();
+        let lists = WordLists::new();
+        let on_failure = OnFailure::Open;
         RuleSet { realm, container, on_failure, policies: vec![policy], lists, breaches: None }
     }
 

@@ -56,7 +56,8 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
         format!("-----BEGIN {label}-----\n{body}\n-----END {label}-----\n")
     };
     let indefinite = {
-        let (content, mut long) = (&chain[4..], vec![0x30, 0x80]);
+        let content = &chain[4..];
+        let mut long = vec![0x30, 0x80];
         long.extend(content);
         long.extend([0, 0]);
         long
@@ -83,7 +84,8 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
 #[test]
 fn a_private_key_is_left_out_in_every_form() {
     let issued = Issued::new();
-    let (pem, key) = (issued.both().to_pem(), issued.key.serialize_pem());
+    let pem = issued.both().to_pem();
+    let key = issued.key.serialize_pem();
     let der = [issued.site.clone(), issued.key.serialize_der(), issued.authority.clone()].concat();
     for bytes in [format!("{pem}{key}").into_bytes(), format!("{}{pem}", key.trim()).into_bytes(), der] {
         let read = Certificates::read(&bytes).unwrap();
@@ -151,9 +153,12 @@ fn plain_authorities_stay_unchanged_with_their_comments() {
 
 #[test]
 fn a_chain_begins_with_the_certificate_of_the_key_in_whatever_order_it_was_saved() {
-    let (issued, other) = (Issued::new(), Issued::new());
+    let issued = Issued::new();
+    let other = Issued::new();
     let own = issued.key.subject_public_key_info();
-    let (site, above, foreign) = (&issued.site, &issued.authority, &other.site);
+    let site = &issued.site;
+    let above = &issued.authority;
+    let foreign = &other.site;
     for order in [[site, above, foreign], [above, site, foreign], [foreign, above, site]] {
         let saved = Certificates { der: order.map(Clone::clone).to_vec(), had_key: false };
         assert_eq!(saved.clone().chain_of(&own), [site.clone(), above.clone(), foreign.clone()]);

@@ -80,16 +80,19 @@ impl Tables<'_> {
             let mark = self.keys.start_mark(ChainFindingKind::Begun, &first.previous)?;
             self.execute("UPDATE store SET start = ?1 WHERE start IS NULL", [mark])?;
         }
-        let (cipher, end) = (self.keys.cipher()?, last.map_or(0, |last| last.place));
+        let cipher = self.keys.cipher()?;
+        let end = last.map_or(0, |last| last.place);
         let mut insert = self.connection.prepare_cached(&format!(
             "INSERT INTO entries ({COLUMNS}) VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
              ON CONFLICT DO NOTHING"
         ))?;
-        let (mut taken, mut erased_at) = (0, None);
+        let mut taken = 0;
+        let mut erased_at = None;
         for row in rows {
             let Row { seq, at, event, outcome, actor, actor_id, subject, text, previous, hash, .. } = row;
             let note = row.note.as_ref().map(|note| cipher.encrypt(hash, note.as_bytes())).transpose()?;
-            let (digest, seal) = (&row.note_digest, &row.seal);
+            let digest = &row.note_digest;
+            let seal = &row.seal;
             let values = params![
                 seq, at, event, outcome, actor, actor_id, subject, text, note, previous, hash, digest, seal
             ];
@@ -124,7 +127,8 @@ impl Tables<'_> {
 
     pub(super) fn following(&self, head: Option<&Head>, most: usize) -> Result<Vec<Row>> {
         let Some(head) = head else { return self.rows(0, most) };
-        let (earliest, [restore, recover]) = (head.earliest_successor(), FORKS);
+        let earliest = head.earliest_successor();
+        let [restore, recover] = FORKS;
         let same = params![signed(head.seq), head.hash];
         let after = match self.number("SELECT place FROM entries WHERE seq = ?1 AND hash = ?2", same)? {
             Some(place) => Some(place),
@@ -142,7 +146,8 @@ impl Tables<'_> {
     }
 
     pub(super) fn read(&self, selection: &Selection, before: i64, most: usize) -> Result<Vec<Row>> {
-        let (from, until) = (millis(selection.from), millis(selection.until));
+        let from = millis(selection.from);
+        let until = millis(selection.until);
         let days = [from / DAY, until / DAY];
         let first = self.number("SELECT min(first_place) FROM days WHERE day BETWEEN ?1 AND ?2", days)?;
         let last = self.number("SELECT max(last_place) FROM days WHERE day BETWEEN ?1 AND ?2", days)?;
@@ -159,12 +164,14 @@ impl Tables<'_> {
              AND (?5 = '[]' OR event IN (SELECT value FROM json_each(?5))) ORDER BY place DESC LIMIT ?7"
         );
         let events = serde_json::Value::from(selection.events.clone()).to_string();
-        let (last, person) = (last.min(before - 1), selection.person.map(KeyedHash::to_hex));
+        let last = last.min(before - 1);
+        let person = selection.person.map(KeyedHash::to_hex);
         self.select(&rest, params![first, last, from, until, events, person, signed(most)])
     }
 
     pub(super) fn keep_users(&self, users: &[CountedUser]) -> Result<()> {
-        let (change, cipher) = (self.connection.unchecked_transaction()?, self.keys.cipher()?);
+        let change = self.connection.unchecked_transaction()?;
+        let cipher = self.keys.cipher()?;
         for user in users {
             let subject = user.subject.to_hex();
             let clear = serde_json::to_vec(user).map_err(|error| SqliteError::Other(error.to_string()))?;

@@ -140,7 +140,8 @@ pub(super) async fn following(client: &Client, head: Option<Head>, most: usize) 
         let later = "SELECT place - 1 FROM passquorum_entries
             WHERE place >= (SELECT min(first_place) FROM passquorum_days WHERE day >= $1)
             AND (seq > $2 AND time > $3 OR event = ANY($4) AND time > $5) ORDER BY place LIMIT 1";
-        let (earliest, at) = (head.earliest_successor(), instant(millis(head.at)));
+        let earliest = head.earliest_successor();
+        let at = instant(millis(head.at));
         let values: Values<'_> =
             &[&(earliest / DAY), &signed(head.seq), &instant(earliest), &FORKS.as_slice(), &at];
         after = number(client, later, values).await?;
@@ -161,15 +162,18 @@ pub(super) async fn read(
     before: i64,
     most: usize,
 ) -> PostgresResult<Vec<Row>> {
-    let (from, until) = (millis(selection.from), millis(selection.until));
+    let from = millis(selection.from);
+    let until = millis(selection.until);
     let days = "SELECT min(first_place), max(last_place) FROM passquorum_days WHERE day BETWEEN $1 AND $2";
     let days = client.query_one(days, &[&(from / DAY), &(until / DAY)]).await?;
-    let (first, last): (Option<i64>, Option<i64>) = (days.try_get(0)?, days.try_get(1)?);
+    let first: Option<i64> = days.try_get(0)?;
+    let last: Option<i64> = days.try_get(1)?;
     let Some((first, last)) = first.zip(last) else { return Ok(Vec::new()) };
     let rest = "WHERE place BETWEEN $1 AND $2 AND time >= $3 AND time < $4
         AND (cardinality($5::text[]) = 0 OR event = ANY($5))
         AND ($6::text IS NULL OR subject = $6 OR actor_id = $6) ORDER BY place DESC LIMIT $7";
-    let (last, person) = (last.min(before - 1), selection.person.map(KeyedHash::to_hex));
+    let last = last.min(before - 1);
+    let person = selection.person.map(KeyedHash::to_hex);
     select(
         client,
         rest,

@@ -36,7 +36,8 @@ pub(crate) fn entries(numbers: RangeInclusive<u64>) -> Vec<Entry> {
 }
 
 pub(crate) fn erasure(seq: u64, user: u64) -> Entry {
-    let (event, subject) = ("history.erase".to_owned(), Some(subject(user)));
+    let event = "history.erase".to_owned();
+    let subject = Some(subject(user));
     Entry { event, subject, actor: Actor::Realm, note: None, ..entry(seq) }
 }
 
@@ -56,7 +57,8 @@ fn everything() -> Selection {
 
 /// Oldest first, read in pages of four.
 async fn selected(store: &dyn Store, selection: &Selection) -> Vec<Entry> {
-    let (mut all, mut before) = (Vec::new(), None);
+    let mut all = Vec::new();
+    let mut before = None;
     loop {
         let page = store.read(selection, before, 4).await.unwrap();
         let Some((place, _)) = page.last() else { return all.into_iter().rev().collect() };
@@ -177,7 +179,8 @@ async fn expired_entries_are_no_gap_and_hide_none(bench: &impl Bench) {
 async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench: &impl Bench) {
     let folder = tempfile::tempdir().unwrap();
     let other = |name| Embedded::at(folder.path().join(name), keys());
-    let (lost, behind) = (other("lost"), other("behind"));
+    let lost = other("lost");
+    let behind = other("behind");
     append(&lost, entries(1..=9)).await;
     let store = filled(bench, entries(3..=5)).await;
     copy(&*store, &lost, Gaps::Cross).await;

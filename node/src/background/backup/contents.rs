@@ -185,7 +185,8 @@ impl Backup {
         let header = file.header().clone();
         let mut file = file.open(key, Contents::Backup)?;
         let mut tally = Tally::default();
-        let (mut state, mut key) = (State::default(), None);
+        let mut state = State::default();
+        let mut key = None;
         let manifest = loop {
             let record = next(&mut file)?;
             let unreadable = |error: codec::CodecError| SealedFileError::Unreadable(error.to_string());

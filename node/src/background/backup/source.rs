@@ -85,7 +85,8 @@ impl RealmBackups {
     }
 
     fn header(&self, contents: Contents, progress: &Progress, recipient: Recipient) -> Option<Header> {
-        let (realm, applied) = (progress.state.realm()?, progress.applied?);
+        let realm = progress.state.realm()?;
+        let applied = progress.applied?;
         Some(Header {
             contents,
             program: env!("CARGO_PKG_VERSION").to_owned(),

@@ -89,7 +89,8 @@ mod tests {
     #[tokio::test]
     async fn a_short_list_is_written_once_and_again_when_the_file_changes_and_a_missing_one_is_named() {
         let folder = tempfile::tempdir().unwrap();
-        let (path, container) = (folder.path().join("list"), Written::default());
+        let path = folder.path().join("list");
+        let container = Written::default();
         let shared = SharedList::new(Some(BreachFile(path.clone())));
         let share = || shared.share(ConnectionId(uuid::Uuid::nil()), &container, Fence { term: 1, index: 1 });
         assert!(

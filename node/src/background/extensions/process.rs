@@ -105,7 +105,9 @@ async fn follow(
         .kill_on_drop(true);
     let mut child = command.spawn().map_err(Cut::NotStarted)?;
     let group = Group::of(&child);
-    let (stdin, stdout, mut stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+    let stdin = child.stdin.take();
+    let stdout = child.stdout.take();
+    let mut stderr = child.stderr.take();
     let tell = async move {
         if let Some(mut stdin) = stdin {
             // A command may answer without reading its input.

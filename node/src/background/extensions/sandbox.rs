@@ -91,7 +91,8 @@ fn answer(
     let mut engine = engine(&answered, told.map(|told| told.phase));
     let_print(&mut engine, printed);
     let ast = engine.compile(script).map_err(|error| {
-        let (kind, place) = (error.err_type(), error.position());
+        let kind = error.err_type();
+        let place = error.position();
         fault(place, kind.to_string())
     })?;
     has_a_phase(&ast)?;
@@ -215,7 +216,8 @@ fn misused(why: &'static str) -> Result<(), Box<EvalAltResult>> {
 }
 
 fn fault(place: Position, message: impl Into<String>) -> ScriptFault {
-    let (line, column) = (place.line().unwrap_or(0), place.position().unwrap_or(0));
+    let line = place.line().unwrap_or(0);
+    let column = place.position().unwrap_or(0);
     ScriptFault { line, column, message: message.into() }
 }
 

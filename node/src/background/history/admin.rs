@@ -50,7 +50,8 @@ impl NodeHistory {
 #[async_trait]
 impl HistoryAdmin for NodeHistory {
     async fn status(&self) -> Result<HistoryStatus> {
-        let (config, last_record) = (self.config()?, self.cluster.local().totals().audit_seq);
+        let config = self.config()?;
+        let last_record = self.cluster.local().totals().audit_seq;
         let embedded = status_of(&*self.embedded, self.catch_up().await).await;
         let database = match self.database() {
             Ok(Some(database)) => Some(status_of(&*database, self.catch_up_database(&database).await).await),
@@ -61,7 +62,8 @@ impl HistoryAdmin for NodeHistory {
                 problem: Some(why),
             }),
         };
-        let (retention_days, copied) = (config.general.history.retention_days, self.filler.copied());
+        let retention_days = config.general.history.retention_days;
+        let copied = self.filler.copied();
         Ok(HistoryStatus { retention_days, last_record, copied, embedded, database })
     }
 
@@ -112,7 +114,8 @@ impl HistoryAdmin for NodeHistory {
             sources.push(&**present);
         }
         sources.push(&*self.embedded);
-        let (begun, mut copied) = (Instant::now(), 0);
+        let begun = Instant::now();
+        let mut copied = 0;
         for source in &sources {
             while let Some(taken) = copy_entries(*source, &target, Gaps::Cross).await? {
                 copied += taken;

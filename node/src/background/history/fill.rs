@@ -131,7 +131,8 @@ impl Filler {
     /// The store cannot be used, or its disk is nearly full.
     pub async fn fill(&self) -> Result<FillProgress> {
         let mut copying = self.copying.lock().await;
-        let (head, state) = (self.embedded.head().await?, self.cluster.local());
+        let head = self.embedded.head().await?;
+        let state = self.cluster.local();
         let Some(first) = state.audit().next().map(|record| record.seq) else {
             return Ok(FillProgress::Done);
         };

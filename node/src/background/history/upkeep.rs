@@ -59,7 +59,8 @@ impl NodeHistory {
         let mut rounds = Rounds::default();
         loop {
             let round = self.embedded_round(&mut rounds).await;
-            let (mut states, has_failed) = (self.cluster.states(), round.is_err());
+            let mut states = self.cluster.states();
+            let has_failed = round.is_err();
             let full = states.borrow().totals().audit_seq.saturating_add(BATCH as u64);
             // Under load the window can drop records within one pause.
             tokio::select! {
@@ -87,7 +88,8 @@ impl NodeHistory {
     }
 
     async fn keep_database(&self) {
-        let (mut rounds, mut present) = (Rounds::default(), None);
+        let mut rounds = Rounds::default();
+        let mut present = None;
         loop {
             let round = match self.leads().then(|| self.database()).transpose().map(Option::flatten) {
                 Ok(Some(database)) => {

@@ -182,8 +182,8 @@ impl Smtp {
         connection: &mut AsyncSmtpConnection,
         SmtpAccount { user, password, oauth }: SmtpAccount<'_>,
     ) -> Result<(), TransientError> {
-        let (secret, credentials) =
-            (password.expose_secret(), |secret: &str| Credentials::new(user.into(), secret.into()));
+        let secret = password.expose_secret();
+        let credentials = |secret: &str| Credentials::new(user.into(), secret.into());
         let Some(OauthClient { token_url, client, scope }) = oauth else {
             let signed_in = connection.auth(&MECHANISMS, &credentials(secret)).await;
             return signed_in.map(drop).map_err(|error| setback(&error));
@@ -296,7 +296,8 @@ pub(super) fn message(settings: &MailSettings, looks: &Looks, mail: &mail::Mail)
     let address = |address: &MailAddress| {
         address.as_str().parse::<Address>().map_err(|_| "an address cannot be used with SMTP".to_owned())
     };
-    let (sender, recipient) = (address(&settings.sender)?, address(&mail.to)?);
+    let sender = address(&settings.sender)?;
+    let recipient = address(&mail.to)?;
     let from = Mailbox::new_address(Some(on_one_line(&settings.sender_name)), settings.sender.as_str());
     let written_at = i64::try_from(mail.written_at.0 / 1000).map_err(|error| error.to_string())?;
     let content = MessageBuilder::new()

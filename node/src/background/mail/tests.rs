@@ -165,7 +165,8 @@ impl World {
 
     /// Moves the clock on until the mail is due, and returns how many seconds that took.
     fn wait_for(&self, id: MailId) -> u64 {
-        let (state, now) = (self.cluster.local(), self.clock.now().0);
+        let state = self.cluster.local();
+        let now = self.clock.now().0;
         let is_due = |at: &u64| state.mail(id).unwrap().is_due(Timestamp(*at));
         let due = (now..now + Span::hours(1).0).step_by(1000).find(is_due).unwrap();
         self.clock.0.store(due, Ordering::Relaxed);
@@ -325,7 +326,8 @@ async fn a_mail_over_which_a_leader_may_have_ended_is_tried_with_no_other_beside
     let places = Arc::new(Semaphore::new(AT_A_TIME as usize));
     let other = Arc::clone(&places).acquire_owned().await.unwrap();
     let round = tokio::spawn({
-        let (postman, places) = (Arc::clone(&world.postman), Arc::clone(&places));
+        let postman = Arc::clone(&world.postman);
+        let places = Arc::clone(&places);
         async move { postman.round(TERM, &places).await }
     });
     // All places are taken now, so the attempt has to wait.

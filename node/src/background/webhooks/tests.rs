@@ -204,7 +204,8 @@ impl Siem {
 /// Checks the signature of a message as the standard describes, and returns its id.
 fn checked(headers: &HeaderMap, body: &[u8]) -> String {
     let header = |name: &str| headers[name].to_str().unwrap().to_owned();
-    let (id, time) = (header("webhook-id"), header("webhook-timestamp"));
+    let id = header("webhook-id");
+    let time = header("webhook-timestamp");
     let mut mac =
         Hmac::<sha2::Sha256>::new_from_slice(SigningKey::parse(SECRET).unwrap().as_bytes()).unwrap();
     mac.update(&[id.as_bytes(), b".", time.as_bytes(), b".", body].concat());
@@ -247,11 +248,13 @@ impl World {
         alone.propose(bootstrap.command).await.unwrap().unwrap();
         alone.upgrade().await;
         let (states, seen) = watch::channel(alone.local());
-        let (confirmed, refused) = (watch::Sender::new(Some(1)), watch::Sender::new(0));
+        let confirmed = watch::Sender::new(Some(1));
+        let refused = watch::Sender::new(0);
         let cluster = Arc::new(Cluster { alone, states, confirmed, refused });
         let (leads, leadership) = watch::channel(Leadership { leader: Some(ONE), term: 1 });
         let webhooks = servers.iter().map(|siem| {
-            let (id, url) = (siem.webhook, siem.url.parse().unwrap());
+            let id = siem.webhook;
+            let url = siem.url.parse().unwrap();
             let key = SigningKey::parse(SECRET).unwrap();
             let context = Webhook::context(id, &url);
             let secret = bootstrap.keyring.seal(Purpose::Webhook, &context, key.as_bytes()).unwrap();
@@ -345,7 +348,8 @@ async fn what_was_not_taken_comes_again_as_it_was_before_anything_else() {
     }
     let rest = siem.next().await;
     assert_ne!(rest.id, first.id);
-    let (taken, rest) = (first.batch().records, rest.batch().records);
+    let taken = first.batch().records;
+    let rest = rest.batch().records;
     assert_eq!(rest[0].seq, taken.last().unwrap().seq + 1);
     let progress = world.progress(&siem, |progress| progress.place == last).await;
     let failure = progress.failure.unwrap();
@@ -441,7 +445,8 @@ async fn a_server_gets_its_header_or_a_token_that_is_renewed_when_it_refuses_one
     let mut sentinel = Siem { credential: Some("key"), ..Siem::start(2, &[Does::Answer(401)]).await };
     let world = World::with_webhooks(&[&splunk, &sentinel]).await;
     assert_eq!(splunk.next().await.authorization, "Splunk 1234");
-    let (refused, taken) = (sentinel.next().await, sentinel.next().await);
+    let refused = sentinel.next().await;
+    let taken = sentinel.next().await;
     world.record(1).await;
     let later = sentinel.next().await;
     assert_eq!([refused, taken, later].map(|one| one.authorization), ["Bearer t0", "Bearer t1", "Bearer t1"]);

@@ -57,7 +57,9 @@ impl Reader {
 }
 
 pub(super) fn read(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError> {
-    let (mut reader, mut first, mut form) = (Reader::default(), Vec::new(), None);
+    let mut reader = Reader::default();
+    let mut first = Vec::new();
+    let mut form = None;
     while let Some(line) = source.next()? {
         let text = line.text();
         if text.as_deref() == Some("") {

@@ -155,7 +155,8 @@ async fn list(output: &Output) -> Result<(), Failure> {
     let systems = &config.general.passwords.connected_systems;
     if output.json {
         let entries = systems.iter().map(|ConnectedSystem { name, label, user_attribute, target }| {
-            let (target, policies) = (with_token(target, None), policies_using(&config, name));
+            let target = with_token(target, None);
+            let policies = policies_using(&config, name);
             json!({ "name": name, "label": label, "user_attribute": user_attribute, "target": target, "policies": policies })
         });
         return answer(&Value::from_iter(entries).to_string());

@@ -91,8 +91,8 @@ impl Fleet {
             } else {
                 let site = base_port.saturating_add(number - 1);
                 let peers = site.saturating_add(PEERS_ABOVE_SITES);
-                let (site, peers) =
-                    (format!("127.0.0.1:{site}").parse()?, format!("127.0.0.1:{peers}").parse()?);
+                let site = format!("127.0.0.1:{site}").parse()?;
+                let peers = format!("127.0.0.1:{peers}").parse()?;
                 let mut config = NodeConfig::new(data, format!("node-{number}"), peers, site, None);
                 config.demo_directory = Some(directory.clone());
                 // All nodes are on one host and a user is waiting, so a new voter need not prove itself first.
@@ -100,7 +100,8 @@ impl Fleet {
                 config
             };
             let log = dir.join(format!("node-{number}.log"));
-            let (id, program) = (u64::from(number), program.clone());
+            let id = u64::from(number);
+            let program = program.clone();
             Ok::<_, Failure>(DemoNode { id, config, role: Role::Voter, program, log })
         };
         let nodes = (1..=nodes).map(node).collect::<Result<Vec<_>, _>>()?;
@@ -157,7 +158,8 @@ impl Fleet {
         let client = Client::of(node.config.data.clone());
         let child = self.children.get(&node.id);
         let failed = |what: &str| {
-            let (id, log) = (node.id, node.log.display());
+            let id = node.id;
+            let log = node.log.display();
             Failure::not_now(format!("node {id} {what}; its log is {log}\n{}", node.last_words()))
         };
         let ready = until(deadline, || async {

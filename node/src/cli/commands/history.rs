@@ -133,7 +133,8 @@ async fn move_to(args: &MoveHistoryArgs) -> Result<(), Failure> {
         }
         None => Value::Null,
     };
-    let (request, mut copied) = (json!({ "database": database, "abandon": args.abandon }), 0);
+    let request = json!({ "database": database, "abandon": args.abandon });
+    let mut copied = 0;
     loop {
         let step: MoveStep = client.post(&format!("{HISTORY}/move"), &request).await?;
         copied += step.copied;

@@ -52,7 +52,8 @@ pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, Failure> {
     if !(1..=100).contains(&name.chars().count()) || name.chars().any(char::is_control) {
         return Err(Failure::usage("--name: use 1 to 100 characters, none of them control characters"));
     }
-    let (cluster, site) = (args.cluster_address.clone(), args.site_address.clone());
+    let cluster = args.cluster_address.clone();
+    let site = args.site_address.clone();
     let cluster_listen = listen(&cluster, |host| {
         let found = (host, 0).to_socket_addrs();
         found.map(|found| found.map(|address| address.ip()).collect()).unwrap_or_default()
@@ -75,7 +76,8 @@ fn listen(cluster: &HostPort, find: impl Fn(&str) -> Vec<IpAddr>) -> Option<Host
 
 pub(super) fn refuse_existing(data: &DataDir) -> Result<(), Failure> {
     if data.settings().exists() || data.keys().join("node.key").exists() || data.store().exists() {
-        let (dir, start) = (data.path().display(), data.start_command());
+        let dir = data.path().display();
+        let start = data.start_command();
         return Err(Failure::usage(format!(
             "{dir} already contains a node; choose another --dir, or start it with: {start}"
         )));

@@ -77,7 +77,8 @@ fn host_and_port(text: &str) -> Result<(String, u16), Failure> {
 }
 
 fn oauth(args: &SetMailArgs) -> Option<OauthClient> {
-    let (token_url, client) = (args.oauth_token_url.clone()?, args.oauth_client.clone()?);
+    let token_url = args.oauth_token_url.clone()?;
+    let client = args.oauth_client.clone()?;
     Some(OauthClient { token_url, client, scope: args.oauth_scope.clone() })
 }
 
@@ -184,7 +185,8 @@ async fn queue(output: &Output) -> Result<(), Failure> {
             MailStatus::Closed { result: MailResult::Refused { code } } => format!("refused with {code}"),
             MailStatus::Closed { result: MailResult::Expired } => "not sent in time".to_owned(),
         };
-        let (queued, attempts) = (utc::format(mail.queued_at), mail.attempts);
+        let queued = utc::format(mail.queued_at);
+        let attempts = mail.attempts;
         out.push_str(&format!("\n{} {queued} {attempts:>3} attempts  {status}", mail.id));
     }
     answer(&out)

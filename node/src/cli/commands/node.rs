@@ -30,7 +30,8 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), Failure> {
             change(&args, Method::POST, &path, Vec::new(), "promoted").await
         }
         NodeCommand::SetUrl(SetUrlArgs { of, url }) => {
-            let (path, body) = (format!("/api/v1/nodes/{}/site-url", of.node), json!({ "url": url }));
+            let path = format!("/api/v1/nodes/{}/site-url", of.node);
+            let body = json!({ "url": url });
             change(&of, Method::PUT, &path, body.to_string().into_bytes(), "given its URL").await
         }
         NodeCommand::Remove(RemoveArgs { of, force }) => {
@@ -87,7 +88,8 @@ async fn list(output: &Output) -> Result<(), Failure> {
             (None, None) => "",
         };
         let Listed { id, name, role, cluster_address, site_url, .. } = node;
-        let (id, role) = (id.0, role.as_str());
+        let id = id.0;
+        let role = role.as_str();
         answer(&format!("{id:>4}  {name:<20} {role:<13} {cluster_address:<22} {site_url}{standing}"))
     })
 }

@@ -99,7 +99,8 @@ fn status(
 }
 
 async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), Failure> {
-    let (client, fingerprint) = (client(&args.output)?, args.fingerprint.trim().to_ascii_lowercase());
+    let client = client(&args.output)?;
+    let fingerprint = args.fingerprint.trim().to_ascii_lowercase();
     if fingerprint.is_empty() || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         return Err(Failure::usage("name the key by its fingerprint, as passquorum offline status shows it"));
     }

@@ -151,7 +151,9 @@ struct CountedPolicy {
 pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), Failure> {
     let path = if *names { "/api/v1/users/count?names=true" } else { "/api/v1/users/count" };
     let mut download = Client::of(data_dir(&output.local.dir)?).stream_get(path).await?;
-    let (mut lines, mut last, mut people) = (progress::Lines::default(), None, Vec::new());
+    let mut lines = progress::Lines::default();
+    let mut last = None;
+    let mut people = Vec::new();
     while let Some(piece) = download.piece().await? {
         for mut counted in lines.take::<Counted>(&piece)? {
             people.append(&mut counted.people);

@@ -162,7 +162,8 @@ async fn recover(
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
     keyring.unwrap_from(&keys.wrap, realm, state.wrap(own.id).ok_or(VaultError::NoKey)?, sealing)?;
-    let (at, index) = (env.clock.now(), reached.index);
+    let at = env.clock.now();
+    let index = reached.index;
     let number = epoch::number(before, at);
     let founder = Founder::Recovered(own.id);
     state.begin_epoch(NewEpoch { epoch: number, founder, at, index })?;

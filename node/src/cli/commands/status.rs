@@ -175,7 +175,9 @@ fn render(told: &NodeStatus) -> String {
     let NodeStatus { cluster: status, mirror, points, certificates, site_certificate, lenders, .. } = told;
     let leader = status.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
     let quorum = if status.quorum { "yes" } else { "NO" };
-    let (term, revision, level) = (status.term, status.revision, status.level);
+    let term = status.term;
+    let revision = status.revision;
+    let level = status.level;
     let checked = status.checked.map_or_else(|| "nowhere".to_owned(), |index| index.to_string());
     let mut out = format!(
         "leader {leader}   term {term}   quorum {quorum}   configuration revision {revision}   feature level {level}\n\
@@ -200,11 +202,13 @@ fn render(told: &NodeStatus) -> String {
             MemberRole::Learner => "learner",
         };
         let number = |value: Option<u64>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
-        let (applied, lag) = (number(member.applied), number(member.lag));
+        let applied = number(member.applied);
+        let lag = number(member.lag);
         let standing = MemberStanding::of(member, status).as_str();
         let at = address(member, &status.members);
         let engine = member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string());
-        let (id, name) = (member.id.0, &member.name);
+        let id = member.id.0;
+        let name = &member.name;
         let ends = certificates.get(&member.id).map_or_else(|| "?".to_owned(), |end| day(*end));
         let _ = write!(
             out,

@@ -90,7 +90,8 @@ fn render(Overview { daily_at, tasks, statistics }: &Overview) -> String {
         let _ = write!(out, "\n{:<16} {domain:<12} {standing}; {next}", task.task);
     }
     let Some(counted) = statistics else { return out };
-    let (users, unserved) = (counted.users, counted.unserved);
+    let users = counted.users;
+    let unserved = counted.unserved;
     let at = utc::format(counted.counted_at);
     let _ = write!(out, "\n{users} users on {at}, {unserved} of them served by no policy");
     for Policy { name, users, registered, can_reset, must_update, locked } in &counted.policies {

@@ -41,7 +41,8 @@ fn render(status: &UpgradeStatus) -> String {
             Support::Known { level, version } => (super::plain(version), level.to_string()),
             Support::Silent => ("?".to_owned(), "does not answer".to_owned()),
         };
-        let (id, role) = (node.0, role.as_str());
+        let id = node.0;
+        let role = role.as_str();
         let _ = write!(out, "\n{id:>4}  {name:<20} {role:<13} {version:<12} {reaches}");
     }
     let obstacles = status.obstacles();

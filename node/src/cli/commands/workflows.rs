@@ -31,7 +31,8 @@ async fn export(args: &ExportWorkflowsArgs) -> Result<(), Failure> {
     };
     let request = json!({ "policy": policy.id, "workflows": chosen }).to_string().into_bytes();
     let signed = client.send(Method::POST, "/api/v1/workflows/export", &[], request).await?;
-    let (file, count) = (args.out.display(), chosen.len());
+    let file = args.out.display();
+    let count = chosen.len();
     std::fs::write(&args.out, signed.body()).map_err(|error| Failure::failed(format!("{file}: {error}")))?;
     if args.output.json {
         return answer(&json!({ "file": args.out, "workflows": chosen }).to_string());

@@ -39,7 +39,8 @@ pub(super) fn choose<'p>(
         return Vec::new();
     }
     for point in points {
-        let (dn, saw) = (Some(point.dn.as_str()), described(point, rule.now));
+        let dn = Some(point.dn.as_str());
+        let saw = described(point, rule.now);
         let (fault, saw) = match rule.judge(point) {
             Verdict::Usable => (None, saw),
             Verdict::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),

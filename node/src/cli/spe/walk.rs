@@ -214,7 +214,8 @@ mod tests {
             node: Some(node.to_owned()),
             ..Point::default()
         };
-        let (a, b) = (point("https://lb/PMUser/", "1"), point("https://LB:443/PMUser/", "2"));
+        let a = point("https://lb/PMUser/", "1");
+        let b = point("https://LB:443/PMUser/", "2");
         let mut report = DiagnosisReport::default();
         let mut settings = Settings { url: Some("https://gpo/".to_owned()), ..Settings::default() };
         assert_eq!(urls(&settings, &[&a, &a], &mut report), ["https://lb/PMUser/"]);

@@ -83,8 +83,8 @@ pub(super) fn webhooks() -> impl Strategy<Value = Vec<Webhook>> {
         |(id, name, (url, format, details), events, authorities, secret)| {
             let url: ReceiverUrl = url.parse().unwrap();
             let secret = Sealed(Blob::from(if url.is_syslog() { &secret[..0] } else { &secret[..] }));
-            let (line_feed, has_token) =
-                (url.is_syslog() && id.as_u128() % 2 == 0, !url.is_syslog() && id.as_u128() % 2 == 0);
+            let line_feed = url.is_syslog() && id.as_u128() % 2 == 0;
+            let has_token = !url.is_syslog() && id.as_u128() % 2 == 0;
             let credential = has_token.then(|| secret.clone());
             let token_url = has_token.then(|| "https://id.example/token".parse().unwrap());
             let token_client = if has_token { "client".to_owned() } else { String::new() };

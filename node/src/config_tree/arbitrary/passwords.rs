@@ -61,7 +61,8 @@ pub(super) fn with_systems(config: BoxedStrategy<RealmConfig>) -> impl Strategy<
     let drawn = (kind, text(), vec(dn(), 0..3), any::<[u8; 4]>());
     (config, proptest::option::of(drawn).boxed()).prop_map(|(mut config, drawn)| {
         let Some((kind, label, groups, token)) = drawn else { return config };
-        let (id, sealed) = (uuid::Uuid::from_u128(0x5157), Sealed(Blob::from(&token[..])));
+        let id = uuid::Uuid::from_u128(0x5157);
+        let sealed = Sealed(Blob::from(&token[..]));
         let ldaps = json!({
             "servers": ["ldaps://ldap.example"], "base": "DC=systems", "authorities": "-----BEGIN CERTIFICATE-----",
             "bind_name": "CN=svc,DC=systems", "bind_password": sealed, "kind": kind, "passwords_only": true,

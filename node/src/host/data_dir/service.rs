@@ -38,7 +38,8 @@ pub(super) fn user_name(root: &Path, user: u32) -> String {
     let passwd = std::fs::read_to_string(root.join("etc/passwd")).unwrap_or_default();
     let name = |line: &str| {
         let mut fields = line.split(':');
-        let (name, number) = (fields.next()?, fields.nth(1)?);
+        let name = fields.next()?;
+        let number = fields.nth(1)?;
         (number.parse::<u32>().ok()? == user).then(|| name.to_owned())
     };
     passwd.lines().find_map(name).unwrap_or_else(|| format!("'#{user}'"))
@@ -62,7 +63,8 @@ mod tests {
     #[test]
     fn the_service_is_named_for_its_own_directory_and_user_only() {
         let root = tempfile::tempdir().unwrap();
-        let (data, other) = (root.path().join("data"), root.path().join("other"));
+        let data = root.path().join("data");
+        let other = root.path().join("other");
         for dir in [&data, &other, &root.path().join("etc"), &root.path().join("lib/systemd/system")] {
             std::fs::create_dir_all(dir).unwrap();
         }

@@ -79,7 +79,8 @@ async fn get_over(tcp: TcpStream, name: &'static str, authority: &str) -> Option
 #[tokio::test]
 async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_peer_holds_up_nobody() {
     let folder = tempfile::tempdir().unwrap();
-    let (node, site) = (issue(&[JOIN_SERVER_NAME]), issue(&["pw.example.com"]));
+    let node = issue(&[JOIN_SERVER_NAME]);
+    let site = issue(&["pw.example.com"]);
     let files = SiteCertificate {
         certificate: folder.path().join("site.crt"),
         key: folder.path().join("site.key"),
@@ -194,7 +195,8 @@ async fn plain_http_is_served_to_trusted_proxies_only() {
     let limiter = limiter(SiteConnections::default());
     let served = tokio::spawn(serve(listener, limiter, PortProtocol::Plain, peer_page(), stop));
     for (from, status) in [(TRUSTED, "200"), (BALANCER, "403"), ([127, 0, 0, 1], "403")] {
-        let (mut tcp, mut answer) = (silent_from(from, address).await, String::new());
+        let mut tcp = silent_from(from, address).await;
+        let mut answer = String::new();
         tcp.write_all(b"GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n").await.unwrap();
         tcp.read_to_string(&mut answer).await.unwrap();
         assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");

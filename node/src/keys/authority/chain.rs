@@ -86,7 +86,8 @@ fn first(der: &[u8]) -> Result<(&[u8], &[u8]), AuthorityError> {
 /// Verifies that clients which trust the authority accept the certificate for this node. Both are PEM.
 pub fn verify(certificate: &str, authority: &str, now: Timestamp) -> Result<(), AuthorityError> {
     let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).map_err(|_| AuthorityError::Damaged);
-    let (certificate, authority) = (der(certificate)?, der(authority)?);
+    let certificate = der(certificate)?;
+    let authority = der(authority)?;
     let refused = |error: &dyn fmt::Display| AuthorityError::Refused(error.to_string());
     let identity = PeerIdentity::of_certificate(&certificate).map_err(|error| refused(&error))?;
     let name = ServerName::try_from(identity.dns_name()).map_err(|error| refused(&error))?;
@@ -134,7 +135,8 @@ mod tests {
         let der = CertificateDer::from_pem_slice(authority.as_bytes()).unwrap();
         let (_, parsed) = X509Certificate::from_der(&der).unwrap();
         let old = parsed.subject().as_raw();
-        let (whole, signed) = (content(&der).unwrap(), content(parsed.tbs_certificate.as_ref()).unwrap());
+        let whole = content(&der).unwrap();
+        let signed = content(parsed.tbs_certificate.as_ref()).unwrap();
         // The authority is its own issuer, and the issuer precedes the subject.
         let at = signed.windows(old.len()).rposition(|bytes| bytes == old).unwrap();
         let signed = sequence([&signed[..at], name, &signed[at + old.len()..]].concat()).unwrap();
@@ -145,8 +147,13 @@ mod tests {
     #[test]
     fn a_certificate_names_its_authority_byte_for_byte_whatever_that_is_called() {
         let domain: &[u8] = &[0x09, 0x92, 0x26, 0x89, 0x93, 0xf2, 0x2c, 0x64, 0x01, 0x19];
-        let (common, unit): (&[u8], &[u8]) = (&[0x55, 4, 3], &[0x55, 4, 11]);
-        let (utf8, printable, teletex, ia5, bmp) = (0x0c, 0x13, 0x14, 0x16, 0x1e);
+        let common: &[u8] = &[0x55, 4, 3];
+        let unit: &[u8] = &[0x55, 4, 11];
+        let utf8 = 0x0c;
+        let printable = 0x13;
+        let teletex = 0x14;
+        let ia5 = 0x16;
+        let bmp = 0x1e;
         let names = [
             vec![
                 part(&[(domain, ia5, b"example")]),

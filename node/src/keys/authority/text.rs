@@ -65,7 +65,8 @@ mod tests {
             let der = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
             (Authority::open(&new.certificate, &new.key).unwrap(), der)
         };
-        let ((own, certificate), (_, other)) = (create(1), create(2));
+        let (own, certificate) = create(1);
+        let (_, other) = create(2);
         let signature = own.sign_text("one", "text").unwrap();
         assert!(has_signed(&certificate, "one", "text", &signature));
         assert!(!has_signed(&other, "one", "text", &signature));

@@ -94,7 +94,8 @@ fn world() -> World {
 
 /// The same node in a realm that was created at this time by its clocks.
 fn world_since(made: Timestamp) -> World {
-    let (now, kept) = (SystemClock.now(), tempfile::tempdir().unwrap());
+    let now = SystemClock.now();
+    let kept = tempfile::tempdir().unwrap();
     let folder = KeyFolder {
         path: kept.path().to_owned(),
         protection: KeyProtection::by_mode_only(Arc::new(SystemEntropy)),
@@ -221,7 +222,9 @@ async fn an_authority_that_is_not_valid_yet_gets_a_certificate_that_is_and_vouch
 #[test]
 fn each_leader_is_asked_once_for_a_certificate_with_the_shared_name() {
     let under = |leader, term| Leadership { leader, term };
-    let (nobody, first, second) = (under(None, 4), under(Some(NodeId(1)), 4), under(Some(NodeId(2)), 5));
+    let nobody = under(None, 4);
+    let first = under(Some(NodeId(1)), 4);
+    let second = under(Some(NodeId(2)), 5);
     assert!(!can_be_another(nobody, Leadership::default()));
     assert!(can_be_another(first, Leadership::default()) && !can_be_another(first, first));
     assert!(can_be_another(second, first));

@@ -91,10 +91,12 @@ fn a_file_that_is_cut_anywhere_is_refused_as_cut() {
 
 #[test]
 fn chunks_keep_their_place_and_their_file() {
-    let (one, other) = (to_key(&clear_bytes(150_000)), to_key(&clear_bytes(150_000)));
+    let one = to_key(&clear_bytes(150_000));
+    let other = to_key(&clear_bytes(150_000));
     let begin = SealedFile::read(one.as_slice()).unwrap().preamble.len() + 32;
     let chunk = 5 + 65_536 + 16;
-    let (first, second) = (begin..begin + chunk, begin + chunk..begin + 2 * chunk);
+    let first = begin..begin + chunk;
+    let second = begin + chunk..begin + 2 * chunk;
     let put_together =
         [&one[..begin], &one[second.clone()], &one[first.clone()], &one[second.end..]].concat();
     assert!(matches!(opened(&put_together), Err(SealedFileError::Damaged(1))));
@@ -170,7 +172,8 @@ fn recipients_and_keys_read_back_and_costs_are_bounded() {
 
 #[test]
 fn a_generated_passphrase_is_long_and_never_the_same_and_a_chosen_one_not_short() {
-    let (one, two) = (generate_passphrase(&SystemEntropy), generate_passphrase(&SystemEntropy));
+    let one = generate_passphrase(&SystemEntropy);
+    let two = generate_passphrase(&SystemEntropy);
     assert_eq!(one.expose_secret().len(), 35);
     assert_ne!(one.expose_secret(), two.expose_secret());
     let short = SecretString::from("elevenchars");

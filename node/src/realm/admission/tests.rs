@@ -88,7 +88,8 @@ async fn token(world: &World, role: Role) -> String {
 #[tokio::test]
 async fn what_an_api_token_is_stands_in_the_audit() {
     let world = world().await;
-    let (actor, scopes) = (Actor::LocalOperator(NodeId(1)), [ApiScope::Read].into());
+    let actor = Actor::LocalOperator(NodeId(1));
+    let scopes = [ApiScope::Read].into();
     world.admission.create_api_token(actor, "ci", scopes, None).await.unwrap();
     let state = world.cluster.local();
     let made = state.audit().next_back().unwrap().detail.as_ref().unwrap();
@@ -150,7 +151,8 @@ async fn a_node_that_comes_in_the_middle_of_a_rotation_waits_for_the_new_keys() 
     assert_eq!(behind.unwrap_err(), ProposeError::Busy.into(), "the keys do not arrive");
 
     let state = world.cluster.local();
-    let (realm, wrap) = (state.realm().unwrap().id, state.wrap(NodeId(1)).unwrap());
+    let realm = state.realm().unwrap().id;
+    let wrap = state.wrap(NodeId(1)).unwrap();
     let keyring = &world.admission.keyring;
     let arrival = async { keyring.unwrap_from(&world.own, realm, wrap, 1) };
     let (admitted, arrived) = tokio::join!(world.admission.admit(request, FeatureLevel::CURRENT), arrival);
@@ -192,7 +194,8 @@ async fn expired_foreign_and_malformed_tokens_are_refused_alike() {
 async fn a_program_that_is_too_old_for_the_realm_is_refused_and_its_token_stays_good() {
     let world = world().await;
     let token = token(&world, Role::SiteLearner).await;
-    let (from, asked) = (FeatureLevel::START, vec![NodeId(1)]);
+    let from = FeatureLevel::START;
+    let asked = vec![NodeId(1)];
     let raise = Action::RaiseLevel { from, to: from.next(), asked };
     world.admission.propose(Actor::Realm, raise).await.unwrap().unwrap();
     let refused = world.admission.admit(request(&token).0, FeatureLevel::START).await.unwrap_err();

@@ -163,7 +163,8 @@ impl Parts<'_> {
             points,
         };
         let controllers = self.controller_watch(Arc::clone(&directories));
-        let (vault, clock) = (Arc::clone(self.keyring), Arc::clone(&self.env.clock));
+        let vault = Arc::clone(self.keyring);
+        let clock = Arc::clone(&self.env.clock);
         let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
         let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
         let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
@@ -220,7 +221,8 @@ async fn part_after_a_form(request: Request, next: Next) -> Response {
 
 impl Parts<'_> {
     fn postman(&self) -> MailSender {
-        let (cluster, env) = (self.cluster, self.env);
+        let cluster = self.cluster;
+        let env = self.env;
         let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
         let host = site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned();
         MailSender {
@@ -237,7 +239,8 @@ impl Parts<'_> {
     }
 
     fn controller_watch(&self, directories: Arc<RealmDirectories>) -> ControllerWatch {
-        let (cluster, env) = (self.cluster, self.env);
+        let cluster = self.cluster;
+        let env = self.env;
         ControllerWatch {
             node: cluster.node(),
             leadership: cluster.leadership(),
@@ -253,7 +256,8 @@ impl Parts<'_> {
     }
 
     fn messenger(&self, ports: &Ports) -> WebhookSender {
-        let (cluster, env) = (self.cluster, self.env);
+        let cluster = self.cluster;
+        let env = self.env;
         WebhookSender {
             node: cluster.node(),
             leadership: cluster.leadership(),

@@ -33,7 +33,8 @@ impl LogFilter {
     pub(crate) fn read(written: &str) -> Self {
         let mut problems = Vec::new();
         let mut directives: Vec<String> = Vec::new();
-        let (mut general, mut openraft) = (None, None);
+        let mut general = None;
+        let mut openraft = None;
         for word in words(written) {
             let read = match word.rsplit_once('=').filter(|_| !word.contains('[')) {
                 Some((of, how_much)) => part(of, how_much, &word, &mut problems),

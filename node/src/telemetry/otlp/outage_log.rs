@@ -98,7 +98,8 @@ mod tests {
     #[test]
     fn it_is_over_when_it_is_over_for_every_kind() {
         let trouble = OutageLog::new(Arc::default());
-        let (logs, traces) = (Signal::Logs, Signal::Traces);
+        let logs = Signal::Logs;
+        let traces = Signal::Traces;
         let steps = vec![
             (logs, busy(), 0),
             (traces, Ok(()), 0),

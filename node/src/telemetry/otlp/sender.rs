@@ -163,7 +163,8 @@ pub(crate) fn refused(signal: Signal, answer: &[u8]) -> Option<i64> {
 }
 
 fn scope() -> Option<InstrumentationScope> {
-    let (name, version) = ("passquorum".to_owned(), env!("CARGO_PKG_VERSION").to_owned());
+    let name = "passquorum".to_owned();
+    let version = env!("CARGO_PKG_VERSION").to_owned();
     Some(InstrumentationScope { name, version, ..InstrumentationScope::default() })
 }
 

@@ -50,7 +50,8 @@ impl Node {
     }
 
     async fn ask(&self, method: Method, path: &str, body: String) -> Option<String> {
-        let (client, path) = (Client::of(DataDir::at(&self.dir)), format!("/api/v1/{path}"));
+        let client = Client::of(DataDir::at(&self.dir));
+        let path = format!("/api/v1/{path}");
         let answer = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
         String::from_utf8(answer.body().to_vec()).ok()
     }
@@ -167,7 +168,8 @@ async fn the_data_directory_of_each_release_opens_whole() {
 async fn the_backup_of_each_release_is_restored_whole() {
     for data in parts("data") {
         let (folder, held) = copy_of(&data);
-        let (backup, dir) = (data.join("realm.backup"), folder.path().join("node"));
+        let backup = data.join("realm.backup");
+        let dir = folder.path().join("node");
         std::fs::remove_dir_all(&dir).unwrap();
         let words = new_node_flags("node-1") + " --passphrase-file -";
         let restore = ["restore", backup.to_str().unwrap(), "--dir", dir.to_str().unwrap()];
@@ -198,7 +200,8 @@ async fn a_data_directory_of_the_sixth_level_opens_whole_and_again_after_its_log
 async fn the_journal_is_refused_at_the_sixth_level_by_join_and_by_run() {
     let (folder, held) = copy_of(&golden().join("13072faf/level-6"));
     let node = Node::start(folder.path(), &held).await;
-    let (dir, new) = (node.dir.to_str().unwrap().to_owned(), folder.path().join("new"));
+    let dir = node.dir.to_str().unwrap().to_owned();
+    let new = folder.path().join("new");
     let settings = std::fs::read_to_string(node.dir.join("node.toml")).unwrap();
     let site = settings.lines().find_map(|line| line.strip_prefix("site.url = ")).unwrap().trim_matches('\'');
     let token = run(&["token", "create", "--role", "site-learner", "--dir", &dir]).out;

@@ -160,7 +160,8 @@ async fn pages(base: &str, client: &Client) -> BTreeSet<String> {
         let answer = client.request(method.parse::<Method>().unwrap(), url).send().await.unwrap();
         let target = answer.headers().get("location").map(|target| format!(" {}", target.to_str().unwrap()));
         if answer.status() != StatusCode::NOT_FOUND {
-            let (status, target) = (answer.status().as_u16(), target.unwrap_or_default());
+            let status = answer.status().as_u16();
+            let target = target.unwrap_or_default();
             offered.insert(format!("{method} {path} {status}{target}"));
         }
     }

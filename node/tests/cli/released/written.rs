@@ -12,7 +12,8 @@ pub(super) fn import_of_each_release(dir: &str, passphrase: &Path) {
     for release in releases() {
         let folder = golden().join(&release);
         let path = |name: &str| folder.join("written").join(name).to_str().unwrap().to_owned();
-        let (portable, workflows) = (path("realm.config"), path("workflows.toml"));
+        let portable = path("realm.config");
+        let workflows = path("workflows.toml");
         let authority = std::fs::read_to_string(path("authority.txt")).unwrap();
 
         let import = ["config", "import", "--portable", &portable, "--passphrase-file", passphrase];

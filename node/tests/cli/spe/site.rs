@@ -123,7 +123,8 @@ impl Server {
         let answer = Arc::new(answer);
         let task = tokio::spawn(async move {
             while let Ok((tcp, _)) = listener.accept().await {
-                let (tls, answer) = (tls.clone(), Arc::clone(&answer));
+                let tls = tls.clone();
+                let answer = Arc::clone(&answer);
                 tokio::spawn(async move {
                     match tls {
                         Some(tls) => {

@@ -113,7 +113,8 @@ mod tests {
     #[test]
     fn a_word_processors_apostrophe_was_another_one_and_is_the_same_now() {
         let answer = |text: &str| Answer::parse(text.to_owned()).unwrap();
-        let (typed, pasted) = (answer("St. John's"), answer("St. John\u{2019}s"));
+        let typed = answer("St. John's");
+        let pasted = answer("St. John\u{2019}s");
         assert_eq!(typed.normalized(), pasted.normalized());
         assert_ne!(typed.formerly_normalized(), pasted.formerly_normalized());
     }

@@ -45,7 +45,8 @@ impl RealmConfig {
     fn make_plain(&self, found: Found<'_>) -> Result<bool, Vec<Problem>> {
         let mut present = self.clone();
         let kept: BTreeSet<&String> = of_config(&mut present).into_iter().map(|(_, text)| &*text).collect();
-        let (mut problems, mut had_key) = (Vec::new(), false);
+        let mut problems = Vec::new();
+        let mut had_key = false;
         for (field, text) in found {
             let has_key = holds_key(text);
             if text.trim().is_empty() || (kept.contains(text) && !has_key) {

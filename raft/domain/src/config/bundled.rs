@@ -98,7 +98,8 @@ impl ManagementPolicy {
     /// The policy lacks a question.
     pub fn with_workflows(&self, brought: BundledWorkflows) -> Result<Self, MissingQuestions> {
         let BundledWorkflows { workflows, questions } = brought;
-        let (mut policy, mut missing) = (self.clone(), BTreeSet::new());
+        let mut policy = self.clone();
+        let mut missing = BTreeSet::new();
         for mut workflow in workflows {
             for id in asked_for(&mut workflow) {
                 // The bundle may lack a question's text. Its id must then be on the list, as in any other change.

@@ -30,7 +30,8 @@ impl Checker {
 
     pub(super) fn text(&mut self, field: &str, text: &str, lengths: std::ops::RangeInclusive<usize>) {
         if !lengths.contains(&text.trim().chars().count()) || text.chars().any(char::is_control) {
-            let (least, most) = (*lengths.start(), *lengths.end());
+            let least = *lengths.start();
+            let most = *lengths.end();
             self.add(field.to_owned(), Fault::Line { least, most });
         }
     }
@@ -170,7 +171,8 @@ impl Checker {
         self.helpdesk(&format!("{at}.helpdesk"), policy);
         self.method_list(at, policy);
         self.enforcement(&format!("{at}.enforcement"), &policy.enforcement);
-        let (mut kinds, mut ids) = (BTreeSet::new(), BTreeSet::new());
+        let mut kinds = BTreeSet::new();
+        let mut ids = BTreeSet::new();
         for (index, workflow) in policy.workflows.iter().enumerate() {
             let at = format!("{at}.workflows[{index}]");
             self.text(&format!("{at}.name"), &workflow.name, 1..=100);
@@ -254,7 +256,8 @@ impl Checker {
             let most = CallerCheck::MOST_CHARACTERS.into();
             self.add(format!("{at}.verification.how"), between(1, most, Unit::Characters));
         }
-        let (least, most) = (CallerVerification::SHORTEST, CallerVerification::LONGEST);
+        let least = CallerVerification::SHORTEST;
+        let most = CallerVerification::LONGEST;
         self.span(&format!("{at}.verification.valid_for"), valid_for, least, most);
     }
 

@@ -168,7 +168,8 @@ pub(super) const FIELD: &str = "general.passwords.connected_systems";
 
 impl Checker {
     pub(super) fn connected_systems(&mut self, config: &RealmConfig) {
-        let (systems, mut names) = (&config.general.passwords.connected_systems, BTreeSet::new());
+        let systems = &config.general.passwords.connected_systems;
+        let mut names = BTreeSet::new();
         if systems.len() > ConnectedSystem::MAX_PER_REALM {
             self.add(
                 FIELD.to_owned(),

@@ -94,7 +94,8 @@ impl ObjectDifference {
 /// Returns the objects that differ, sorted by path. Ignores the revision.
 #[must_use]
 pub fn differences(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDifference> {
-    let (before, after) = (Objects::of(before), Objects::of(after));
+    let before = Objects::of(before);
+    let after = Objects::of(after);
     let mut keys: Vec<&String> = before.found.keys().chain(after.found.keys()).collect();
     keys.sort_unstable();
     keys.dedup();
@@ -150,7 +151,8 @@ fn difference(before: Option<&Object>, after: Option<&Object>) -> Option<ObjectD
 
 fn compared(before: Option<Leaf>, after: Option<Leaf>) -> Option<FieldDifference> {
     let Name { label: field, path, .. } = before.as_ref().or(after.as_ref())?.name.clone();
-    let (before, after) = (before.map(|leaf| leaf.content), after.map(|leaf| leaf.content));
+    let before = before.map(|leaf| leaf.content);
+    let after = after.map(|leaf| leaf.content);
     if before == after {
         return None;
     }

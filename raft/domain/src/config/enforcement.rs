@@ -18,7 +18,8 @@ impl Checker {
     }
 
     fn reminders(&mut self, at: &str, rule: &ReminderRule) {
-        let (most, longest) = (ReminderRule::MAX_REMINDERS, ReminderRule::LONGEST);
+        let most = ReminderRule::MAX_REMINDERS;
+        let longest = ReminderRule::LONGEST;
         if rule.days.len() > most || rule.days.iter().any(|days| !(1..=longest).contains(days)) {
             self.add(format!("{at}.days"), Fault::Days { most, longest });
         }

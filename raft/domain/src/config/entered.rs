@@ -50,12 +50,14 @@ impl RealmConfig {
     pub fn named_objects(&self) -> Vec<NamedObject<'_>> {
         let mut found = Vec::new();
         for (index, policy) in self.policies.iter().enumerate() {
-            let (at, whose) = (format!("policies[{index}]"), format!("the policy {}", policy.name));
+            let at = format!("policies[{index}]");
+            let whose = format!("the policy {}", policy.name);
             for (index, scope) in policy.scope.iter().enumerate() {
                 add_scope(&mut found, &format!("{at}.scope[{index}]"), &whose, scope);
             }
             let rules = &policy.enforcement;
-            let (registration, expiry) = (rules.registration.as_ref(), rules.password_expiry.as_ref());
+            let registration = rules.registration.as_ref();
+            let expiry = rules.password_expiry.as_ref();
             let privileged = policy.methods.as_ref().and_then(|list| list.privileged.as_ref());
             for (part, groups) in [
                 ("methods.privileged.groups", privileged.map(|privileged| &privileged.groups)),
@@ -201,7 +203,8 @@ impl RealmConfig {
                 format!("{zone} is not a time zone; use one such as Europe/Berlin"),
             );
         }
-        let (factors, looks) = (&self.general.factors, &self.general.looks);
+        let factors = &self.general.factors;
+        let looks = &self.general.looks;
         if let Some(domain) = factors.shared_passkey_domain().filter(|domain| !domain.contains('.')) {
             let why = format!(
                 "browsers refuse {domain} as a passkey domain; put the sites into one domain, such as corp.{domain}"
@@ -239,7 +242,8 @@ impl RealmConfig {
         });
         let too_small = chosen.filter_map(|connection| {
             let attribute = &connection.profile_attribute;
-            let (room, needed) = (room_in(attribute)?, next.profile_size(connection.id));
+            let room = room_in(attribute)?;
+            let needed = next.profile_size(connection.id);
             (room < needed).then(|| {
                 format!(
                     "{attribute} takes {room} characters in Active Directory, and a profile of {} needs about {needed}: nobody could \

@@ -179,11 +179,13 @@ impl FactorSettings {
             sealed: &server.secret,
         });
         let providers = self.providers.iter().enumerate().filter_map(|(index, provider)| {
-            let (field, sealed) = (format!("providers[{index}].password"), provider.password.as_ref()?);
+            let field = format!("providers[{index}].password");
+            let sealed = provider.password.as_ref()?;
             Some(ServiceSecret { field, context: provider.context(), sealed })
         });
         let issuers = self.issuers.iter().enumerate().filter_map(|(index, issuer)| {
-            let (field, sealed) = (format!("issuers[{index}].secret"), issuer.secret.as_ref()?);
+            let field = format!("issuers[{index}].secret");
+            let sealed = issuer.secret.as_ref()?;
             Some(ServiceSecret { field, context: issuer.context(), sealed })
         });
         servers.chain(providers).chain(issuers)

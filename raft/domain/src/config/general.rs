@@ -214,7 +214,8 @@ impl GeneralSettings {
             .secrets()
             .map(|secret| ServiceSecret { field: format!("general.factors.{}", secret.field), ..secret });
         let tokens = self.passwords.connected_systems.iter().enumerate().filter_map(|(index, system)| {
-            let (field, scim) = (format!("{SYSTEMS}[{index}].target.scim.token"), system.scim()?);
+            let field = format!("{SYSTEMS}[{index}].target.scim.token");
+            let scim = system.scim()?;
             Some(ServiceSecret { field, context: scim.context(), sealed: &scim.token })
         });
         of_factors.chain(tokens)

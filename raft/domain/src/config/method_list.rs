@@ -31,7 +31,8 @@ impl RealmConfig {
             (!offered.is_empty()).then_some(Activity::RegisterMethods(settings))
         };
         let may_need_more = list.questions_until.is_some() || offered.contains(&Registrable::RecoveryCodes);
-        let (mut steps, mut is_check_due) = (Vec::new(), false);
+        let mut steps = Vec::new();
+        let mut is_check_due = false;
         for activity in &workflow.activities {
             let registers = matches!(activity, Activity::RegisterPolicyMethods(_));
             // Before the first action, so that all proofs come first and no user gets a password without registering.

@@ -131,7 +131,8 @@ impl ManagementPolicy {
     /// Returns the helpdesk workflows of `next`, or the present ones if `next` adds or changes a step that runs a node
     /// command.
     fn helpdesk_workflows_as<'p>(&'p self, next: &'p Self) -> &'p [HelpdeskWorkflow] {
-        let (present, next) = (&self.helpdesk.workflows, &next.helpdesk.workflows);
+        let present = &self.helpdesk.workflows;
+        let next = &next.helpdesk.workflows;
         let mut asking = next.iter().filter(|workflow| workflow.command().is_some());
         let is_there = asking.all(|workflow| present.iter().any(|one| one.first == workflow.first));
         if is_there { next } else { present }

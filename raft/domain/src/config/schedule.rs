@@ -165,7 +165,8 @@ impl FromStr for Schedule {
 fn read(word: &str) -> Option<u8> {
     let (first, last) = word.split_once('-').unwrap_or((word, word));
     let place = |name: &str| NAMES.iter().position(|known| *known == name);
-    let (first, last) = (place(first)?, place(last)?);
+    let first = place(first)?;
+    let last = place(last)?;
     let more = (last + 7 - first) % 7;
     Some((first..=first + more).fold(0, |days, day| days | (1_u8 << (day % 7))))
 }
@@ -197,7 +198,8 @@ mod tests {
             let starts = std::iter::successors(parse(after), |at| times.next(*at));
             starts.skip(1).take(3).map(format).collect::<Vec<_>>().join(" ")
         };
-        let (spring, autumn) = ("2027-03-26T12:00:00Z", "2027-10-29T12:00:00Z");
+        let spring = "2027-03-26T12:00:00Z";
+        let autumn = "2027-10-29T12:00:00Z";
         let seven = "2027-03-27T06:00:00Z 2027-03-28T05:00:00Z 2027-04-03T05:00:00Z";
         assert_eq!(starts("Sat-Sun 7:00 europe/berlin", spring), seven);
         let skipped = "2027-03-27T01:30:00Z 2027-03-28T01:30:00Z 2027-03-29T00:30:00Z";

@@ -110,7 +110,8 @@ impl RealmConfig {
     pub fn doubled_by(&self, change: &ConfigChange) -> Vec<Problem> {
         let Ok(next) = self.with(change.clone()) else { return Vec::new() };
         let were_two = |one: &DomainConnection, other: &DomainConnection| {
-            let (one, other) = (self.connection(one.id), self.connection(other.id));
+            let one = self.connection(one.id);
+            let other = self.connection(other.id);
             one.zip(other).is_some_and(|(one, other)| is_double(one, other))
         };
         let mut problems = Vec::new();

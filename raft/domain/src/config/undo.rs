@@ -30,7 +30,9 @@ pub fn undone(
         let same = RealmConfig { revision: present.revision, ..config.clone() };
         serde_json::to_value(same).map_err(|error| CannotUndo::Needed(error.to_string()))
     };
-    let (before, after, present) = (tree(before)?, tree(after)?, tree(present)?);
+    let before = tree(before)?;
+    let after = tree(after)?;
+    let present = tree(present)?;
     let mut undo = Undo { again: Vec::new() };
     let merged = undo.merge("", Some(&before), Some(&after), Some(&present));
     if !undo.again.is_empty() {
@@ -95,7 +97,8 @@ impl Undo {
     fn items(&mut self, at: &str, [before, after, present]: [&[Value]; 3]) -> Vec<Value> {
         let mut merged = Vec::new();
         for item in present {
-            let (was, became) = (find(before, id(item)), find(after, id(item)));
+            let was = find(before, id(item));
+            let became = find(after, id(item));
             merged.extend(self.merge(&place(at, item), was, became, Some(item)));
         }
         for (index, item) in before.iter().enumerate().filter(|(_, item)| find(present, id(item)).is_none()) {
@@ -225,7 +228,8 @@ mod tests {
 
     #[test]
     fn what_was_added_and_changed_since_is_not_dropped() {
-        let (before, after) = (with(&[1]), with(&[1, 2]));
+        let before = with(&[1]);
+        let after = with(&[1, 2]);
         let mut present = after.clone();
         present.connections[1].profile_attribute = "info".into();
         let refused = undone(&before, &after, &present).unwrap_err();

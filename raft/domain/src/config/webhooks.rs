@@ -77,7 +77,8 @@ impl RealmConfig {
 
 impl Checker {
     fn webhook_access(&mut self, at: &str, webhook: &Webhook) {
-        let (is_syslog, has_tokens) = (webhook.url.is_syslog(), webhook.token_url.is_some());
+        let is_syslog = webhook.url.is_syslog();
+        let has_tokens = webhook.token_url.is_some();
         self.text(&format!("{at}.token_client"), &webhook.token_client, usize::from(has_tokens)..=255);
         self.text(&format!("{at}.token_scope"), &webhook.token_scope, 0..=500);
         let has_client = !webhook.token_client.is_empty() || !webhook.token_scope.is_empty();
@@ -97,7 +98,8 @@ impl Checker {
         if webhooks.len() > Webhook::MAX_PER_REALM {
             self.add(at.to_owned(), Fault::AtMost { most: Webhook::MAX_PER_REALM, of: Unit::Webhooks });
         }
-        let (mut names, mut ids) = (BTreeSet::new(), BTreeSet::new());
+        let mut names = BTreeSet::new();
+        let mut ids = BTreeSet::new();
         for (index, webhook) in webhooks.iter().enumerate() {
             let at = format!("{at}[{index}]");
             self.text(&format!("{at}.name"), &webhook.name, 1..=100);

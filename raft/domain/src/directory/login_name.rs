@@ -173,7 +173,8 @@ mod tests {
             let found = name.owners(people.to_vec(), |one| one.1, implicit);
             found.into_iter().map(|(account, _)| account).collect::<Vec<_>>()
         };
-        let (own, by_mail) = (("ALICE", None), ("bob", Some("bob@mail.example")));
+        let own = ("ALICE", None);
+        let by_mail = ("bob", Some("bob@mail.example"));
         assert_eq!(owners(&[own, by_mail]), ["ALICE"]);
         assert_eq!(owners(&[own, by_mail, ("carol", Some("alice@corp.example"))]), ["carol"]);
         assert_eq!(owners(&[by_mail]), ["bob"]);

@@ -27,7 +27,8 @@ impl DistinguishedName {
         for part in unescaped(self.as_str(), &[',', ';']).into_iter().filter(|part| !part.trim().is_empty()) {
             for pair in unescaped(part, &['+']) {
                 let Some((kind, value)) = pair.split_once('=') else { return Some(Misspelling::NotAName) };
-                let (kind, value) = (kind.trim(), value.trim());
+                let kind = kind.trim();
+                let value = value.trim();
                 if !is_attribute(kind) || value.is_empty() {
                     return Some(Misspelling::NotAName);
                 }

@@ -42,7 +42,8 @@ impl MailAddress {
     /// Whether the domains are equal, or one is a subdomain of the other.
     #[must_use]
     pub fn shares_domain(&self, other: &Self) -> bool {
-        let (one, other) = (self.domain().to_lowercase(), other.domain().to_lowercase());
+        let one = self.domain().to_lowercase();
+        let other = other.domain().to_lowercase();
         let is_in = |domain: &str, wider: &str| {
             domain.strip_suffix(wider).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
         };

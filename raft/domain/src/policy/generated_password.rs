@@ -27,7 +27,9 @@ const SEPARATORS: [char; 4] = ['-', '.', '+', 'x'];
 /// no password of this form can satisfy them.
 #[must_use]
 pub fn made_of(random: &[u8; RANDOM], requirements: &[Requirement], facts: &Facts<'_>) -> Option<Password> {
-    let (mut least, mut most, mut listed) = (0, u32::MAX, None);
+    let mut least = 0;
+    let mut most = u32::MAX;
+    let mut listed = None;
     for requirement in requirements {
         match requirement {
             Requirement::MinLength(min) => least = least.max(*min),

@@ -166,10 +166,8 @@ mod tests {
             let [to, gone] = [to, gone].map(|names| names.iter().map(|name| (*name).clone()).collect());
             scope.decide(&Belonging { to, gone, ..Belonging::default() })
         };
-        let (group, ou) = (
-            |of: &DistinguishedName| ScopePart::Group(of.clone()),
-            |of: &DistinguishedName| ScopePart::Ou(of.clone()),
-        );
+        let group = |of: &DistinguishedName| ScopePart::Group(of.clone());
+        let ou = |of: &DistinguishedName| ScopePart::Ou(of.clone());
         assert_eq!(decide(&[&people], &[]), ScopeDecision::Allowed(ou(&people)));
         assert_eq!(decide(&[&people, &users], &[]), ScopeDecision::Allowed(group(&users)));
         assert_eq!(decide(&[&people, &protected], &[]), ScopeDecision::Denied(group(&protected)));

@@ -135,7 +135,9 @@ impl Workflow {
         if self.activities.is_empty() {
             problems.push(WorkflowProblem::Empty);
         }
-        let (mut authenticated, mut knows_password, mut acted) = (false, false, false);
+        let mut authenticated = false;
+        let mut knows_password = false;
+        let mut acted = false;
         for (position, activity) in (1..).zip(&self.activities) {
             problems.extend(activity.problem(position));
             knows_password |= matches!(activity, Activity::AuthenticateWithPassword(_));

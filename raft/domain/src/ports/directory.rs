@@ -400,7 +400,8 @@ pub trait Directories: Send + Sync {
 
     /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
     async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
-        let (dc, reason) = (name.to_string(), DirectoryReason::Unreachable);
+        let dc = name.to_string();
+        let reason = DirectoryReason::Unreachable;
         Err(DirectoryError { dc, operation: "discover", reason, ad_code: None, retry: Retry::Safe })
     }
 

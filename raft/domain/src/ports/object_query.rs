@@ -46,7 +46,8 @@ impl ObjectQuery {
         let parent = dn.parent();
         let first =
             parent.and_then(|parent| dn.as_str().strip_suffix(parent.as_str())).unwrap_or(dn.as_str());
-        let (first, wanted) = (first.trim_end_matches([',', ' ']).to_lowercase(), self.name.to_lowercase());
+        let first = first.trim_end_matches([',', ' ']).to_lowercase();
+        let wanted = self.name.to_lowercase();
         first.split_once('=').is_some_and(|(kind, own)| {
             kind != "dc" && if self.is_whole { own == wanted } else { own.contains(&wanted) }
         })

@@ -42,7 +42,9 @@ impl SelfTestResult {
     /// What was observed, with `…` for each name.
     #[must_use]
     pub fn observed_without_names(&self) -> String {
-        let (mut kept, mut is_name, mut characters) = (String::new(), false, self.observed.chars());
+        let mut kept = String::new();
+        let mut is_name = false;
+        let mut characters = self.observed.chars();
         while let Some(character) = characters.next() {
             match character {
                 '"' => {
@@ -72,7 +74,8 @@ mod tests {
     fn no_name_is_left_whatever_it_contains_and_wherever_the_text_is_cut() {
         let whole = format!("{:?} instead of {:?}", Some(r#"CN=a\", secret\"#), ["secret \"secret\""]);
         let without = |observed: &str| {
-            let (text, outcome) = (String::new, SelfTestOutcome::Failed);
+            let text = String::new;
+            let outcome = SelfTestOutcome::Failed;
             SelfTestResult {
                 controller: text(),
                 check: text(),

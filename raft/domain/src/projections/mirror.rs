@@ -79,7 +79,8 @@ impl Projection {
     /// What a leader publishes of a state; `None` before there is a realm.
     #[must_use]
     pub fn of(state: &State, leader: NodeId) -> Option<Self> {
-        let (realm, config) = (state.realm()?, state.config()?);
+        let realm = state.realm()?;
+        let config = state.config()?;
         let domain = |scope: &UserScope| ServedDomain {
             domain: config.connection(scope.connection).map(|found| found.alias.clone()).unwrap_or_default(),
             profile_attributes: config

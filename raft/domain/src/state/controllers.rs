@@ -146,7 +146,8 @@ mod tests {
     }
 
     fn report(has: Option<&str>, filter_is_active: Option<bool>) -> Option<AgentReport> {
-        let (release, problems) = (String::new(), Vec::new());
+        let release = String::new();
+        let problems = Vec::new();
         Some(AgentReport {
             release,
             written: 0,

@@ -91,7 +91,8 @@ fn what_was_forgotten_while_clocks_ran_ahead_is_not_done_again_when_they_are_rig
 #[test]
 fn clocks_that_ran_ahead_and_were_set_right_hold_nobody_up_for_long() {
     let mut state = realm();
-    let (ahead, right) = (START + 60 * MINUTE, START + 200_000);
+    let ahead = START + 60 * MINUTE;
+    let right = START + 200_000;
     let mut number = 1;
     let mut sweep = |at| {
         number += 1;
@@ -129,10 +130,12 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
         state.apply(command(number, at, action)).outcome
     };
     let send_code = || {
-        let (subject, life) = (user(1), Span::minutes(10));
+        let subject = user(1);
+        let life = Span::minutes(10);
         Action::SendMailCode(Box::new(NewMailCode { subject, secret: user(2), life, mail: None }))
     };
-    let (ahead, right) = (START + 1_000 * MINUTE, START + MINUTE);
+    let ahead = START + 1_000 * MINUTE;
+    let right = START + MINUTE;
     for attempt in 0..u128::from(limit.threshold) {
         act(&mut state, ahead, count(attempt, 1)).unwrap();
     }

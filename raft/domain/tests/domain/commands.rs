@@ -208,7 +208,8 @@ fn action() -> impl Strategy<Value = Action> {
     });
     let access = (0_u128..3, 0_u8..4).prop_map(|(number, what)| {
         let id = ApiTokenId(Uuid::from_u128(number));
-        let (name, scopes) = ("api".to_owned(), BTreeSet::new());
+        let name = "api".to_owned();
+        let scopes = BTreeSet::new();
         match what {
             0 => Action::CreateApiToken(ApiToken { id, secret: user(9), name, scopes, expires_at: None }),
             1 => Action::RevokeApiToken(id),

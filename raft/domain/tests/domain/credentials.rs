@@ -60,7 +60,8 @@ fn begin(subject: u8, id: u128, kind: ExchangeKind) -> Action {
 
 #[test]
 fn an_exchange_begins_once_ends_once_and_is_forgotten() {
-    let (mut realm, id) = (Realm::new(), ExchangeId(Uuid::from_u128(1)));
+    let mut realm = Realm::new();
+    let id = ExchangeId(Uuid::from_u128(1));
     let end = |generation| Action::EndExchange { subject: user(1), id, result: sealed(generation) };
     assert_eq!(realm.apply(0, end(1)), Err(Rejection::NotFound));
     realm.apply(0, begin(1, 1, ExchangeKind::Radius)).unwrap();
@@ -94,7 +95,8 @@ fn a_user_gets_five_messages_an_hour_half_a_minute_apart() {
 
 #[test]
 fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
-    let (mut realm, id) = (Realm::new(), CredentialId(Uuid::from_u128(1)));
+    let mut realm = Realm::new();
+    let id = CredentialId(Uuid::from_u128(1));
     let credential = Credential {
         id,
         kind: CredentialKind::App,
@@ -121,7 +123,8 @@ fn credentials_keep_their_key_in_use_until_they_are_sealed_again() {
 
 #[test]
 fn stale_credentials_are_found_from_any_user_on_until_none_is_left() {
-    let (mut realm, id) = (Realm::new(), CredentialId(Uuid::nil()));
+    let mut realm = Realm::new();
+    let id = CredentialId(Uuid::nil());
     for (number, generation) in [(1, 0), (2, 1), (3, 0), (4, 0)] {
         let credential = Credential {
             id,

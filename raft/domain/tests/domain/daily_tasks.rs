@@ -163,11 +163,13 @@ fn a_task_is_due_once_a_day_when_asked_for_and_until_it_has_ended() {
 #[test]
 fn a_task_that_began_while_clocks_ran_ahead_waits_for_the_time_that_is_shown_or_to_be_asked_for() {
     let mut world = World::new();
-    let (right, day) = (world.at, Span::hours(24));
+    let right = world.at;
+    let day = Span::hours(24);
     world.at = right.plus(Span::hours(30 * 24));
     world.begin().unwrap();
     world.end(1).unwrap();
-    let (begun, next) = (world.at, world.state.next_run(TASK, right).unwrap());
+    let begun = world.at;
+    let next = world.state.next_run(TASK, right).unwrap();
     assert!(begun < next && next <= begun.plus(day));
     let is_due = |world: &World, at: Timestamp| world.state.due_tasks(at).contains(&TASK);
     assert!(!is_due(&world, right.plus(day)) && is_due(&world, next));

@@ -41,7 +41,8 @@ fn raise(from: FeatureLevel, to: FeatureLevel, asked: &[u64]) -> Action {
 #[test]
 fn it_rises_by_one_from_what_it_is_once_every_node_was_asked() {
     let mut state = two();
-    let (second, third) = (FIRST.next(), FIRST.next().next());
+    let second = FIRST.next();
+    let third = FIRST.next().next();
     let wrong = [
         raise(second, third, &[1, 2]),
         raise(FIRST, third, &[1, 2]),

@@ -212,7 +212,8 @@ proptest! {
 
 #[test]
 fn wrong_tries_use_a_code_up_whatever_clears_the_persons_counter() {
-    let (subject, right) = (user(1), KeyedHash([7; 32]));
+    let subject = user(1);
+    let right = KeyedHash([7; 32]);
     let spend = |secret| Action::SpendMailCode { subject, secret };
     let mut state = State::default();
     let mut number = 0;
@@ -320,7 +321,8 @@ fn a_stranger_adds_nothing_to_the_audit_once_locked() {
 #[test]
 fn without_a_policy_a_person_locks_by_the_default() {
     let mut state = realm();
-    let (attempt, target) = (AttemptId(Uuid::from_u128(1)), AttemptTarget::User(user(1)));
+    let attempt = AttemptId(Uuid::from_u128(1));
+    let target = AttemptTarget::User(user(1));
     let counted = state.apply(command(2, START, Action::CountAttempt { attempt, target, policy: None }));
     let remaining = LockoutSettings::DEFAULT.threshold - 1;
     assert_eq!(counted.outcome, Ok(Effect::Attempt(AttemptVerdict::Counted { remaining })));

@@ -95,7 +95,8 @@ const SIGNED_IN: AuditEvent = AuditEvent::SignedIn(Site::Admin);
 #[test]
 fn a_new_webhook_begins_with_the_change_that_made_it_and_one_that_is_gone_leaves_nothing() {
     let mut world = World::new();
-    let (one, two) = (webhook(1, EventGroup::Everything), webhook(2, EventGroup::SignIns));
+    let one = webhook(1, EventGroup::Everything);
+    let two = webhook(2, EventGroup::SignIns);
     let before = world.last();
     world.configure(vec![one.clone()]);
     assert_eq!(world.progress(&one).place, before);
@@ -120,7 +121,8 @@ fn a_place_moves_by_comparison_and_leaves_no_record() {
     let siem = webhook(1, EventGroup::Everything);
     world.configure(vec![siem.clone()]);
     world.record(SIGNED_IN, 2);
-    let (from, last) = (world.progress(&siem).place, world.last());
+    let from = world.progress(&siem).place;
+    let last = world.last();
     let refused = |current| Err(Rejection::ConditionFailed { current: Some(current) });
     world.step(&siem, from, WebhookStep::Failed(WebhookFault::Silent)).unwrap();
     let begun = world.progress(&siem).trouble().unwrap().since;
@@ -157,7 +159,8 @@ fn a_batch_has_what_is_wanted_in_order_and_is_the_same_between_the_same_ends() {
     let all: Vec<u64> = (begun + 1..=begun + 60).chain(begun + 68..=begun + 127).collect();
     let first = world.state.next_for(&siem, None).unwrap();
     assert_eq!((numbers(&first), first.to), (all[..100].to_vec(), all[99]));
-    let (to, place) = (first.to, first.after);
+    let to = first.to;
+    let place = first.after;
     let short = world.state.next_for(&siem, Some(begun + 10)).map(|batch| numbers(&batch)).unwrap();
     world.record(SIGNED_IN, 5);
     let again = world.state.next_for(&siem, Some(begun + 10)).unwrap();
@@ -194,7 +197,8 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
     let mut world = World::new();
     let siem = webhook(1, EventGroup::Everything);
     world.configure(vec![siem.clone()]);
-    let (from, last) = (world.progress(&siem).place, world.last());
+    let from = world.progress(&siem).place;
+    let last = world.last();
     let now = |world: &World| Timestamp(START + u64::try_from(world.requests).unwrap());
     for ended in [WebhookStep::Failed(WebhookFault::Silent), WebhookStep::Delivered { to: from }] {
         world.step(&siem, from, WebhookStep::TakenUp).unwrap();
@@ -245,7 +249,8 @@ fn a_syslog_address_has_a_host_and_a_port_and_no_other_setting_takes_one() {
 fn a_syslog_receiver_has_no_secret_that_a_rotation_or_a_backup_would_have_to_open() {
     let mut world = World::new();
     let before = world.state.sealed_values().count();
-    let (http, url) = (webhook(1, EventGroup::Nodes), "syslog+tls://siem.corp.example".parse().unwrap());
+    let http = webhook(1, EventGroup::Nodes);
+    let url = "syslog+tls://siem.corp.example".parse().unwrap();
     let secret = Webhook::kept_secret(&[], http.id, &url).unwrap().clone();
     let syslog = Webhook { url, secret, format: RecordFormat::Cef, ..http.clone() };
     world.configure(vec![syslog.clone()]);

@@ -75,7 +75,8 @@ pub(super) async fn filled(context: &Context<'_>, settings: &AcceptAgreement) ->
         Some(user) => Some(context.directory(user).await?.read(user).await?),
         None => None,
     };
-    let (typed, shown) = (&context.progress.typed, context.config().general.personal_data);
+    let typed = &context.progress.typed;
+    let shown = context.config().general.personal_data;
     Ok(settings.filled(context.language(), |parameter| match (parameter, &record) {
         (AgreementParameter::AccountName, Some(record)) => shown.account(&record.account).into_owned(),
         (AgreementParameter::DisplayName, Some(record)) => {

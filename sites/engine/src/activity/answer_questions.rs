@@ -161,7 +161,8 @@ fn sheet(
     settings: &QuestionAuthentication,
     profile: Option<&QaProfile>,
 ) -> Result<Sheet, Failure> {
-    let (qa, language) = (&context.policy()?.qa, context.language());
+    let qa = &context.policy()?.qa;
+    let language = context.language();
     let wanted = match &settings.ask {
         AskedQuestions::These(ids) => {
             let texts = ids.iter().map(|id| Some(qa.listed(*id)?.said_in(language).to_owned()));
@@ -235,7 +236,8 @@ fn drawn(
     };
     let ports = &context.app.ports;
     let rank = |place: usize| -> Result<[u8; 32], Failure> {
-        let (subject, day) = (context.subject(), context.progress.expires.0 / Span::hours(24).0);
+        let subject = context.subject();
+        let day = context.progress.expires.0 / Span::hours(24).0;
         let data = format!("passquorum draw for {subject} on {day}: {purpose} {place}");
         Ok(ports.vault.keyed_hash(Purpose::Session, data.as_bytes())?.0)
     };
@@ -265,7 +267,8 @@ pub(super) async fn stored(context: &Context<'_>) -> Result<Stored, Failure> {
 /// Records in the audit that the user's profile was written outside passquorum. The page and the result of the step
 /// must not depend on this record.
 pub(super) async fn tell_rewritten(context: &Context<'_>) {
-    let (event, subject) = (AuditEvent::ProfileRewritten, Some(context.subject()));
+    let event = AuditEvent::ProfileRewritten;
+    let subject = Some(context.subject());
     let record = Action::Record { event, subject };
     if let Err(failure) = context.app.ports.commit(Actor::Anonymous, record).await {
         tracing::warn!(%failure, "could not add a Q&A profile that was changed outside passquorum to the audit");

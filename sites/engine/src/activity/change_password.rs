@@ -83,7 +83,8 @@ impl ActivityHandler for ChangePassword {
         else {
             return Ok(StepResult::retry(problems));
         };
-        let (ports, directory) = (context.app.ports.clone(), context.directory(&user).await?);
+        let ports = context.app.ports.clone();
+        let directory = context.directory(&user).await?;
         let reuse = rules.too_young(&ports, &*directory).await.or(accepted.reuse());
         let delivery = context.delivery(&new, context.connected_accounts().await?).await?;
         let work = async move {

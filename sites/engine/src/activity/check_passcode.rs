@@ -53,7 +53,8 @@ impl ActivityHandler for PasscodeAuthentication {
     async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
         let mut problems = Problems::default();
         let Ok(typed) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-            let (least, most) = (PasscodeText::LEAST, PasscodeText::MAX_LENGTH);
+            let least = PasscodeText::LEAST;
+            let most = PasscodeText::MAX_LENGTH;
             problems.add("passcode", Key("not-a-passcode").with("least", least).with("most", most));
             return Ok(StepResult::retry(problems));
         };
@@ -90,8 +91,10 @@ impl ActivityHandler for PasscodeAuthentication {
 
 /// Who has assigned the typed passcode, and the hash to spend. One that a new password has ended gets a hash that matches nothing.
 async fn hashed(context: &Context<'_>, typed: &PasscodeText) -> Result<(PasscodeSource, KeyedHash), Failure> {
-    let (ports, subject) = (&context.app.ports, context.subject());
-    let (state, now) = (ports.current().await?, ports.now());
+    let ports = &context.app.ports;
+    let subject = context.subject();
+    let state = ports.current().await?;
+    let now = ports.now();
     let held = state.passcode(subject, now);
     let of_administrator = passcodes::secret(ports, PasscodeSource::Administrator, subject, typed)?;
     let is_repeated =

@@ -55,7 +55,8 @@ impl ActivityHandler for AuthenticationMethods {
         if is_first_release(context) {
             return Ok(form(&self.offered, texts));
         }
-        let (texts, has_passed) = (context.texts(), context.progress.within.passed != 0);
+        let texts = context.texts();
+        let has_passed = context.progress.within.passed != 0;
         let mut form = choice(&offers(context, self).await?, &context.config().general.factors, &texts);
         if has_passed {
             form.title = texts.text("methods-another-title");

@@ -260,7 +260,8 @@ pub(super) async fn send(
     proof: Proof<'_>,
     to: Option<(&UserRecord, &MailAddress)>,
 ) -> Result<Result<(), Problems>, Failure> {
-    let (ports, subject) = (&context.app.ports, context.subject());
+    let ports = &context.app.ports;
+    let subject = context.subject();
     limits::count_step(ports, context.origin, context.progress.run).await?;
     let servers = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
     let mut random = [0; 16];
@@ -318,7 +319,9 @@ pub(super) async fn take(
 
 /// The keyed hash under which a code is stored. The same digits give another hash in another run.
 fn secret(context: &Context<'_>, code: &MailCodeText, proof: Proof<'_>) -> Result<KeyedHash, VaultError> {
-    let (run, subject, mark) = (context.progress.run, context.subject(), proof.mark());
+    let run = context.progress.run;
+    let subject = context.subject();
+    let mark = proof.mark();
     let data = [run.as_bytes().as_slice(), &subject.0, code.expose().as_bytes(), mark.as_bytes()].concat();
     context.app.ports.vault.keyed_hash(Purpose::MailCode, &Zeroizing::new(data))
 }

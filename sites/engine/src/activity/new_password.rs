@@ -24,7 +24,8 @@ use passquorum_rules::rule::{DictionaryRule, Rule};
 pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
     let new = problems.take("new", form.password("new"));
     let confirm = problems.take("confirm", form.password("confirm"));
-    let (new, confirm) = (new?, confirm?);
+    let new = new?;
+    let confirm = confirm?;
     if new.expose() != confirm.expose() {
         problems.add("confirm", text::CONFIRMATION_DIFFERS);
         return None;

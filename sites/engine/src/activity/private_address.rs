@@ -238,7 +238,8 @@ async fn send(
     record: &UserRecord,
     address: MailAddress,
 ) -> Result<StepResult, Failure> {
-    let (code, proof) = (MailCodeAuthentication::default(), Proof::Address(&address));
+    let code = MailCodeAuthentication::default();
+    let proof = Proof::Address(&address);
     let sent = mail_code::send(context, code, proof, Some((record, &address))).await?;
     Ok(match sent {
         Ok(()) => {

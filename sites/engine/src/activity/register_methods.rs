@@ -74,7 +74,8 @@ impl ActivityHandler for RegisterMethods {
     }
 
     async fn show(&self, context: &Context<'_>, form: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
-        let (texts, factors) = (context.texts(), &context.config().general.factors);
+        let texts = context.texts();
+        let factors = &context.config().general.factors;
         let (detour, ways) = match (context.clearance().await?, registering(context)) {
             (Clearance::Confirm(ways), _) => (confirm::factor_page(context, &ways).await?, Some(ways)),
             (Clearance::Granted(_), None) => (None, None),
@@ -230,7 +231,8 @@ async fn remove(
     permit: &ChangePermit,
     listed: &CredentialSummary,
 ) -> Result<(), Failure> {
-    let (policy, language) = (context.policy().ok(), context.progress.language.as_ref());
+    let policy = context.policy().ok();
+    let language = context.progress.language.as_ref();
     let owner = Owner { user: context.known_user()?, subject: context.subject(), policy, language };
     credential_changes::remove_and_notify(&context.app.ports, permit, &owner, listed, &context.note())
         .await

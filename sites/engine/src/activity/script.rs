@@ -61,7 +61,9 @@ impl<'a> Script<'a> {
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
     ) -> Result<Self, Failure> {
-        let (app, user, values) = (context.app, context.known_user()?, context.progress.values.clone());
+        let app = context.app;
+        let user = context.known_user()?;
+        let values = context.progress.values.clone();
         Self::at(ScriptContext { app, user, values, place: place(context) }, text, reads).await
     }
 
@@ -104,7 +106,8 @@ impl<'a> Script<'a> {
         if self.text.trim().is_empty() {
             return Ok((Answered::default(), values.clone()));
         }
-        let (app, told) = (self.scene.app, self.told(phase, form.clone(), values));
+        let app = self.scene.app;
+        let told = self.told(phase, form.clone(), values);
         let asked = app.ports.extensions.script(self.text, &told);
         Ok(follow(app, self.scene.place.told(&told), values, asked).await?)
     }
@@ -143,7 +146,8 @@ impl<'a> Script<'a> {
         let mut told = self.told(Phase::Executing, form, &values);
         told.person = Some(self.scene.user.guid.to_string());
         let place = self.scene.place.told(&told);
-        let (app, command) = (self.scene.app.clone(), command.clone());
+        let app = self.scene.app.clone();
+        let command = command.clone();
         async move {
             let asked = app.ports.extensions.command(&command, &told);
             let (answered, kept) = follow(&app, place, &values, asked).await?;

@@ -100,7 +100,8 @@ impl AddressBook {
     /// The first `most` users who have each word in a searched value, or the digits in a telephone number.
     pub fn search(&self, words: &[String], digits: Option<&str>, most: usize) -> Vec<Hit> {
         let words: Vec<_> = words.iter().map(|word| unaccented(word)).collect();
-        let (mut beginning, mut inside) = (Vec::new(), Vec::new());
+        let mut beginning = Vec::new();
+        let mut inside = Vec::new();
         for line in &self.lines {
             if !words.iter().all(|word| line.words.contains(word.as_str()))
                 && !digits.is_some_and(|digits| line.numbers.contains(digits))
@@ -161,7 +162,8 @@ impl AddressBooks {
         let config = ports.local_config();
         shelves.retain(|id, _| config.as_ref().is_some_and(|config| config.connection(*id).is_some()));
         shelves.entry(connection).or_default().rests_until = None;
-        let (books, ports) = (self.clone(), ports.clone());
+        let books = self.clone();
+        let ports = ports.clone();
         tokio::spawn(async move {
             let read = AddressBook::read(&ports, connection).await;
             let mut shelves = books.shelves();

@@ -47,8 +47,8 @@ impl Claimant {
         method: Option<GuessableMethod>,
     ) -> Result<MethodAttempt, VaultError> {
         let Self { subject, counter, policy, place, .. } = *self;
-        let (dialogue, browser) =
-            (self.key(ports, "dialogue", self.dialogue.as_bytes())?, self.browser_key(ports)?);
+        let dialogue = self.key(ports, "dialogue", self.dialogue.as_bytes())?;
+        let browser = self.browser_key(ports)?;
         Ok(MethodAttempt {
             id,
             subject,
@@ -69,7 +69,8 @@ impl Claimant {
         config: &RealmConfig,
         methods: &[GuessableMethod],
     ) {
-        let (subject, methods) = (self.subject, methods.iter().copied().collect());
+        let subject = self.subject;
+        let methods = methods.iter().copied().collect();
         let remembered = async {
             let Some(browser) = self.browser_key(ports)?.filter(|_| config.remembers_browsers()) else {
                 return Ok(());

@@ -63,7 +63,8 @@ pub async fn count_source(ports: &Ports, origin: Origin) -> Result<SourceAttempt
 
 /// Counts a step that comes before the attempt of a run or sign-in, such as a message with a code. A success takes one such step back.
 pub async fn count_step(ports: &Ports, origin: Origin, dialogue: Uuid) -> Result<SourceAttempts, Failure> {
-    let (source, attempt) = (source_hash(ports, origin)?, AttemptId(dialogue));
+    let source = source_hash(ports, origin)?;
+    let attempt = AttemptId(dialogue);
     let target = AttemptTarget::Source(source);
     if let Some(until) = ports.locked_until(target).await? {
         return Err(too_many_until(until));

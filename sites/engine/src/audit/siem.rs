@@ -165,7 +165,8 @@ impl SiemRecord {
 
     /// Writes the record, and cuts its texts until it fits. Cutting the written line would break its syntax.
     fn bounded(&self, write: impl Fn(&Self) -> String) -> String {
-        let (mut record, mut most) = (self.clone(), LONGEST_TEXT);
+        let mut record = self.clone();
+        let mut most = LONGEST_TEXT;
         loop {
             let Self { text, person, operator, note, truncated, .. } = &mut record;
             for text in [Some(text), person.as_mut(), operator.as_mut(), note.as_mut()].into_iter().flatten()

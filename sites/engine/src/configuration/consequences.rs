@@ -112,7 +112,8 @@ fn outdated_translation(
     after: &Map<String, Value>,
     field: &str,
 ) -> Option<String> {
-    let (old, new) = (before.get(field)?.as_str()?, after.get(field)?.as_str()?);
+    let old = before.get(field)?.as_str()?;
+    let new = after.get(field)?.as_str()?;
     if old == new || new.is_empty() {
         return None;
     }

@@ -29,7 +29,8 @@ pub async fn missing(
     connection: &DomainConnection,
     known: Option<&RealmConfig>,
 ) -> Vec<String> {
-    let (mut entries, mut attributes) = (entries_of(config, connection), attributes_of(config, connection));
+    let mut entries = entries_of(config, connection);
+    let mut attributes = attributes_of(config, connection);
     if let Some((known, before)) = known.and_then(|known| Some((known, known.connection(connection.id)?))) {
         let names: BTreeSet<_> = entries_of(known, before).into_iter().map(|entry| entry.name).collect();
         entries.retain(|entry| !names.contains(&entry.name));
@@ -56,7 +57,8 @@ async fn look_up(
     entries: Vec<NamedEntry>,
     attributes: Vec<(String, String)>,
 ) -> Result<Vec<String>, DirectoryError> {
-    let (directory, alias) = (ports.directories.open(connection.id).await?, &connection.alias);
+    let directory = ports.directories.open(connection.id).await?;
+    let alias = &connection.alias;
     let gone = directory.missing(&crate::users::once_each(entries.iter().map(|entry| &entry.name))).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
@@ -99,7 +101,8 @@ fn attributes_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<(St
     if !connection.has_users() {
         return Vec::new();
     }
-    let (general, mut all) = (&config.general, BTreeSet::new());
+    let general = &config.general;
+    let mut all = BTreeSet::new();
     let mut add = |name: &str, whose: String| {
         all.insert((name.to_owned(), whose));
     };

@@ -65,7 +65,8 @@ pub fn weaker_ways(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> 
 
 /// Warns when a policy begins to refuse resets that it allowed.
 fn about_methods(present: &RealmConfig, next: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
-    let (mut told, before) = (Vec::new(), present.policy(policy.id));
+    let mut told = Vec::new();
+    let before = present.policy(policy.id);
     if before.is_some_and(ManagementPolicy::uses_questions) && !policy.uses_questions() {
         told.push(format!(
             "Users of the policy {} who have only security questions can no longer reset their password, and need a passcode. To give them time, set a date until which questions still work.",

@@ -259,7 +259,8 @@ pub fn with_one_secret(settings: &FactorSettings, path: &str, clear: &str) -> Va
 /// Takes the clear secrets out of settings that were sent as JSON, and leaves [`pending`] in their places. `null`
 /// removes a secret.
 pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<Problem>> {
-    let (mut entered, mut problems) = (BTreeMap::new(), Vec::new());
+    let mut entered = BTreeMap::new();
+    let mut problems = Vec::new();
     each_written(written, |field, name, holder| {
         let said = match holder.insert(name.to_owned(), "".into()) {
             None => return,

@@ -86,7 +86,8 @@ pub fn admits(ports: &Ports, state: &State, key: &str) -> bool {
     let is_proved = || {
         let key = URL_SAFE_NO_PAD.decode(key).ok()?;
         let (until, given) = key.split_first_chunk()?;
-        let (until, given) = (Timestamp(u64::from_be_bytes(*until)), KeyedHash(given.try_into().ok()?));
+        let until = Timestamp(u64::from_be_bytes(*until));
+        let given = KeyedHash(given.try_into().ok()?);
         Some(ports.now() < until && proof(&*ports.vault, config.revision, made, until).ok()?.matches(&given))
     };
     is_open(config) && is_known && is_proved() == Some(true)

@@ -42,7 +42,8 @@ pub(super) async fn find(
     user: &UserRef,
     value: &str,
 ) -> Result<LdapAccount, SystemError> {
-    let (directory, attribute) = (ports.directories.open(target.connection).await?, target.attribute);
+    let directory = ports.directories.open(target.connection).await?;
+    let attribute = target.attribute;
     let record = match directory.find(&by_value(attribute, value)).await? {
         Found::One(record) => record,
         Found::Nobody => return Err(SystemError::no_account(attribute.ldap_name(), value)),
@@ -115,7 +116,8 @@ async fn read_views(
 
 impl LdapAccount {
     pub(super) async fn set(&self, new: &Password, may_have_it: bool) -> Result<(), SystemError> {
-        let (record, options) = (&self.owner.record, ResetOptions { unlock: true, must_change: false });
+        let record = &self.owner.record;
+        let options = ResetOptions { unlock: true, must_change: false };
         let Err(error) = self.directory.reset_password(&record.user, new, options).await else {
             return Ok(());
         };

@@ -80,7 +80,8 @@ impl SystemResult {
 
 impl SystemReport {
     pub(crate) fn new(system: &ConnectedSystem, result: SystemResult, texts: &Texts) -> Self {
-        let (name, label) = (system.name.to_string(), system.label.clone());
+        let name = system.name.to_string();
+        let label = system.label.clone();
         Self { name, label, result, text: texts.text(result.words().0) }
     }
 }

@@ -70,7 +70,8 @@ pub(super) async fn find(
     target: &ScimTarget,
     value: &str,
 ) -> Result<ScimAccount, SystemError> {
-    let (client, attribute) = (ScimClient::of(ports, target)?, target.attribute);
+    let client = ScimClient::of(ports, target)?;
+    let attribute = target.attribute;
     let user = match <[Resource; 1]>::try_from(client.users(attribute, value).await?) {
         Ok([user]) if user.has(attribute, value) => user,
         Err(all) if all.len() > 1 => return Err(SystemError::ambiguous(attribute.name(), value)),

@@ -93,7 +93,8 @@ impl TaskOverview {
                 trouble: run.trouble.clone(),
             });
             let asked = record.is_some_and(|record| record.asked_at.is_some());
-            let (sends_mail, domain) = (task.sends_mail(), task.connection().and_then(alias));
+            let sends_mail = task.sends_mail();
+            let domain = task.connection().and_then(alias);
             let next = state.next_run(task, now);
             TaskView { task: task.kind(), sends_mail, domain, asked, next, run }
         };
@@ -107,8 +108,10 @@ impl TaskOverview {
                 .iter()
                 .filter_map(|of| {
                     let name = config.policy(of.policy)?.name.clone();
-                    let (users, registered) = (of.users, of.registered);
-                    let (must_update, locked) = (of.must_update, of.locked);
+                    let users = of.users;
+                    let registered = of.registered;
+                    let must_update = of.must_update;
+                    let locked = of.locked;
                     Some(PolicyView {
                         id: of.policy,
                         name,

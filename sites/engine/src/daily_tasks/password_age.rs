@@ -37,7 +37,9 @@ pub(super) async fn expire(
     while let Some(page) = pages.next().await? {
         candidates.extend(page.into_iter().filter(may_be_old).map(|listed| listed.user));
     }
-    let (mut counted, mut in_shadow, mut left_out) = (TaskCount::default(), 0_u64, 0_u64);
+    let mut counted = TaskCount::default();
+    let mut in_shadow = 0_u64;
+    let mut left_out = 0_u64;
     for user in candidates {
         if !leads() || ports.local_config().is_none_or(|now| now.revision != config.revision) {
             return Err(Failure::new(ErrorCode::ConditionFailed));
@@ -78,7 +80,8 @@ enum Age {
 
 async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<Age, Failure> {
     let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(Age::Allowed) };
-    let (matched, status) = (&matches.first, matches.first.record.status);
+    let matched = &matches.first;
+    let status = matches.first.record.status;
     if status.disabled || status.must_change_password || matches.is_access_account(config) {
         return Ok(Age::Allowed);
     }
@@ -100,7 +103,8 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
         notice: None,
         run: None,
     };
-    let (directory, user) = (Arc::clone(&matched.directory), matched.record.user.clone());
+    let directory = Arc::clone(&matched.directory);
+    let user = matched.record.user.clone();
     carry_out(ports, change, async move { directory.set_must_change(&user).await }).await?.done()?;
     Ok(Age::Expired)
 }

@@ -172,7 +172,8 @@ async fn judged(
         assessment.serving()?
     };
     let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(Seen::Nothing) };
-    let (record, status) = (&matched.record, matched.record.status);
+    let record = &matched.record;
+    let status = matched.record.status;
     // A user whom the policy serves through another connection is handled in that connection's run.
     if record.user.connection != connection || status.disabled || status.expired {
         return Ok(Seen::Nothing);
@@ -238,7 +239,8 @@ async fn called(
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;
     let stored = profile_store::read(ports, &*matched.directory, user).await?;
-    let (state, subject) = (ports.consensus.local(), person.subject);
+    let state = ports.consensus.local();
+    let subject = person.subject;
     let has_enough = user_methods::are_enough(policy, &state, subject, stored.has_private_address());
     let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
     let user = Registrant { subject, is_registered: has_answers || has_enough, has_answers };

@@ -69,10 +69,8 @@ impl LinkOrder {
                 .map_err(|_| Key("link-not-a-number")),
         };
         let day = day.filter(|day| !day.trim().is_empty()).map(|day| Date::try_from(day.to_owned()));
-        let (to, day) = (
-            problems.take(TO, to),
-            problems.take(VALID_FROM, day.transpose().map_err(|_| Key("link-not-a-date"))),
-        );
+        let to = problems.take(TO, to);
+        let day = problems.take(VALID_FROM, day.transpose().map_err(|_| Key("link-not-a-date")));
         Some(Self { to: to?, day: day?, language })
     }
 
@@ -118,7 +116,8 @@ pub async fn send(
     user: &UserRef,
     order: LinkOrder,
 ) -> Result<SentLink, Failure> {
-    let (ports, state) = (&app.ports, app.ports.current().await?);
+    let ports = &app.ports;
+    let state = app.ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let account = NewAccount::of(ports, &state, user).await?.map_err(forbidden)?;
     let NewAccount { policy, ref record, subject, .. } = account;
@@ -154,7 +153,8 @@ pub async fn send(
         (Destination::Email(_), None) => return Err(Failure::bad_input(Key("link-no-mail-server"))),
         (Destination::Phone(..), _) => None,
     };
-    let (secret, terms) = (code.hash(ports)?, LinkTerms { connection: record.user.connection, from });
+    let secret = code.hash(ports)?;
+    let terms = LinkTerms { connection: record.user.connection, from };
     let new = NewLink { subject, secret, terms, until, password: account.password(), mail };
     let note = format!("to {} for {}", order.address(), sender.note);
     let (valid_from, valid_until) = store(ports, &sender, new, &note).await?;
@@ -192,7 +192,9 @@ async fn store(
     new: NewLink,
     note: &str,
 ) -> Result<(Timestamp, Timestamp), Failure> {
-    let (subject, secret, issue) = (new.subject, new.secret, Action::IssueFirstPasswordLink(Box::new(new)));
+    let subject = new.subject;
+    let secret = new.secret;
+    let issue = Action::IssueFirstPasswordLink(Box::new(new));
     ports.commit_as(sender.request, sender.actor.clone(), issue, Some(ports.seal_detail(note)?)).await?;
     let state =
         ports.current().await.map_err(|failure| Failure::new(ErrorCode::UnknownOutcome).because(failure))?;

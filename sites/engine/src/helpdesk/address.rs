@@ -15,7 +15,8 @@ pub fn of(user: &UserRef) -> String {
 
 fn parse(text: &str) -> Option<UserRef> {
     let (connection, guid) = text.split_once('_')?;
-    let (connection, guid) = (Uuid::try_parse(connection).ok()?, Uuid::try_parse(guid).ok()?);
+    let connection = Uuid::try_parse(connection).ok()?;
+    let guid = Uuid::try_parse(guid).ok()?;
     Some(UserRef {
         connection: ConnectionId(connection),
         guid: ObjectGuid(guid.to_bytes_le()),

@@ -263,7 +263,8 @@ async fn context(
     if state.config().is_some_and(|config| lacks_helpdesk_factor(config, &staff)) {
         return Err(refused(needs_second_factor()));
     }
-    let (texts, proofs) = (app.texts_in(language.as_ref()), proof.into_iter().collect());
+    let texts = app.texts_in(language.as_ref());
+    let proofs = proof.into_iter().collect();
     Ok(OperatorContext { app: app.clone(), visitor: visitor.clone(), texts, staff, proofs })
 }
 

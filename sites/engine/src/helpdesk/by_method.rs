@@ -46,7 +46,8 @@ pub(super) async fn step(
     let held: Option<CallerRun> =
         SealedCookie::Asking.open(&context.app.ports, context.visitor.browser(), sealed);
     let dialogue = held.filter(|held| held.pair == pair(context, &user)).ok_or_else(nothing_to_verify)?;
-    let (factor, policy) = (dialogue.factor.clone(), &user.policy);
+    let factor = dialogue.factor.clone();
+    let policy = &user.policy;
     if policy.helpdesk.verification.is_none() || policy.caller_factors().all(|one| *one != factor) {
         return Err(Failure::bad_input(Key("caller-method-not-offered")));
     }

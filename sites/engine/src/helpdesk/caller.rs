@@ -220,7 +220,8 @@ pub fn sheet(
     day: u64,
     person: CallerProfile,
 ) -> Result<Option<Sheet>, Failure> {
-    let (ports, language) = (&context.app.ports, context.texts.language());
+    let ports = &context.app.ports;
+    let language = context.texts.language();
     let draw = |what: String| {
         let data = format!("passquorum verification {} {day} {what}", person.subject);
         ports.vault.keyed_hash(Purpose::Session, data.as_bytes())

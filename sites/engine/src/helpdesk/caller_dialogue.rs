@@ -37,7 +37,8 @@ pub(super) struct CallerRun {
 impl CallerRun {
     pub(super) fn new(context: &OperatorContext, user: &PersonStatus, factor: &Factor) -> Self {
         let ports = &context.app.ports;
-        let (id, expires) = (fresh_uuid(&*ports.entropy), ports.now().plus(ASKING));
+        let id = fresh_uuid(&*ports.entropy);
+        let expires = ports.now().plus(ASKING);
         Self { pair: pair(context, user), factor: factor.clone(), id, expires, position: Position::default() }
     }
 

@@ -110,7 +110,8 @@ async fn status_of(
     operator: &DirectoryMatches,
     helps_all: bool,
 ) -> Result<PersonStatus, Failure> {
-    let (ports, now) = (&context.app.ports, context.app.ports.now());
+    let ports = &context.app.ports;
+    let now = context.app.ports.now();
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let DirectoryMatch { record, directory } = matched;
     let subject = users::subject(ports, &record.user)?;

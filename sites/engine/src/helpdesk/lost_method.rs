@@ -32,7 +32,8 @@ pub(super) async fn remove(help: &Help<'_>, id: Option<CredentialId>) -> Result<
     };
     let owner =
         Owner { user: &user.record.user, subject: user.subject, policy: Some(&user.policy), language: None };
-    let (ports, note) = (&context.app.ports, context.note(user));
+    let ports = &context.app.ports;
+    let note = context.note(user);
     let is_removed =
         credential_changes::remove_and_notify(ports, &context.permit()?, &owner, listed, &note).await?;
     let removed = if user.is_last_credential(listed) {

@@ -59,7 +59,8 @@ fn number(
 ) -> Result<u64, Failure> {
     let number = form.text(field).and_then(|text| text.trim().parse().ok());
     number.filter(|number| bounds.contains(number)).ok_or_else(|| {
-        let (least, most) = (*bounds.start(), *bounds.end());
+        let least = *bounds.start();
+        let most = *bounds.end();
         let message = Key("number-between").with("field", Message::from(label));
         Failure::bad_input(message.with("least", least).with("most", most))
     })
@@ -71,12 +72,15 @@ pub(crate) async fn assign(
     shown: &mut OneTimeSecrets,
 ) -> Result<Message, Failure> {
     let Help { context, user, .. } = help;
-    let (ports, actor, subject) = (&context.app.ports, context.staff.actor(), user.subject);
+    let ports = &context.app.ports;
+    let actor = context.staff.actor();
+    let subject = user.subject;
     let passcode = NewPasscode::generate(ports, PasscodeSource::Helpdesk, subject, length)?;
     let until = ports.now().plus(life);
     help.commit_once(passcode.assignment(ports, &user.record, life)).await?;
     let unsure = |failure| Failure::new(ErrorCode::UnknownOutcome).because(failure);
-    let (state, now) = (ports.current().await.map_err(unsure)?, ports.now());
+    let state = ports.current().await.map_err(unsure)?;
+    let now = ports.now();
     let holds = state.passcode(subject, now).is_some_and(|held| held.is(&passcode.secret, now));
     // A repeated form has changed nothing, and the passcode of the first one is no longer known.
     if !holds {

@@ -146,12 +146,14 @@ pub(crate) async fn reset(
     let made = is_made.then(|| Zeroizing::new(new.expose().to_owned()));
     let task = "Helpdesk: reset password";
     let known = Known { kind: TicketKind::Reset, task, mail: MailTemplate::HelpdeskReset };
-    let (ports, password) = (help.context.app.ports.clone(), new.clone());
+    let ports = help.context.app.ports.clone();
+    let password = new.clone();
     let work = async move {
         accepted.set_by(directory.reset_password(&who, &new, options), &ports, &*directory).await?;
         Ok(offline::commit(pending, &ports).await)
     };
-    let ((main, ticketed), Help { context, user, .. }) = (help.ticketed(known, work)?, help);
+    let (main, ticketed) = help.ticketed(known, work)?;
+    let Help { context, user, .. } = help;
     let delivery = Delivery {
         ports: context.app.ports.clone(),
         user: user.record.user.clone(),
@@ -193,7 +195,9 @@ async fn system_reports(
     main: TicketId,
     is_temporary: bool,
 ) -> Vec<SystemReport> {
-    let (ports, texts, mut reports) = (&context.app.ports, &context.texts, Vec::new());
+    let ports = &context.app.ports;
+    let texts = &context.texts;
+    let mut reports = Vec::new();
     for system in user.config.connected_systems_of(&user.policy, user.record.user.connection) {
         reports.push(if is_temporary {
             SystemReport {
@@ -210,7 +214,8 @@ async fn system_reports(
 
 /// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
 async fn limit_guesses(Help { context, user, .. }: &Help<'_>) -> Result<(), Failure> {
-    let (state, now) = (context.app.ports.current().await?, context.app.ports.now());
+    let state = context.app.ports.current().await?;
+    let now = context.app.ports.now();
     let is_refused = |record: &&AuditRecord| {
         let AuditEvent::TicketClosed(id, TicketResult::Failed { code }) = &record.event else { return false };
         matches!(record.actor, Actor::Helpdesk(_))

@@ -122,8 +122,10 @@ impl<'s> Search<'s> {
         [quick, slow]: [PersonQuery; 2],
         depth: Depth,
     ) -> Result<Results, DirectoryError> {
-        let (ports, books) = (self.ports, self.books);
-        let (mut from_books, mut asked) = (Vec::new(), Vec::new());
+        let ports = self.ports;
+        let books = self.books;
+        let mut from_books = Vec::new();
+        let mut asked = Vec::new();
         for connection in connections {
             match (books.of(ports, connection.id), &slow, depth) {
                 (Some(book), PersonQuery::Parts { words, digits }, Depth::QuickFirst) => {
@@ -162,8 +164,8 @@ impl<'s> Search<'s> {
         let mut asked = Vec::new();
         for connection in connections {
             asked.push(async move {
-                let (directory, began) =
-                    (self.ports.directories.open(connection.id).await?, self.ports.now());
+                let directory = self.ports.directories.open(connection.id).await?;
+                let began = self.ports.now();
                 let found = directory.search(query, &["department"], MOST_CANDIDATES).await;
                 if self.ports.now().since(began) >= address_book::SLOW {
                     self.books.begin_reading(self.ports, connection.id);
@@ -178,10 +180,12 @@ impl<'s> Search<'s> {
     /// The first users by name whom the operator may help.
     async fn among(&self, found: Vec<Vec<Hit>>) -> Result<Results, DirectoryError> {
         let is_cut = found.iter().any(|candidates| candidates.len() >= MOST_CANDIDATES as usize);
-        let (mut candidates, mut seen) = (found.concat(), BTreeSet::new());
+        let mut candidates = found.concat();
+        let mut seen = BTreeSet::new();
         candidates.retain(|candidate| seen.insert(self.config.user_id(&candidate.user)));
         candidates.sort_by(|one, other| one.order.cmp(&other.order));
-        let (mut users, mut allowed) = (Vec::new(), BTreeMap::new());
+        let mut users = Vec::new();
+        let mut allowed = BTreeMap::new();
         for some in candidates.chunks(AT_ONCE) {
             let asked: Vec<_> = some.iter().map(|candidate| self.served(candidate)).collect();
             for (policy, listed) in try_join_all(asked).await?.into_iter().flatten() {
@@ -215,7 +219,8 @@ impl<'s> Search<'s> {
             serving => serving?,
         };
         Ok(serving.map(|(policy, matched)| {
-            let (name, department) = (logon_name(self.config, &matched.record), candidate.department.clone());
+            let name = logon_name(self.config, &matched.record);
+            let department = candidate.department.clone();
             (policy, SearchResult { name, department, record: (*matched.record).clone() })
         }))
     }

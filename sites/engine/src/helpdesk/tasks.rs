@@ -46,7 +46,8 @@ pub(crate) async fn lift_lock(help: &Help<'_>) -> Result<Message, Failure> {
     if user.any_lock.is_none() {
         return Ok(NO_LOCK.into());
     }
-    let (ports, actor) = (&context.app.ports, context.staff.actor());
+    let ports = &context.app.ports;
+    let actor = context.staff.actor();
     let detail = Some(ports.seal_detail(&context.note(user))?);
     match ports.commit_with(actor.clone(), Action::LiftLock(user.subject), detail).await {
         Ok(_) => {
@@ -175,7 +176,8 @@ impl Help<'_> {
     /// Commits an action that changes only the log. A repeated form does not commit it again.
     pub(crate) async fn commit_once(&self, action: Action) -> Result<(), Failure> {
         let Self { context, user, .. } = self;
-        let (ports, actor) = (&context.app.ports, context.staff.actor());
+        let ports = &context.app.ports;
+        let actor = context.staff.actor();
         let detail = Some(ports.seal_detail(&context.note(user))?);
         ports.commit_as(self.request()?, actor, action, detail).await.map(drop)
     }
@@ -191,7 +193,8 @@ impl Help<'_> {
 
     /// A change under the ticket of the form that sends no mail.
     pub(crate) fn ticketed_change(&self, kind: TicketKind, note: String) -> Result<TicketedChange, Failure> {
-        let (actor, subject) = (self.context.staff.actor(), self.user.subject);
+        let actor = self.context.staff.actor();
+        let subject = self.user.subject;
         Ok(TicketedChange {
             actor,
             subject,

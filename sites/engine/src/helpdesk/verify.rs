@@ -173,7 +173,8 @@ async fn count(
     let named = once.map(|once| {
         let answers = form.iter().filter(|(name, _)| name.starts_with("answer-")).map(|(_, answer)| answer);
         let said = Zeroizing::new(answers.collect::<Vec<_>>().join("\n"));
-        let (caller, operator) = (user.subject, context.staff.subject);
+        let caller = user.subject;
+        let operator = context.staff.subject;
         let state = format!("passquorum caller {caller} of {operator} on {day} by {once}\n");
         let data = Zeroizing::new([state.as_bytes(), said.as_bytes()].concat());
         ports.vault.keyed_hash(Purpose::Session, &data)

@@ -87,7 +87,9 @@ pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome
         note = format!("{note}; {}", judged.note);
     }
     let change = help.ticketed_change(TicketKind::HelpdeskWorkflow, note)?;
-    let (own, sent, ticket) = (context.clone(), Arc::clone(form), change.ticket);
+    let own = context.clone();
+    let sent = Arc::clone(form);
+    let ticket = change.ticket;
     // The ticket stores only how the workflow ended. The details for the operator go through this channel, and are lost if the browser
     // is gone.
     let (tell, told) = oneshot::channel();

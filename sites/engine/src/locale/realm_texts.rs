@@ -43,7 +43,8 @@ impl Texts {
 
 /// The texts of a file that differ from those that a node has without the realm.
 pub fn differing(file: &str, node: &Locales, language: &Language) -> Result<OwnTexts, Mistake> {
-    let (file, usual) = (file.replace("\r\n", "\n"), node.texts(language).patterns());
+    let file = file.replace("\r\n", "\n");
+    let usual = node.texts(language).patterns();
     check(&file)?;
     Ok(patterns(&file).into_iter().filter(|(key, text)| usual.get(key) != Some(text)).collect())
 }
@@ -72,7 +73,9 @@ pub fn example(language: &Language, key: &str, text: &str, number: u64) -> Resul
 
 /// The problems of the texts and languages that are new in `next`.
 pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<Problem> {
-    let (before, after, mut problems) = (&present.general.languages, &next.general.languages, Vec::new());
+    let before = &present.general.languages;
+    let after = &next.general.languages;
+    let mut problems = Vec::new();
     for (language, texts) in &after.texts {
         let old = before.texts.get(language);
         for (key, text) in texts.iter().filter(|(key, text)| old.and_then(|old| old.get(*key)) != Some(text))

@@ -66,7 +66,8 @@ pub(super) struct NewApp(pub(super) ChangePermit);
 #[async_trait]
 impl Dialogue for NewApp {
     async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
-        let (texts, key) = (&claim.texts, new_key(claim)?);
+        let texts = &claim.texts;
+        let key = new_key(claim)?;
         let account = claim.record().await?.map(|record| record.account).unwrap_or_default();
         // An app may replace its entry with the same label, which still works if this registration is cancelled.
         let [a, b, c, ..] = claim.draw("app label", &[])?;

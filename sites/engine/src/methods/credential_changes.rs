@@ -44,7 +44,9 @@ pub(super) async fn add<T: Serialize>(
     new: New<T>,
 ) -> Result<MethodOutcome, Failure> {
     let New { kind, name, secret, counter, drift, codes } = new;
-    let (ports, subject, id) = (&claim.app.ports, claim.subject, claim.new_credential()?);
+    let ports = &claim.app.ports;
+    let subject = claim.subject;
+    let id = claim.new_credential()?;
     let content = credentials::seal(&*ports.vault, subject, id, name, secret)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };

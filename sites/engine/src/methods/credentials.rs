@@ -133,7 +133,8 @@ impl CredentialSummary {
 
     /// Its kind, and what distinguishes it from others of that kind.
     pub fn described(&self, texts: &Texts) -> String {
-        let (kind, called) = (texts.text(title(self.kind).0), texts.say(&self.called()));
+        let kind = texts.text(title(self.kind).0);
+        let called = texts.say(&self.called());
         if called == kind { kind } else { format!("{kind}: {called}") }
     }
 

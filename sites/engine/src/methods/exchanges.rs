@@ -58,7 +58,9 @@ impl Exchanges<'_> {
         if !self.begin(id, kind).await? {
             return Ok(());
         }
-        let (ports, subject, note) = (self.ports.clone(), self.subject, self.note.clone());
+        let ports = self.ports.clone();
+        let subject = self.subject;
+        let note = self.note.clone();
         tokio::spawn(async move {
             let result = work.await;
             if let Err(failure) = end(&ports, subject, id, kind, result, &note).await {

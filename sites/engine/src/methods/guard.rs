@@ -75,11 +75,14 @@ pub(crate) async fn check(
     standing: Standing,
     proofs: RunProofs,
 ) -> Result<Clearance, Failure> {
-    let (ports, config, subject) = (&claim.app.ports, claim.config, claim.subject);
+    let ports = &claim.app.ports;
+    let config = claim.config;
+    let subject = claim.subject;
     let user =
         claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
     let granted = Clearance::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
-    let (state, new) = (ports.current().await?, claim.new_credential()?);
+    let state = ports.current().await?;
+    let new = claim.new_credential()?;
     // A repeated form finds the credential that it has added, which counts as shown.
     let added = state.credentials(subject).find(|credential| credential.id == new);
     let strength = added.map_or(proofs.strength, |added| proofs.strength.max(Strength::of_kind(added.kind)));

@@ -137,11 +137,13 @@ impl<'s> RealmIssuer<'s> {
         grant: Grant,
         keep: impl FnOnce(Identity) -> T + Send + 'static,
     ) -> Result<Result<T, Refused>, Failure> {
-        let (ports, issuer) = (app.ports.clone(), self.issuer.clone());
+        let ports = app.ports.clone();
+        let issuer = self.issuer.clone();
         let open = |sealed| ports.vault.open(Purpose::ServiceSecret, &issuer.context(), sealed);
         let secret = issuer.secret.as_ref().map(open).transpose()?;
-        let (discoveries, subject, note) =
-            (app.discoveries.clone(), exchanges.subject, exchanges.note.clone());
+        let discoveries = app.discoveries.clone();
+        let subject = exchanges.subject;
+        let note = exchanges.note.clone();
         let work = async move {
             let metadata = discoveries.of(&ports, &issuer).await?;
             let secret = secret.as_ref().map(|secret| std::str::from_utf8(secret)).transpose();
@@ -152,8 +154,8 @@ impl<'s> RealmIssuer<'s> {
                 Err(cause) => cause,
             };
             tracing::warn!(issuer = issuer.name.as_str(), %cause, "a sign-in at an identity provider proves nothing");
-            let (event, note) =
-                (AuditEvent::ExchangeFailed(ExchangeKind::Identity), format!("{note}: {cause}"));
+            let event = AuditEvent::ExchangeFailed(ExchangeKind::Identity);
+            let note = format!("{note}: {cause}");
             ports
                 .record(Actor::Realm, event, Some(subject), &note)
                 .await

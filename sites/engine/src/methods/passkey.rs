@@ -129,7 +129,8 @@ pub(crate) fn accepted(ports: &Ports, state: &State, subject: KeyedHash) -> Opti
 
 /// The user's passkeys, except one that this dialogue has registered.
 async fn others(claim: &Claim<'_>) -> Result<Vec<Passkey>, Failure> {
-    let (state, new) = (claim.app.ports.current().await?, claim.new_credential()?);
+    let state = claim.app.ports.current().await?;
+    let new = claim.new_credential()?;
     let all = credentials::secrets(claim, &state, CredentialKind::Passkey).into_iter();
     Ok(all.filter(|(credential, _)| credential.id != new).map(|(_, passkey)| passkey).collect())
 }

@@ -99,7 +99,8 @@ impl Messages<'_> {
     /// The message that the page is about, while it is valid.
     pub(super) async fn open_message(self, claim: &Claim<'_>) -> Result<Option<ExchangeId>, Failure> {
         let Some(id) = claim.position.pending else { return Ok(None) };
-        let (state, now) = (claim.app.ports.current().await?, claim.app.ports.now());
+        let state = claim.app.ports.current().await?;
+        let now = claim.app.ports.now();
         Ok(state.exchange(claim.subject, id).filter(|one| now < one.begun.plus(self.0.life)).map(|_| id))
     }
 
@@ -132,7 +133,8 @@ impl Messages<'_> {
         id: ExchangeId,
         shown: fn(Recipient) -> Option<String>,
     ) -> Result<StepForm, Failure> {
-        let (texts, reader) = (&claim.texts, Reader::of(claim));
+        let texts = &claim.texts;
+        let reader = Reader::of(claim);
         let news = if claim.is_stranger {
             texts.text("provider-maybe-sent").into()
         } else {

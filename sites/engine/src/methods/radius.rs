@@ -138,8 +138,8 @@ impl RadiusCode<'_> {
 
     async fn user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, Failure> {
         let Some(user) = owner.user else { return Ok(None) };
-        let (directory, wanted) =
-            (owner.ports.directories.open(user.connection).await?, self.0.user_attribute);
+        let directory = owner.ports.directories.open(user.connection).await?;
+        let wanted = self.0.user_attribute;
         let name = directory.attributes(user, &[wanted].into()).await?.remove(&wanted);
         Ok(name.filter(|name| (1..=253).contains(&name.len())))
     }
@@ -176,8 +176,9 @@ impl RadiusCode<'_> {
             nas_identifier: self.0.nas_identifier.clone(),
             state,
         };
-        let (app, servers, time) =
-            (claim.app.clone(), self.servers(claim, server.as_ref())?, servers::time(self.0));
+        let app = claim.app.clone();
+        let servers = self.servers(claim, server.as_ref())?;
+        let time = servers::time(self.0);
         let typed = claim.draw("radius typed", &[typed])?;
         let work = async move {
             let (server, answer) = servers::ask_in_turn(&app, servers, &question, time).await?;

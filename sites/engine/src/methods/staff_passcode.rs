@@ -33,7 +33,8 @@ impl Dialogue for StaffPasscode {
 
     async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
         let Ok(typed) = PasscodeText::parse(form.text(FIELD).unwrap_or("")) else {
-            let (least, most) = (PasscodeText::LEAST, PasscodeText::MAX_LENGTH);
+            let least = PasscodeText::LEAST;
+            let most = PasscodeText::MAX_LENGTH;
             return Ok(MethodOutcome::wrong(
                 FIELD,
                 Key("not-a-passcode").with("least", least).with("most", most),

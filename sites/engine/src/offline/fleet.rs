@@ -94,7 +94,8 @@ pub async fn computers(ports: &Ports) -> Result<Vec<ListedComputer>, Failure> {
 }
 
 fn listed(state: &State, computer: Computer) -> Option<ListedComputer> {
-    let (offline, enrolment) = (state.offline(), computer.enrolment?);
+    let offline = state.offline();
+    let enrolment = computer.enrolment?;
     let keys = enrolment.keys.first()?;
     let readiness = if offline.revoked_at(computer.guid).is_some() {
         Readiness::Revoked
@@ -111,7 +112,8 @@ fn listed(state: &State, computer: Computer) -> Option<ListedComputer> {
     };
     // JSON numbers are exact only so far, and a computer may write any.
     let [seen, key_made] = [enrolment.seen, keys.made].map(|seconds| Timestamp(seconds.min(1 << 37) * 1000));
-    let (guid, realm_key) = (computer.guid.to_string(), keys.realm.fingerprint());
+    let guid = computer.guid.to_string();
+    let realm_key = keys.realm.fingerprint();
     Some(ListedComputer {
         name: computer.name,
         guid,

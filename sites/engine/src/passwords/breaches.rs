@@ -21,7 +21,8 @@ pub async fn can_check(app: &App) -> Result<(), Failure> {
 
 /// Whether the password is on the list.
 pub async fn holds(app: &App, password: &Password) -> Result<bool, Failure> {
-    let (list, password) = (Arc::clone(&app.ports.breaches), password.clone());
+    let list = Arc::clone(&app.ports.breaches);
+    let password = password.clone();
     app.hasher.run(move || list.holds(&password)).await?.map_err(not_checked)
 }
 

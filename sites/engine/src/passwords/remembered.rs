@@ -86,7 +86,8 @@ impl Accepted {
     ) -> Result<(), DirectoryError> {
         if self.reuse.is_some() {
             let dc = self.user.map(|(user, _)| user.dc).unwrap_or_default();
-            let (reason, retry) = (DirectoryReason::PasswordPolicy, Retry::Pointless);
+            let reason = DirectoryReason::PasswordPolicy;
+            let retry = Retry::Pointless;
             return Err(DirectoryError {
                 dc,
                 operation: "check password history",

@@ -78,7 +78,9 @@ pub async fn what_if(
     group: &DistinguishedName,
 ) -> Result<Option<Vec<Effect>>, Failure> {
     let _place = app.sources.count_users()?;
-    let (mut counts, mut seen, mut is_found) = (BTreeMap::<_, u64>::new(), BTreeSet::new(), false);
+    let mut counts = BTreeMap::<_, u64>::new();
+    let mut seen = BTreeSet::new();
+    let mut is_found = false;
     for connection in present.user_connections().map(|connection| connection.id) {
         let directory = app.ports.directories.open(connection).await?;
         if !directory.missing(std::slice::from_ref(group)).await?.is_empty() {
@@ -127,7 +129,8 @@ fn named(
     configs: [&RealmConfig; 2],
     connection: ConnectionId,
 ) -> (BTreeSet<&DistinguishedName>, BTreeSet<&DistinguishedName>) {
-    let (mut groups, mut ous) = (BTreeSet::new(), BTreeSet::new());
+    let mut groups = BTreeSet::new();
+    let mut ous = BTreeSet::new();
     for config in configs {
         for (_, scope) in config.password_scopes(connection) {
             groups.extend(&scope.groups);
@@ -173,7 +176,8 @@ fn effect(users: u64, before: Side<'_>, after: Side<'_>) -> Effect {
         own.or_else(|| Some(config.policy(id?)?.password_policy()))
     };
     let lists_differ = before.0.general.passwords.word_lists != after.0.general.passwords.word_lists;
-    let (before, after) = (policy(before), policy(after));
+    let before = policy(before);
+    let after = policy(after);
     let [old, new] =
         [&before, &after].map(|policy| policy.as_ref().map(wording::for_administrators).unwrap_or_default());
     let only_in =

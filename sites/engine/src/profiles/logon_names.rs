@@ -49,7 +49,8 @@ impl CensusNames {
             return;
         }
         let Ok(turn) = Arc::clone(&self.turn).try_acquire_owned() else { return };
-        let (ports, (finds, mut found)) = (self.ports.clone(), mpsc::unbounded_channel());
+        let ports = self.ports.clone();
+        let (finds, mut found) = mpsc::unbounded_channel();
         tokio::spawn(async move {
             let _turn = turn;
             for user in unknown {

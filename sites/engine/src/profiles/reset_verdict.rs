@@ -66,7 +66,8 @@ impl ResetVerdict {
         DirectoryMatch { record, directory }: &DirectoryMatch,
         stored: &Stored,
     ) -> Result<Self, Failure> {
-        let (config, now) = (state.config().ok_or(Rejection::NoRealm)?, ports.now());
+        let config = state.config().ok_or(Rejection::NoRealm)?;
+        let now = ports.now();
         let subject = users::subject(ports, &record.user)?;
         let Some(forgot) = policy.workflow(WorkflowKind::ForgotPassword) else {
             return Ok(ResetObstacle::NotOffered.into());

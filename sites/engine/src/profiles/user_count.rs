@@ -174,7 +174,9 @@ pub async fn with_users(
     ports: &Ports,
     config: &RealmConfig,
 ) -> Result<(UserCount, Vec<CountedUser>), Failure> {
-    let (mut last, mut users, began) = (None, BTreeMap::new(), ports.now());
+    let mut last = None;
+    let mut users = BTreeMap::new();
+    let began = ports.now();
     let take = |mut counted: UserCount| {
         // A user whom several connections show comes again if an earlier policy serves them there.
         users.extend(counted.found.drain(..).map(|user| (user.subject, CountedUser { seen: began, ..user })));
@@ -232,7 +234,9 @@ pub async fn count(
         gone: BTreeSet::new(),
     };
     let policies = config.policies.iter().map(blank).collect();
-    let (left_out, people, found) = (Vec::new(), Vec::new(), Vec::new());
+    let left_out = Vec::new();
+    let people = Vec::new();
+    let found = Vec::new();
     let mut counted = UserCount { users: 0, unserved: 0, policies, left_out, people, found, done: false };
     let is_meant = |policy: &&ManagementPolicy| only.is_none_or(|only| policy.id == only);
     let named = connections_of(config.policies.iter());
@@ -245,14 +249,16 @@ pub async fn count(
     let is_wanted =
         |connection: &&DomainConnection| named.contains(&connection.id) && may_show_them(connection);
     let connections: Vec<_> = config.connections.iter().filter(is_wanted).collect();
-    let (mut is_any_counted, mut failure) = (connections.is_empty(), None);
+    let mut is_any_counted = connections.is_empty();
+    let mut failure = None;
     let mut tally = Tally::over(&connections);
     for connection in connections {
         match count_in(&mut counted, &mut tally, ports, config, connection, naming, line).await {
             Ok(()) => is_any_counted = true,
             Err(Stopped::Deserted) => return Err(Stopped::Deserted),
             Err(Stopped::Failed(why)) => {
-                let (domain, code) = (connection.alias.clone(), why.code.as_str());
+                let domain = connection.alias.clone();
+                let code = why.code.as_str();
                 counted.left_out.push(LeftOut { domain, code, why: said(&why) });
                 failure = failure.or(Some(why));
             }
@@ -386,7 +392,8 @@ async fn count_in(
         }
     }
     let outdated_for = |place: usize| requirements.get(place).and_then(|one| outdated.get(one));
-    let (state, now) = (ports.consensus.local(), ports.now());
+    let state = ports.consensus.local();
+    let now = ports.now();
     let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::of(config, policy)).collect();
 
     let mut pages =

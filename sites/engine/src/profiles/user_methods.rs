@@ -141,7 +141,8 @@ async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<U
     };
     let record = &matches.first.record;
     let alias = config.connection(record.user.connection).map_or("", |connection| connection.alias.as_str());
-    let (name, subject) = (format!("{alias}\\{}", record.account), users::subject(ports, matches.user())?);
+    let name = format!("{alias}\\{}", record.account);
+    let subject = users::subject(ports, matches.user())?;
     let credentials = credentials::list(ports, &*ports.current().await?, subject);
     Ok(UserCredentials { matches, name, subject, credentials })
 }
@@ -227,7 +228,8 @@ pub async fn assign_passcode(
         return Err(Failure::bad_input(why));
     }
     let passcode = NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::USUAL)?;
-    let (until, action) = (ports.now().plus(life), passcode.assignment(ports, record, life));
+    let until = ports.now().plus(life);
+    let action = passcode.assignment(ports, record, life);
     ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
     let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {

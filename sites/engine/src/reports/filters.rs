@@ -48,10 +48,12 @@ impl ReportFilters {
         let day = |field, label, text: &str| {
             given(text).map(str::parse::<Day>).transpose().map_err(|why| FilterError::new(field, label, why))
         };
-        let (first, last) = (day("from", "From", &self.from)?, day("to", "To", &self.to)?);
+        let first = day("from", "From", &self.from)?;
+        let last = day("to", "To", &self.to)?;
         let today = Calendar::of(config).day(now);
         let mut query = Query::around(kind, today, USUAL_DAYS);
-        let (usual, length) = (query.period, i64::from(USUAL_DAYS) - 1);
+        let usual = query.period;
+        let length = i64::from(USUAL_DAYS) - 1;
         // A date that is given alone moves the other end, unless the report begins today and can go on doing so.
         let moved = last.filter(|last| usual.first < today || *last < today).map(|last| last.plus(-length));
         query.period.first = first.or(moved.filter(|first| *first < usual.first)).unwrap_or(usual.first);

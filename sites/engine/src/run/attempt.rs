@@ -13,7 +13,8 @@ pub async fn count_typed<'t>(
     method: Option<GuessableMethod>,
     typed: impl IntoIterator<Item = &'t str>,
 ) -> Result<Counted, Failure> {
-    let (app, claimant) = (context.app, context.claimant());
+    let app = context.app;
+    let claimant = context.claimant();
     let ports = &app.ports;
     // In the previous release all forms of a step have the same id.
     let names = if ports.consensus.local().level() < FeatureLevel::SEVENTH {

@@ -21,7 +21,9 @@ pub(crate) async fn verify(context: &Context<'_>) -> Result<(), Failure> {
 
 /// The same within a step that has just accepted a proof.
 pub(crate) async fn verify_proved(context: &Context<'_>) -> Result<(), Failure> {
-    let (stage, progress, ports) = (context.stage, context.progress, &context.app.ports);
+    let stage = context.stage;
+    let progress = context.progress;
+    let ports = &context.app.ports;
     let Subject::User { hash, basis, .. } = &progress.subject else { return Ok(()) };
     if let Some(until) = stage.user.imposed_lock {
         return Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) });

@@ -102,7 +102,9 @@ impl Delivery {
             notice: None,
             run: None,
         };
-        let (account, user, password) = (account.clone(), self.user.clone(), self.password.clone());
+        let account = account.clone();
+        let user = self.user.clone();
+        let password = self.password.clone();
         let own_email = self.email.as_deref().map(str::to_lowercase);
         let other_owner =
             account.served_record().filter(|owner| owner.mail.as_deref().map(str::to_lowercase) != own_email);

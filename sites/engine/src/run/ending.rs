@@ -66,7 +66,8 @@ pub async fn end(app: &App, progress: &Progress) -> Result<(), Failure> {
     let subject = progress.subject.hash();
     let actor = if stage.has_proved(progress) { Actor::User(subject) } else { Actor::Anonymous };
     let session = progress.session(&app.ports)?;
-    let (site, until) = (Site::SelfService, progress.expires.plus(CLOCK_DIFFERENCE));
+    let site = Site::SelfService;
+    let until = progress.expires.plus(CLOCK_DIFFERENCE);
     let end = Action::EndSession { session, site, subject: Some(subject), until };
     app.ports.commit(actor, end).await.map(drop)
 }
@@ -74,7 +75,8 @@ pub async fn end(app: &App, progress: &Progress) -> Result<(), Failure> {
 /// Ends every earlier copy of a run that this form has finished. A failure is only logged, since the user's task is done.
 pub(crate) async fn finish(ports: &Ports, progress: &Progress, form: &Form, ending: Ending) {
     let commit = async {
-        let (run, subject) = (progress.finish_id(ports)?, progress.subject.hash());
+        let run = progress.finish_id(ports)?;
+        let subject = progress.subject.hash();
         let until = progress.expires.plus(CLOCK_DIFFERENCE);
         let action = if ports.is_at(FeatureLevel::EIGHTH) {
             Action::FinishRun { run, until }

@@ -298,7 +298,9 @@ impl Progress {
         ports: &Ports,
         typed: impl IntoIterator<Item = &'t str>,
     ) -> Result<AttemptNames, Failure> {
-        let (position, tickets, tries) = (self.position, self.tickets, self.within.tries);
+        let position = self.position;
+        let tickets = self.tickets;
+        let tries = self.within.tries;
         let state = format!("passquorum run {} tries at {position} {tickets} {tries}\n", self.run);
         // Typed values contain no control characters, so one value cannot look like two.
         let typed = Zeroizing::new(typed.into_iter().collect::<Vec<_>>().join("\n"));

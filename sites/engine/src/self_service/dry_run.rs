@@ -85,7 +85,9 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Res
     while let Some(activity) = stage.present(&progress).cloned() {
         let context = Context::new(app, &stage, &progress, &trial.visitor);
         if activity::is_needless(&context, &activity, false).await {
-            let (view, obstacle, script) = (None, None, Vec::new());
+            let view = None;
+            let obstacle = None;
+            let script = Vec::new();
             tried.push(Tried { activity, reached, left_out: true, view, obstacle, script });
             progress.left_out.push(progress.position);
             progress.position = progress.position.saturating_add(1);

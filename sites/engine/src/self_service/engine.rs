@@ -386,7 +386,8 @@ async fn begin(
         return Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) });
     }
     let activities = plan(&workflow.activities);
-    let (typed, plan) = (name.to_string(), Plan { revision: config.revision, workflow: workflow.id });
+    let typed = name.to_string();
+    let plan = Plan { revision: config.revision, workflow: workflow.id };
     Ok(Progress {
         kind: workflow.kind,
         name: workflow.name.clone(),
@@ -398,7 +399,8 @@ async fn begin(
 
 /// Starts the run of a link for a first password.
 async fn begin_by_link(app: &App, origin: Origin, code: &str, texts: &Texts) -> Result<Progress, Failure> {
-    let (ports, state) = (&app.ports, app.ports.current().await?);
+    let ports = &app.ports;
+    let state = app.ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let (NewAccount { policy, record, subject: hash, .. }, link) =
         first_password::open(ports, &state, origin, code).await?;

@@ -40,7 +40,8 @@ impl End {
         let is_registration = matches!(about, WorkflowKind::Register | WorkflowKind::Custom)
             && run.activities.iter().any(|activity| matches!(activity, Activity::RegisterMethods(_)));
         if is_registration && ending != Ending::Unknown {
-            let (title, text) = (texts.text("done-title-methods"), vec![texts.text("done-methods")]);
+            let title = texts.text("done-title-methods");
+            let text = vec![texts.text("done-methods")];
             return Self { is_certain: true, title, text, response: None, systems: Vec::new(), retry: None };
         }
         Self {

@@ -27,7 +27,8 @@ const MOST_CANDIDATES: u32 = 50;
 
 /// Answers a search. Until the visitor passes the check, the answer is the check.
 pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<SearchOutcome, Failure> {
-    let (ports, origin) = (&app.ports, visitor.origin());
+    let ports = &app.ports;
+    let origin = visitor.origin();
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let settings = config.general.logon.search.as_ref().ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
@@ -67,7 +68,8 @@ async fn people(
     let ports = &app.ports;
     let shown: Vec<_> = settings.shown.iter().copied().map(ShownAttribute::ldap_name).collect();
     let expires = ports.now().plus(config.general.session);
-    let (mut seen, mut people) = (Vec::new(), Vec::new());
+    let mut seen = Vec::new();
+    let mut people = Vec::new();
     for connection in config.connections.iter().filter(|one| config.may_serve_users_of(one)) {
         let directory = ports.directories.open(connection.id).await?;
         let candidates = directory.search(query, &shown, MOST_CANDIDATES).await?;

@@ -159,6 +159,7 @@ fn typed(field: step_form::Field) -> Result<Field, Vec<String>> {
 }
 
 fn pressed(Button { name, label }: Button, required: bool) -> Field {
-    let (value, hints) = (String::new(), Vec::new());
+    let value = String::new();
+    let hints = Vec::new();
     Field { name, label, takes: Type::Button, secret: false, required, value, hints }
 }

@@ -121,7 +121,8 @@ fn stops_one_method(context: &Context<'_>, failure: &Failure) -> bool {
 
 /// The progress after a passed step. Skips activities that this user does not need.
 async fn on(passed: &Context<'_>, stage: &Stage, progress: Progress, visitor: &Visitor) -> Progress {
-    let (mut next, used_recovery_code) = (stage.after(progress), activity::used_recovery_code(passed));
+    let mut next = stage.after(progress);
+    let used_recovery_code = activity::used_recovery_code(passed);
     while let Some(present) = stage.present(&next) {
         let context = Context::new(passed.app, stage, &next, visitor);
         if !activity::is_needless(&context, present, used_recovery_code).await {

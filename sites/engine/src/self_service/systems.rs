@@ -17,7 +17,8 @@ use passquorum_domain::state::ticket::{TicketResult, TicketState};
 pub(super) const PASSWORD: &str = "password";
 
 async fn tries<'c>(context: &'c Context<'_>) -> Result<Vec<(&'c ConnectedSystem, SystemTries)>, Failure> {
-    let (ports, main) = (&context.app.ports, context.password_ticket()?);
+    let ports = &context.app.ports;
+    let main = context.password_ticket()?;
     let state = ports.current().await?;
     let of = |system| Ok((system, SystemTries::of(ports, &state, main, system)?));
     context.systems().into_iter().map(of).collect()
@@ -28,7 +29,8 @@ pub(super) async fn report(context: &Context<'_>, end: &mut End) -> Result<bool,
     if context.progress.delivered.is_none() {
         return Ok(false);
     }
-    let (tries, texts) = (tries(context).await?, context.texts());
+    let tries = tries(context).await?;
+    let texts = context.texts();
     end.systems =
         tries.iter().map(|(system, tries)| SystemReport::new(system, tries.result(), &texts)).collect();
     Ok(tries.iter().any(|(_, tries)| tries.may_be_repeated()))
@@ -42,7 +44,8 @@ pub(super) fn retry_form(texts: &Texts) -> StepForm {
 
 /// Tries the failed systems again, if the form has the new password.
 pub(super) async fn retry(context: &Context<'_>, form: &Form) -> Result<Problems, Failure> {
-    let (ports, mut problems) = (&context.app.ports, Problems::default());
+    let ports = &context.app.ports;
+    let mut problems = Problems::default();
     let password = problems.take(PASSWORD, form.password(PASSWORD));
     let Some((password, delivered)) = password.zip(context.progress.delivered) else { return Ok(problems) };
     basis::verify_proved(context).await?;
@@ -61,7 +64,8 @@ pub(super) async fn retry(context: &Context<'_>, form: &Form) -> Result<Problems
 /// Completes a step whose node stopped after the user's own directory had taken the password. Returns whether this form is that one.
 pub(super) async fn resume(context: &Context<'_>, form: &Form) -> Result<bool, Failure> {
     let Some(new) = form.password("new").ok().filter(|_| context.delivers()) else { return Ok(false) };
-    let (state, main) = (context.app.ports.current().await?, context.password_ticket()?);
+    let state = context.app.ports.current().await?;
+    let main = context.password_ticket()?;
     let is_set = state
         .ticket(main)
         .is_some_and(|ticket| matches!(ticket.state, TicketState::Closed { result: TicketResult::Done, .. }));

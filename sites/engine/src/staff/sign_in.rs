@@ -69,7 +69,8 @@ pub async fn admit(
     }
     let marks = claimed.as_deref().map(|groups| GroupMark::all(ports, groups)).transpose()?;
     let proof = SignInProof { at: ports.now(), way, second_factor: None, claimed: marks };
-    let (member, note) = (Member { matches, claimed }, format!("{name} from {origin}, {proof}"));
+    let member = Member { matches, claimed };
+    let note = format!("{name} from {origin}, {proof}");
     let (staff, lacks_factor) = session_of(ports, config, site, &member, proof.clone(), &note).await?;
     if lacks_factor {
         let policy = lockout_policy(config, &member.matches).await?;
@@ -113,7 +114,8 @@ async fn session_of(
     } else {
         (None, roles::operators_need_factor(config))
     };
-    let (subject, password_set) = (users::subject(ports, matches.user())?, password_set(matches));
+    let subject = users::subject(ports, matches.user())?;
+    let password_set = password_set(matches);
     let revocation = ports.consensus.local().revocation(subject).mark;
     let staff =
         Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof), revocation };
@@ -170,7 +172,8 @@ fn claimant(
     subject: KeyedHash,
     policy: Option<PolicyId>,
 ) -> Result<Claimant, VaultError> {
-    let (counter, browser) = (counter(ports, site, subject)?, visitor.own_browser());
+    let counter = counter(ports, site, subject)?;
+    let browser = visitor.own_browser();
     Ok(Claimant { subject, counter, policy, place: AttemptPlace::SignIn, dialogue, browser })
 }
 

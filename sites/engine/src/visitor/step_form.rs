@@ -28,7 +28,9 @@ impl StepForm {
     /// A form with this heading and the button *Continue*.
     pub fn new(kind: &str, title: String, texts: &Texts) -> Self {
         let buttons = vec![Button::new("", texts.text("continue"))];
-        let (text, groups, notes) = (Vec::new(), Vec::new(), Vec::new());
+        let text = Vec::new();
+        let groups = Vec::new();
+        let notes = Vec::new();
         Self { kind: kind.to_owned(), title, text, groups, notes, buttons }
     }
 

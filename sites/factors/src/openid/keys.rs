@@ -41,7 +41,9 @@ impl KeySet {
         let (signed, signature) = token.rsplit_once('.').ok_or(OpenIdError::Malformed)?;
         let (header, payload) = signed.split_once('.').ok_or(OpenIdError::Malformed)?;
         let part = |text| decoded(text).ok_or(OpenIdError::Malformed);
-        let (header, payload, signature) = (part(header)?, part(payload)?, part(signature)?);
+        let header = part(header)?;
+        let payload = part(payload)?;
+        let signature = part(signature)?;
         let Ok(Header { alg, kid, crit: None }) = serde_json::from_slice(&header) else {
             return Err(OpenIdError::Malformed);
         };

@@ -40,7 +40,8 @@ impl Flow {
         let others = issuer.scopes.iter().map(String::as_str).filter(|scope| *scope != "openid");
         let scope = std::iter::once("openid").chain(others).collect::<Vec<_>>().join(" ");
         let challenge = URL_SAFE_NO_PAD.encode(digest::digest(&digest::SHA256, self.verifier().as_bytes()));
-        let (state, nonce) = (self.derived("state"), self.nonce());
+        let state = self.derived("state");
+        let nonce = self.nonce();
         let max_age = (FRESH.0 / 1000).to_string();
         let mut fields = vec![
             ("response_type", "code"),

@@ -125,7 +125,8 @@ impl Services for Played {
 #[test]
 fn each_of_the_four_algorithms_opens_its_own_token_and_no_changed_one() {
     let rsa: Value = serde_json::from_str(include_str!("signed_by_openssl.json")).unwrap();
-    let (random, curve) = (SystemRandom::new(), &ECDSA_P256_SHA256_FIXED_SIGNING);
+    let random = SystemRandom::new();
+    let curve = &ECDSA_P256_SHA256_FIXED_SIGNING;
     let pair = EcdsaKeyPair::generate_pkcs8(curve, &random).unwrap();
     let pair = EcdsaKeyPair::from_pkcs8(curve, pair.as_ref(), &random).unwrap();
     let (x, y) = pair.public_key().as_ref()[1..].split_at(32);

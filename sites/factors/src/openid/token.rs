@@ -62,7 +62,8 @@ impl Claims {
             return Err(OpenIdError::OtherIssuer(quoted(self.text("iss")?)));
         }
         self.text("sub")?;
-        let (audience, client) = (self.texts("aud"), issuer.client.as_str());
+        let audience = self.texts("aud");
+        let client = issuer.client.as_str();
         let party = self.text("azp").ok().or((audience.len() == 1).then_some(client));
         if !audience.contains(client) || party != Some(client) {
             return Err(OpenIdError::Audience);
@@ -70,7 +71,8 @@ impl Claims {
         if !bool::from(self.text("nonce").unwrap_or_default().as_bytes().ct_eq(flow.nonce().as_bytes())) {
             return Err(OpenIdError::Nonce);
         }
-        let (issued, over) = (self.time("iat")?, now.since(self.time("exp")?));
+        let issued = self.time("iat")?;
+        let over = now.since(self.time("exp")?);
         if over > CLOCK_TOLERANCE {
             return Err(OpenIdError::Expired(over.0 / 1000));
         }
@@ -80,7 +82,8 @@ impl Claims {
         if apart > CLOCK_TOLERANCE {
             return Err(OpenIdError::Clocks(apart.0 / 1000));
         }
-        let (claim, required) = (issuer.assurance_claim.name(), &issuer.assurance_values);
+        let claim = issuer.assurance_claim.name();
+        let required = &issuer.assurance_values;
         let stated = self.texts(claim);
         if !required.is_empty() && !required.iter().any(|value| stated.contains(value.as_str())) {
             return Err(OpenIdError::NotAssured(claim, quoted(&Vec::from_iter(stated).join(" "))));

@@ -21,7 +21,8 @@ impl Authenticator {
     #[must_use]
     pub fn create(&self, options: &str) -> Option<String> {
         let options: serde_json::Value = serde_json::from_str(options).ok()?;
-        let (pair, id) = (Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?, self.id());
+        let pair = Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?;
+        let id = self.id();
         let key: [(i64, Value); 4] =
             [(1, 1.into()), (3, (-8).into()), (-1, 6.into()), (-2, pair.public_key().as_ref().into())];
         let mut data = self.head(options.pointer("/rp/id")?.as_str()?, HAS_CREDENTIAL);
@@ -39,8 +40,8 @@ impl Authenticator {
     #[must_use]
     pub fn get(&self, options: &str) -> Option<String> {
         let options: serde_json::Value = serde_json::from_str(options).ok()?;
-        let (data, client) =
-            (self.head(options.get("rpId")?.as_str()?, 0), self.client("webauthn.get", &options)?);
+        let data = self.head(options.get("rpId")?.as_str()?, 0);
+        let client = self.client("webauthn.get", &options)?;
         let signed = [&data, digest(&SHA256, &client.0).as_ref()].concat();
         let signature =
             Bytes(Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?.sign(&signed).as_ref().into());

@@ -65,13 +65,16 @@ impl Pair {
     }
 
     fn asserts(&self, response: &Response) -> String {
-        let (data, client) = (response.head(), response.client.to_string().into_bytes());
+        let data = response.head();
+        let client = response.client.to_string().into_bytes();
         let signed = [&data, digest(&SHA256, &client).as_ref()].concat();
         let signature = match self {
             Self::Es256(pair) => pair.sign(&SystemRandom::new(), &signed).unwrap(),
             Self::Ed25519(pair) => pair.sign(&signed),
         };
-        let (signature, data, client) = (Bytes(signature.as_ref().into()), Bytes(data), Bytes(client));
+        let signature = Bytes(signature.as_ref().into());
+        let data = Bytes(data);
+        let client = Bytes(client);
         let inner = json!({ "clientDataJSON": client, "authenticatorData": data, "signature": signature });
         json!({ "id": Bytes(response.id.into()), "response": inner }).to_string()
     }
@@ -140,7 +143,8 @@ fn both_ceremonies_refuse_another_challenge_origin_or_domain_and_an_unverified_u
     let [pair, _] = Pair::both();
     let passkey = registered(&pair);
     for (change, error) in changes {
-        let (mut created, mut asserted) = (usual("webauthn.create"), usual("webauthn.get"));
+        let mut created = usual("webauthn.create");
+        let mut asserted = usual("webauthn.get");
         change(&mut created);
         change(&mut asserted);
         assert_eq!(party().register(CHALLENGE, &created.attests(&pair.cose())), Err(error));

@@ -109,7 +109,8 @@ mod tests {
             DATABASE.iter().filter_map(|region| Some((region, region.descriptors().mobile()?.example()?)));
         let mut count = 0;
         for (region, national) in examples {
-            let (code, trunk) = (region.country_code(), region.national_prefix().unwrap_or_default());
+            let code = region.country_code();
+            let trunk = region.national_prefix().unwrap_or_default();
             let whole = format!("{code}{national}");
             assert_eq!(international(&whole).as_ref(), Some(&whole), "{}", region.id());
             assert_eq!(dialled(&format!("00{whole}"), Some(49)).as_ref(), Ok(&whole), "{}", region.id());

@@ -112,7 +112,8 @@ impl<'d> Packet<'d> {
         let (authenticator, rest) = rest.split_first_chunk()?;
         // Bytes beyond the length are padding.
         let body = rest.get(..usize::from(u16::from_be_bytes([*high, *low])).checked_sub(HEADER)?)?;
-        let (mut attributes, mut left) = (Vec::new(), body);
+        let mut attributes = Vec::new();
+        let mut left = body;
         while !left.is_empty() {
             let ([kind, length], rest) = left.split_first_chunk::<2>()?;
             let (value, after) = rest.split_at_checked(usize::from(length.checked_sub(2)?))?;
@@ -138,7 +139,8 @@ fn hidden(password: &[u8], secret: &[u8], authenticator: [u8; BLOCK]) -> Result<
     if !(1..=LONGEST_PASSWORD).contains(&password.len()) {
         return Err(RadiusError::DoesNotFit);
     }
-    let (mut hidden, mut block) = (Vec::new(), authenticator);
+    let mut hidden = Vec::new();
+    let mut block = authenticator;
     for piece in password.chunks(BLOCK) {
         block = Md5::new().chain_update(secret).chain_update(block).finalize().into();
         block.iter_mut().zip(piece).for_each(|(byte, clear)| *byte ^= clear);

@@ -11,7 +11,8 @@ fn bytes(hex: &str) -> Vec<u8> {
 }
 
 fn server(secret: &str, accept_unsigned: bool) -> Server {
-    let (address, secret) = ("127.0.0.1:1812".parse().unwrap(), Zeroizing::new(secret.into()));
+    let address = "127.0.0.1:1812".parse().unwrap();
+    let secret = Zeroizing::new(secret.into());
     Server { address, secret, timeout: Span::seconds(1), accept_unsigned, pushes: false }
 }
 
@@ -44,7 +45,8 @@ fn an_unsigned_answer_counts_only_where_that_is_allowed_and_only_with_the_right_
 fn a_right_response_authenticator_does_not_make_up_for_a_wrong_signature() {
     use md5::{Digest as _, Md5};
     let request = request("nemo", "arctangent").unwrap();
-    let (head, body) = ([2, 0, 0, 38], [&[80, 18][..], &[7; 16]].concat());
+    let head = [2, 0, 0, 38];
+    let body = [&[80, 18][..], &[7; 16]].concat();
     let digest = Md5::digest([&head[..], &request.bytes()[4..20], &body, b"xyzzy5461"].concat());
     let answer = [&head[..], &digest, &body].concat();
     assert_eq!(request.read(&answer, &server("xyzzy5461", true)), Err(RadiusError::WrongSecret));

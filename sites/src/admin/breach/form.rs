@@ -76,7 +76,8 @@ pub(super) fn read<'c>(fields: &mut Fields, config: &'c RealmConfig) -> Option<B
     if connection.is_none() {
         fields.refuse("domain", "choose one of the realm's domains");
     }
-    let (selection, measures) = (selection(fields), measures(fields));
+    let selection = selection(fields);
+    let measures = measures(fields);
     let reason = fields.raw("reason").split_whitespace().collect::<Vec<_>>().join(" ");
     if !(1..=LONGEST_REASON).contains(&reason.chars().count()) {
         fields.refuse("reason", &format!("say why, in at most {LONGEST_REASON} characters"));

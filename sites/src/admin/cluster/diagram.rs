@@ -118,7 +118,8 @@ impl Picture {
                 let x = left + column * (WIDTH + GAP);
                 let look = put(member, x, y);
                 if !above.is_empty() {
-                    let (from, to) = ((middle, MARGIN + HEIGHT), (x + WIDTH / 2, y));
+                    let from = (middle, MARGIN + HEIGHT);
+                    let to = (x + WIDTH / 2, y);
                     picture.lines.push(Line { from, to, look });
                 }
             }

@@ -76,7 +76,8 @@ pub(crate) async fn change(
     if form.text("confirmed") != Some("yes") {
         return render(&page);
     }
-    let (node, seen) = (page.id, page.present.clone());
+    let node = page.id;
+    let seen = page.present.clone();
     let note = format!("{} (node {node}): {seen} -> {url}, by {}", page.name, context.staff.display_name);
     let detail = Some(context.app.ports.seal_detail(&note)?);
     let action = Action::SetSiteUrl { node, seen, url };

@@ -175,7 +175,8 @@ const TOLD: [(&str, Option<Notices>, &str); 5] = [
 
 /// Reads the workflow from the form. It keeps the id and kind of `base`.
 pub(super) fn read(fields: &mut Fields, base: &Workflow) -> Draft {
-    let (mut activities, mut origins) = (Vec::new(), Vec::new());
+    let mut activities = Vec::new();
+    let mut origins = Vec::new();
     while let Some(blank) = activity::blank(fields.raw(&format!("{}.kind", prefix(activities.len())))) {
         let at = prefix(activities.len());
         let mut activity = catalogue::read(fields, &at, blank);

@@ -33,7 +33,8 @@ fn page(
 ) -> Result<Response, PageError> {
     let status =
         if matches!(result, Some(Err(_))) { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    let (page, name) = (context.page("Passcode for staff")?, name.chars().take(LoginName::MAX).collect());
+    let page = context.page("Passcode for staff")?;
+    let name = name.chars().take(LoginName::MAX).collect();
     render_as(status, &PasscodePage { page, part: "/admin/factors", name, result })
 }
 

@@ -72,7 +72,8 @@ impl PartForm for ProviderForm {
     }
 
     fn read(&self, reading: &mut Reading, _: &RealmConfig, next: &mut FactorSettings) {
-        let (fields, present) = (&mut reading.fields, &self.provider);
+        let fields = &mut reading.fields;
+        let present = &self.provider;
         let mut request = |field: &str, present: Option<&ProviderRequest>| {
             described::read(fields, &format!("{AT}.{field}"), REQUEST, &present.cloned().unwrap_or_default())
         };

@@ -51,7 +51,8 @@ impl PartForm for SignIn {
     }
 
     fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings) {
-        let (fields, present) = (&mut reading.fields, &next.staff);
+        let fields = &mut reading.fields;
+        let present = &next.staff;
         let domains = checkboxes::read(fields, AT, &KERBEROS, &kerberos(present));
         next.staff = StaffSignIn {
             issuers: checkboxes::read(fields, AT, &STAFF_ISSUERS, &present.issuers),

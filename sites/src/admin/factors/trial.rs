@@ -50,7 +50,8 @@ pub(crate) async fn show(context: AdminContext, Query(chosen): Query<Chosen>) ->
 }
 
 pub(crate) async fn submit(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
-    let (config, ports) = (context.config().await?, &context.app.ports);
+    let config = context.config().await?;
+    let ports = &context.app.ports;
     let tester = Tester {
         app: &context.app,
         config: &config,
@@ -137,6 +138,7 @@ fn page(
     trial: Option<String>,
     passed: Option<String>,
 ) -> Result<Response, PageError> {
-    let (status, page) = (status_with(&problems), context.page("Try a factor")?);
+    let status = status_with(&problems);
+    let page = context.page("Try a factor")?;
     render_as(status, &TrialPage { page, part: "/admin/factors", passed, trial, form, problems })
 }

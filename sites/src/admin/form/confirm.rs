@@ -47,7 +47,8 @@ pub(crate) fn page(
     carried: Vec<(String, String)>,
 ) -> Result<Response, PageError> {
     let page = context.page("Check your changes")?;
-    let (action, note) = (action.to_owned(), note.to_owned());
+    let action = action.to_owned();
+    let note = note.to_owned();
     render(&ConfirmPage { page, part, action, note, revision, outlook, carried })
 }
 

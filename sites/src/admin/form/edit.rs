@@ -71,7 +71,8 @@ impl Edit {
         let base = fields.raw("revision").parse().map(Revision);
         let base =
             base.map_err(|_| Failure::bad_input("The form does not say which revision it is based on."))?;
-        let (problems, step) = (fields.take_problems(), Step::of(fields));
+        let problems = fields.take_problems();
+        let step = Step::of(fields);
         Ok(Self { base, change, problems, step, is_kept: false, notes: Vec::new(), merges: false })
     }
 }

@@ -215,7 +215,8 @@ impl Input {
 pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Problem> {
     let inputs = || sections.iter().flat_map(|section| &section.inputs);
     let is_entered = |input: &&Input| {
-        let (sent, shown) = (fields.raw(&input.name), input.untouched().unwrap_or_default());
+        let sent = fields.raw(&input.name);
+        let shown = input.untouched().unwrap_or_default();
         !sent.trim().is_empty() && !sent.split_whitespace().eq(shown.split_whitespace())
     };
     let problem = |needed: &Input, remedy: &str, entered: &Input| Problem {

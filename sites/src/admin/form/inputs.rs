@@ -73,7 +73,8 @@ pub enum Control {
 
 impl Section {
     pub fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
-        let (title, note) = (title.into(), note.into());
+        let title = title.into();
+        let note = note.into();
         Self {
             title,
             note,
@@ -149,7 +150,8 @@ impl Input {
     }
 
     pub fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
-        let (label, hint) = (label.to_owned(), hint.to_owned());
+        let label = label.to_owned();
+        let hint = hint.to_owned();
         Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
     }
 

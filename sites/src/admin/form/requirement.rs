@@ -29,7 +29,8 @@ pub(crate) fn privileged_inputs(
 
 /// A form of the previous release has no such inputs.
 pub(crate) fn read_requirement(fields: &mut Fields, at: &str) -> Requirement {
-    let (usual, is_missing) = (Requirement::default(), fields.beginning(&format!("{at}.")).is_empty());
+    let usual = Requirement::default();
+    let is_missing = fields.beginning(&format!("{at}.")).is_empty();
     if is_missing { usual } else { described::read(fields, at, REQUIREMENT, &usual) }
 }
 

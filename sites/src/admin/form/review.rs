@@ -63,7 +63,8 @@ impl ChangeReview {
         };
         let objects = differences.iter().filter(|object| !is_in_whole(object));
         let objects = objects.map(|object| reviewed(object, [present, next])).collect();
-        let (before, after) = (&present.general.looks, &next.general.looks);
+        let before = &present.general.looks;
+        let after = &next.general.looks;
         let is_same = (&before.logo, &before.dark_logo) == (&after.logo, &after.dark_logo);
         Self { objects, differences, logos: if is_same { Vec::new() } else { LogoPreview::of(after) } }
     }
@@ -110,7 +111,8 @@ fn contents(object: &ObjectDifference, versions: [&RealmConfig; 2]) -> Option<Re
         PathPart::Item { key, .. } => Some(key),
         PathPart::Member(_) => None,
     });
-    let (policy, workflow) = (ids.next()?, ids.next());
+    let policy = ids.next()?;
+    let workflow = ids.next();
     let [before, after] = versions.map(|config| {
         let workflows = &config.policies.iter().find(|one| one.id.to_string() == *policy)?.workflows;
         let names: Vec<&str> = match workflow {

@@ -58,7 +58,8 @@ fn too_large(parts: &Parts) -> String {
 async fn read(request: Request, app: &App) -> Result<Form, Failure> {
     let broken = |error: String| Failure::bad_input("The form arrived incomplete.").because(error);
     let mut parts = Multipart::from_request(request, app).await.map_err(|error| broken(error.to_string()))?;
-    let (mut fields, mut files) = (Vec::new(), Vec::new());
+    let mut fields = Vec::new();
+    let mut files = Vec::new();
     while let Some(field) = parts.next_field().await.map_err(|error| broken(error.to_string()))? {
         let name = field.name().unwrap_or_default().to_owned();
         let is_file = field.file_name().is_some();

@@ -80,7 +80,8 @@ pub(crate) async fn save(
     Upload(form): Upload,
 ) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let (texts, mut fields) = (texts_of(&context.app, &config, &tag)?, Fields::new(form));
+    let texts = texts_of(&context.app, &config, &tag)?;
+    let mut fields = Fields::new(form);
     let own = read(&fields, &context.app.settings.locales, texts.language());
     let own = own.inspect_err(|why| fields.refuse(FILE, why)).unwrap_or_default();
     let edit = Edit::new(&mut fields, with_texts(&config, texts.language(), own))?.merging();

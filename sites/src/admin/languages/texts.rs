@@ -49,7 +49,8 @@ pub(crate) async fn list(
     let config = context.config().await?;
     let texts = texts_of(&context.app, &config, &tag)?;
     let search = Form::parse(uri.query().unwrap_or("").as_bytes())?.text("search").unwrap_or("").to_owned();
-    let (words, mut patterns) = (unaccented(&search), texts.patterns());
+    let words = unaccented(&search);
+    let mut patterns = texts.patterns();
     let own = config.general.languages.texts.get(texts.language());
     let row = |(key, english): (String, String)| {
         let text = patterns.remove(&key)?;
@@ -61,7 +62,8 @@ pub(crate) async fn list(
     rows.sort_by_key(|row| !row.is_own);
     let found = rows.len();
     rows.truncate(MAX_ROWS);
-    let (page, notice) = (context.page(format!("Texts: {}", named(&texts)))?, Notice::after(context.saved));
+    let page = context.page(format!("Texts: {}", named(&texts)))?;
+    let notice = Notice::after(context.saved);
     render(&ListPage { page, part: PART, notice, tag: texts.language().to_string(), search, found, rows })
 }
 
@@ -113,7 +115,9 @@ pub(crate) async fn save(
 ) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
     let texts = texts_of(&context.app, &config, &tag)?;
-    let (editor, language, mut fields) = (editor(&texts, &key)?, texts.language(), Fields::new(form));
+    let editor = editor(&texts, &key)?;
+    let language = texts.language();
+    let mut fields = Fields::new(form);
     let typed = fields.paragraphs(TEXT).trim().to_owned();
     let mut own = config.general.languages.texts.get(language).cloned().unwrap_or_default();
     let usual = context.app.settings.locales.texts(language).patterns().remove(&key).unwrap_or_default();

@@ -323,12 +323,15 @@ async fn propose(
         }
         Verdict::Back => page(context, subject, edit.base, left),
         Verdict::Invalid(problems) => {
-            let (status, problems) = (StatusCode::UNPROCESSABLE_ENTITY, located(problems));
+            let status = StatusCode::UNPROCESSABLE_ENTITY;
+            let problems = located(problems);
             page(context, subject, edit.base, Left { status, problems, ..left })
         }
         Verdict::Stale(present) => {
             let (differences, problems) = compare(&present, edit.change);
-            let (status, stale, problems) = (StatusCode::CONFLICT, Some(differences), located(problems));
+            let status = StatusCode::CONFLICT;
+            let stale = Some(differences);
+            let problems = located(problems);
             page(context, subject, present.revision, Left { status, stale, problems, ..left })
         }
     }

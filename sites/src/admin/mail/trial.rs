@@ -45,7 +45,9 @@ pub(super) async fn send(
         ports.commit(context.staff.actor(), action).await?;
         mails.push((to, id));
     }
-    let (end, mut sentences, mut is_good) = (Instant::now() + RESULT_TIMEOUT, Vec::new(), true);
+    let end = Instant::now() + RESULT_TIMEOUT;
+    let mut sentences = Vec::new();
+    let mut is_good = true;
     for (to, id) in mails {
         let result = loop {
             let result = ports.consensus.local().mail(id).and_then(outcome);

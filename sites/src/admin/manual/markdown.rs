@@ -5,7 +5,9 @@ use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 /// The page after its title. `address` turns the target of a link or a picture into a URL; one without a URL becomes text.
 pub fn to_html(page: &str, address: &dyn Fn(&str) -> Option<String>) -> String {
     let text = page.split_once('\n').map_or("", |(_, text)| text);
-    let (mut events, mut heading, mut has_url) = (Vec::new(), 0, Vec::new());
+    let mut events = Vec::new();
+    let mut heading = 0;
+    let mut has_url = Vec::new();
     for mut event in Parser::new_ext(text, Options::ENABLE_TABLES) {
         match &mut event {
             Event::Html(markup) | Event::InlineHtml(markup) => event = Event::Text(markup.clone()),

@@ -63,8 +63,8 @@ pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &
     let mut sections =
         vec![Section::new("Password policy", "Its rules apply in addition to those of the domain.", first)];
     sections.extend(config.user_connections().map(|connection| {
-        let (at, scope) =
-            (scope_field(connection.id), policy.scope.iter().find(|scope| scope.connection == connection.id));
+        let at = scope_field(connection.id);
+        let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
         let names = |setting, names: Option<&Vec<DistinguishedName>>| {
             let lines: Vec<_> = names.into_iter().flatten().map(DistinguishedName::as_str).collect();
             described::own(&at, setting, Control::Lines(lines.join("\n")))

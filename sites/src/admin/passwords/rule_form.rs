@@ -20,7 +20,9 @@ use serde_json::{Map, Value};
 
 /// The values with which each kind of rule begins.
 pub fn proposed() -> [Rule; 15] {
-    let (reversed, substitutions, case_sensitive) = (true, true, false);
+    let reversed = true;
+    let substitutions = true;
+    let case_sensitive = false;
     [
         Rule::Length(DEFAULT_LENGTH),
         Rule::Complexity(DEFAULT_COMPLEXITY),
@@ -148,8 +150,8 @@ pub fn read(fields: &mut Fields, present: &[PolicyRule]) -> Vec<(String, PolicyR
         if let Rule::Age(age) = &mut rule {
             age.by_length = fields.read_lines(&format!("{at}.by_length"), longer_age);
         }
-        let (sites_only, text) =
-            (fields.is_checked(&format!("{at}.sites_only")), fields.text(&format!("{at}.text")));
+        let sites_only = fields.is_checked(&format!("{at}.sites_only"));
+        let text = fields.text(&format!("{at}.text"));
         let texts = translations::read(fields, &format!("{at}.texts"));
         rules.push((at, PolicyRule { rule, sites_only, text, texts }));
     }

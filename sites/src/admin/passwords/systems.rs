@@ -179,7 +179,8 @@ pub(in crate::admin) async fn save(
     Path(part): Path<String>,
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
-    let (ports, config) = (&context.app.ports, context.config().await?);
+    let ports = &context.app.ports;
+    let config = context.config().await?;
     let form = SystemForm::at(&config, &part)?;
     let mut fields = confirm::opened(ports, context.visit.browser, posted);
     let system = form.read(ports, &config, &mut fields)?;

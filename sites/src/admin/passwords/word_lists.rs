@@ -45,7 +45,8 @@ fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
     };
     let stored = present.iter().map(|(name, words)| (name.clone(), typed(&field(name), words)));
     let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();
-    let (name, words) = (fields.text(NEW_NAME), typed(NEW_WORDS, &Words::default()));
+    let name = fields.text(NEW_NAME);
+    let words = typed(NEW_WORDS, &Words::default());
     match (name.is_empty(), words.is_empty()) {
         (true, true) => {}
         (true, false) => fields.refuse(NEW_NAME, "give the list a name"),
@@ -66,7 +67,8 @@ pub(in crate::admin) async fn save(
     Checked(posted): Checked,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let (editor, mut fields) = (editor(&config), Fields::new(posted));
+    let editor = editor(&config);
+    let mut fields = Fields::new(posted);
     fields.add_unseen(&editor.sections);
     let word_lists = read(&mut fields, &config.general.passwords.word_lists);
     let edit = Edit::new(

@@ -70,7 +70,8 @@ fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languag
     ];
     inputs.extend(languages.lines(&field(index, "names"), "Name", names));
     inputs.extend(languages.lines(&field(index, "descriptions"), "Description", descriptions));
-    let (at, first) = (field(index, "first"), workflow.and_then(|workflow| workflow.first.as_ref()));
+    let at = field(index, "first");
+    let first = workflow.and_then(|workflow| workflow.first.as_ref());
     inputs.push(Input::check(&at, "Start with a custom form", FIRST, first.is_some()));
     inputs.extend(first.into_iter().flat_map(|first| custom::inputs(&at, first, languages)));
     inputs
@@ -84,7 +85,8 @@ pub(crate) fn read(
 ) -> Vec<HelpdeskWorkflow> {
     let mut workflows = Vec::new();
     for (index, before) in places(present) {
-        let (name, at) = (fields.text(&field(index, "name")), field(index, "tasks"));
+        let name = fields.text(&field(index, "name"));
+        let at = field(index, "tasks");
         if name.is_empty() && fields.lines(&at).is_empty() {
             continue;
         }

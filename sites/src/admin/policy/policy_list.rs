@@ -146,7 +146,9 @@ pub(crate) async fn count(
     let profile_only = of_it.map_or(0, |one| one.profile_only);
     let gone = of_it.into_iter().flat_map(|one| &one.gone).map(ToString::to_string).collect();
     let took = Duration::from_millis(ended.0.saturating_sub(begun.0)).as_secs_f64();
-    let (name, at, took) = (policy.name.clone(), text::utc(ended), format!("{took:.1}"));
+    let name = policy.name.clone();
+    let at = text::utc(ended);
+    let took = format!("{took:.1}");
     let counted = Counted { name, at, took, count, users, registered, profile_only, gone };
     page(&context, &config, StatusCode::OK, Notice::None, Some(counted))
 }

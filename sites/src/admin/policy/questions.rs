@@ -232,7 +232,8 @@ async fn edit(
         }
         Verdict::Stale(present) => {
             let (differences, problems) = compare(&present, edit.change);
-            let (problems, stale) = (summary(&problems), Some(differences));
+            let problems = summary(&problems);
+            let stale = Some(differences);
             let left = Left { problems, stale, typed: Some(typed), ..Left::default() };
             page(context, StatusCode::CONFLICT, &present, id, left)
         }

@@ -104,7 +104,8 @@ async fn users(
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let (preset, factors) = (preset::read(fields), starter::factors(ports, config));
+    let preset = preset::read(fields);
+    let factors = starter::factors(ports, config);
     let policy = match config.policies.first() {
         Some(present) if preset.is_none_or(|preset| preset == forms::closest_preset(present)) => {
             ManagementPolicy { scope: vec![scope], ..present.clone() }
@@ -208,11 +209,13 @@ pub(super) fn places(config: &RealmConfig, connection: &DomainConnection) -> Vec
 /// The file name and the text of the script that the form asks for.
 pub(super) fn script(config: &RealmConfig, fields: &mut Fields) -> Option<(&'static str, String)> {
     let connection = config.user_connections().next()?;
-    let (account, ous, attribute) =
-        (fields.text(ACCOUNT), places(config, connection), &connection.profile_attribute);
+    let account = fields.text(ACCOUNT);
+    let ous = places(config, connection);
+    let attribute = &connection.profile_attribute;
     let on_server = || ServerDelegation::new(&account, &ous, attribute);
     let in_domain = || {
-        let (ous, attribute) = (ous.clone(), attribute.clone());
+        let ous = ous.clone();
+        let attribute = attribute.clone();
         account.parse().map(|account| Delegation {
             account,
             ous,
@@ -221,7 +224,8 @@ pub(super) fn script(config: &RealmConfig, fields: &mut Fields) -> Option<(&'sta
             push: None,
         })
     };
-    let (shell, batch) = (|script| ("delegate.sh", script), |script| ("delegate.cmd", script));
+    let shell = |script| ("delegate.sh", script);
+    let batch = |script| ("delegate.cmd", script);
     let written = match connection.kind() {
         DirectoryKind::ActiveDirectory if fields.raw("for") == "samba" => {
             in_domain().map(|rights| shell(rights.samba_tool()))

@@ -38,7 +38,8 @@ fn page(
     found: Vec<Found>,
 ) -> Result<Response, PageError> {
     let mail_servers = config.general.mail.as_ref().map_or(0, |mail| mail.servers.len());
-    let (page, name) = (context.page("Set up")?, name.chars().take(LoginName::MAX).collect());
+    let page = context.page("Set up")?;
+    let name = name.chars().take(LoginName::MAX).collect();
     render(&FinishPage { page, part: "/admin/", step: Step::Finish, mail_servers, name, found })
 }
 
@@ -50,7 +51,8 @@ pub(in crate::admin) async fn check(
     context: AdminContext,
     Checked(form): Checked,
 ) -> Result<Response, PageError> {
-    let (config, name) = (context.config().await?, form.text("name").unwrap_or("").trim());
+    let config = context.config().await?;
+    let name = form.text("name").unwrap_or("").trim();
     let found = of_user(&context.app.ports, &config, name).await.unwrap_or_else(Found::failure);
     page(&context, &config, name, found)
 }
@@ -67,7 +69,8 @@ async fn of_user(ports: &Ports, config: &RealmConfig, typed: &str) -> Result<Vec
     let mut found = vec![Found::good(format!("The policy {} serves this user.", policy.name))];
     let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
     found.extend(user.directory.rights(&asked).await?.iter().flat_map(findings::rights));
-    let (state, subject) = (ports.current().await?, users::subject(ports, matches.user())?);
+    let state = ports.current().await?;
+    let subject = users::subject(ports, matches.user())?;
     let has_done = |event: &str| {
         let mut records = state.audit_of(subject).map(|record| state.flat(record));
         records.any(|flat| flat.event == event && flat.outcome == EventOutcome::Success)

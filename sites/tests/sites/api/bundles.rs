@@ -9,7 +9,8 @@ const PLAN: &str = "/api/v1/workflows/plan";
 
 #[tokio::test]
 async fn what_is_exported_is_planned_elsewhere_and_changes_it_by_the_usual_way() {
-    let (test, production) = (Api::new(), Api::new());
+    let test = Api::new();
+    let production = Api::new();
     test.world.raise();
     production.world.raise();
     let config = async |api: &Api| api.call("GET", "/api/v1/config", &[], "").await.json();

@@ -36,7 +36,8 @@ struct Operation {
 /// The operations below `paths:`, by path and method.
 fn operations() -> BTreeMap<(String, String), Operation> {
     let mut found: BTreeMap<(String, String), Operation> = BTreeMap::new();
-    let (mut path, mut method) = (String::new(), String::new());
+    let mut path = String::new();
+    let mut method = String::new();
     let paths = DOCUMENT.lines().skip_while(|line| *line != "paths:").skip(1);
     for line in paths.take_while(|line| line.is_empty() || line.starts_with(' ')) {
         let text = line.trim_start();
@@ -88,7 +89,8 @@ fn the_document_tells_of_each_route_and_its_scope_and_of_no_other() {
             ((route.path.to_owned(), route.method.to_string()), operation)
         })
         .collect();
-    let (told_of, there): (BTreeSet<_>, BTreeSet<_>) = (told.keys().collect(), built.keys().collect());
+    let told_of: BTreeSet<_> = told.keys().collect();
+    let there: BTreeSet<_> = built.keys().collect();
     assert_eq!(there.difference(&told_of).collect::<Vec<_>>(), [] as [&&_; 0], "not in the document");
     assert_eq!(told_of.difference(&there).collect::<Vec<_>>(), [] as [&&_; 0], "no such route");
     for (key, operation) in &built {

@@ -66,7 +66,8 @@ fn refused_fields(answer: Answer) -> Vec<String> {
 async fn secrets_are_sealed_are_in_no_answer_and_stay_when_the_settings_come_back() {
     let api = Api::with_factors().await;
     assert_eq!(api.clear_secrets(), SECRETS);
-    let (before, shown) = (api.factors(), api.call("GET", PATH, &[], "").await.json());
+    let before = api.factors();
+    let shown = api.call("GET", PATH, &[], "").await.json();
     let history = api.call("GET", "/api/v1/config/revisions", &[], "").await.json().to_string();
     for secret in before.secrets() {
         let sealed = serde_json::to_value(secret.sealed).unwrap();

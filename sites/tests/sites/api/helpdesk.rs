@@ -275,7 +275,8 @@ async fn wrong_passwords_of_an_operator_lock_as_they_do_at_the_site() {
 async fn a_session_and_a_proof_are_worth_nothing_with_another_token_nor_after_their_time() {
     let mut desk = ServiceDesk::of(verifying(all()).await).await;
     desk.verify().await;
-    let (own, session) = (desk.token.clone(), desk.session.clone());
+    let own = desk.token.clone();
+    let session = desk.session.clone();
     desk.token = desk.api.token(8, "other", &[ApiScope::Helpdesk], None);
     desk.find("alice").await.problem(410, "PQ-SESSION-EXPIRED");
     desk.act(HelpdeskTask::ResetPassword, "").await.problem(410, "PQ-SESSION-EXPIRED");

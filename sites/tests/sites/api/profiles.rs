@@ -82,7 +82,8 @@ async fn answers_that_are_brought_in_are_held_against_the_persons_policy_and_rep
     let told = api.bring(&people[..1], json!({})).await;
     assert_eq!(counts(&told), [1, 1, 0, 0], "{told}");
     let first = api.profile("alice").unwrap();
-    let (task, taken) = (ProfileTask::Import, vec![api.subject("alice")]);
+    let task = ProfileTask::Import;
+    let taken = vec![api.subject("alice")];
     assert_eq!(api.events(task), [AuditEvent::ProfilesTaken { task, people: taken }]);
     let told = api.bring(&people[..1], json!({})).await;
     assert_eq!((counts(&told), api.profile("alice").unwrap()), ([1, 0, 1, 0], first.clone()), "{told}");
@@ -100,7 +101,8 @@ async fn a_question_that_the_policy_does_not_list_is_named_by_its_number_only() 
     let mut misspelt = person("alice", "Waltz");
     misspelt["answers"][1]["question"] = json!("What was your first skool called?");
     let told = Api::new().bring(&[misspelt, person("bob", "x")], json!({ "dry_run": true })).await;
-    let (unlisted, other) = (told["problems"][0].to_string(), told["problems"][1].to_string());
+    let unlisted = told["problems"][0].to_string();
+    let other = told["problems"][1].to_string();
     assert!(unlisted.contains("does not list question 2 or 4") && !unlisted.contains("skool"), "{unlisted}");
     assert!(other.contains("PQ-BAD-INPUT") && !other.contains("does not list"), "{other}");
 }
@@ -335,7 +337,8 @@ async fn one_record_tells_of_everyone_whose_profile_a_step_changes() {
 #[tokio::test]
 async fn a_domain_that_cannot_be_asked_is_left_out_of_a_count_and_named() {
     let api = Api::new();
-    let (mut away, mut policy) = (config().connections.remove(0), policy());
+    let mut away = config().connections.remove(0);
+    let mut policy = policy();
     (away.id, away.alias) = (ConnectionId(Uuid::from_u128(0xc1)), "AWAY".into());
     let mut scope = policy.scope[0].clone();
     scope.connection = away.id;

@@ -56,7 +56,9 @@ async fn each_revision_is_listed_with_who_made_it_when_why_and_what_it_changed()
     assert_eq!(api.rename(1, "Two", None).await, StatusCode::OK);
     let list = api.call("GET", REVISIONS, &[], "").await.json();
     assert_eq!((&list["current"], list["revisions"].as_array().unwrap().len()), (&json!(2), 3));
-    let (two, one, zero) = (&list["revisions"][0], &list["revisions"][1], &list["revisions"][2]);
+    let two = &list["revisions"][0];
+    let one = &list["revisions"][1];
+    let zero = &list["revisions"][2];
     assert_eq!(two["note"], "changes general.organisation");
     assert_eq!(one["note"], "for the audit; changes general.organisation");
     assert!(one["who"].as_str().unwrap().starts_with("API token "), "{one}");

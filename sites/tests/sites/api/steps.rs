@@ -133,7 +133,8 @@ async fn world(steps: Vec<Activity>) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     with_mail(&world, Notices { user: false, administrators: false });
-    let (bound, case_sensitive) = (Some(2), false);
+    let bound = Some(2);
+    let case_sensitive = false;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
     policy.password_rules = vec![
         PasswordRule::Length(LengthRule { min: 8, max: 64 }),

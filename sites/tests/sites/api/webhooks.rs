@@ -135,7 +135,9 @@ async fn formats_and_syslog_wait_for_the_end_of_an_upgrade_and_survive_a_round_t
 #[tokio::test]
 async fn the_flat_audit_says_what_a_ticket_was_for_and_gives_no_token_the_note() {
     let api = Api::new();
-    let (ports, ticket, subject) = (api.world.ports(), TicketId(Uuid::from_u128(1)), KeyedHash([0xab; 32]));
+    let ports = api.world.ports();
+    let ticket = TicketId(Uuid::from_u128(1));
+    let subject = KeyedHash([0xab; 32]);
     let open = Action::OpenTicket {
         ticket,
         subject,
@@ -178,7 +180,8 @@ async fn a_credential_is_in_no_answer_and_does_not_follow_a_webhook_to_another_s
         json!({ "token_url": "https://other.example/", "token_client": "a" }),
     ];
     for change in other {
-        let (mut moved, mut config) = (siem.clone(), api.call("GET", "/api/v1/config", &[], "").await.json());
+        let mut moved = siem.clone();
+        let mut config = api.call("GET", "/api/v1/config", &[], "").await.json();
         for webhook in [&mut moved, &mut config["general"]["webhooks"][0]] {
             webhook.as_object_mut().unwrap().extend(change.as_object().unwrap().clone());
         }

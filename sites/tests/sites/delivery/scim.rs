@@ -87,7 +87,8 @@ async fn only_a_clear_answer_counts_as_set_or_refused() {
 
 #[tokio::test]
 async fn a_service_that_ignores_the_filter_or_hides_a_match_gets_no_password() {
-    let (alice, bob) = (json!({ "id": "1", "userName": "alice" }), json!({ "id": "2", "userName": "bob" }));
+    let alice = json!({ "id": "1", "userName": "alice" });
+    let bob = json!({ "id": "2", "userName": "bob" });
     for (users, words) in [
         (list(std::slice::from_ref(&bob)), "No account was found"),
         (list(&[alice.clone(), bob]), NOT_ALLOWED),

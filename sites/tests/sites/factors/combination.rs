@@ -34,7 +34,8 @@ fn all() -> AuthenticationMethods {
 
 /// A realm in which Alice, Bob and the administrator have questions.
 async fn world(methods: AuthenticationMethods) -> World {
-    let (world, model) = (World::raised(), registering());
+    let world = World::raised();
+    let model = registering();
     for (name, password) in
         [("alice", "Alice-0ld-Secret"), ("bob", "Bob-0ld-Secret"), ("root", "Rita-0ld-Secret")]
     {

@@ -96,7 +96,8 @@ impl Consensus for FakeConsensus {
         let quorum = *lock(&self.quorum);
         match quorum {
             Quorum::Whole => {
-                let (needs, level) = (command.action.needs(), self.state().level());
+                let needs = command.action.needs();
+                let level = self.state().level();
                 if needs > level {
                     return Err(ProposeError::LevelTooLow { needs, level });
                 }

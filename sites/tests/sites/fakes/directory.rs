@@ -257,7 +257,8 @@ impl Directory for FakeDirectory {
             *lock(&self.scans) += 1;
             lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_LIMIT));
         }
-        let (users, details) = (lock(&self.users), lock(&self.details));
+        let users = lock(&self.users);
+        let details = lock(&self.details);
         let detail = |account: &str, name: &str| {
             details.get(&(account.to_owned(), name.to_owned())).map(String::as_str)
         };

@@ -57,7 +57,8 @@ impl Extensions for FakeExtensions {
         if before.len() == script.len() {
             return Ok(());
         }
-        let (line, column) = (before.lines().count(), before.lines().next_back().unwrap_or("").len() + 1);
+        let line = before.lines().count();
+        let column = before.lines().next_back().unwrap_or("").len() + 1;
         Err(ScriptFault { line, column, message: "a bracket too many".into() }.into())
     }
 

@@ -42,7 +42,8 @@ impl History for FakeHistory {
         most: usize,
     ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
         self.reach()?;
-        let (state, older) = (self.consensus.state(), self.older.lock().unwrap());
+        let state = self.consensus.state();
+        let older = self.older.lock().unwrap();
         let window: Vec<_> =
             state.audit().map(|record| audit_text::entry(&*self.vault, &state.flat(record))).collect();
         let is_meant = |entry: &Entry| {

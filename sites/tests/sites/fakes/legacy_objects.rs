@@ -28,7 +28,8 @@ impl Legacy {
     pub(crate) fn put(&self, name: &str, keywords: Vec<String>) -> DistinguishedName {
         let dn =
             DistinguishedName::parse(&format!("CN={name},CN=One Identity,CN=System,DC=example")).unwrap();
-        let (name, bindings) = (name.to_owned(), Vec::new());
+        let name = name.to_owned();
+        let bindings = Vec::new();
         let point = FoundPoint { dn: dn.clone(), name, keywords, bindings, token: None, fence: None };
         lock(&self.points).push(point);
         dn

@@ -85,7 +85,8 @@ async fn answers_and_private_address_change_only_after_the_users_factor() {
 async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let world = realm();
     let (mut alice, _) = open(&world, "register", "alice").await;
-    let (key, device) = (add_app(&world, &mut alice, 0).await, add_passkey(&mut alice, 1).await);
+    let key = add_app(&world, &mut alice, 0).await;
+    let device = add_passkey(&mut alice, 1).await;
     says(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
     let offered = [Factor::App, Factor::Passkey].map(AuthenticationMethod::Factor).into();
     let needs = Requirement { strong: 1, phishing_resistant: true, ..Requirement::any(1) };
@@ -108,7 +109,8 @@ async fn voided_recovery_codes_do_not_let_the_password_register_again() {
     let world = realm();
     add_codes(&mut open(&world, "register", "alice").await.0).await;
     world.consensus.begin_epoch(9);
-    let (before, (mut thief, _)) = (credentials(&world), open(&world, "register", "alice").await);
+    let before = credentials(&world);
+    let (mut thief, _) = open(&world, "register", "alice").await;
     says(&press(&mut thief, "add-recovery-codes").await, "Ask the helpdesk for a passcode");
     assert_eq!(credentials(&world), before);
 }

@@ -23,7 +23,8 @@ async fn an_operators_guess_at_a_password_is_judged_last_audited_and_limited() {
     let history = serde_json::json!({ "History": { "remembered": 3 } });
     passwords::configure(&world, &[passwords::policy(1, "on", &[], &[history])]);
     passwords::change(&world, "alice", NEW[0].1).await;
-    let (id, guess) = (Uuid::from_u128(500).to_string(), [("how", "typed"), NEW[0], NEW[1]]);
+    let id = Uuid::from_u128(500).to_string();
+    let guess = [("how", "typed"), NEW[0], NEW[1]];
     let page = help(&world, "workflow/run", "alice", &[&guess[..], &[("workflow", &id)]].concat()).await;
     assert!(page.status == StatusCode::UNPROCESSABLE_ENTITY && !page.html.contains(USED), "{}", page.html);
     for _ in 0..3 {

@@ -63,7 +63,8 @@ async fn done_ends_every_copy_of_a_run_and_the_last_form_still_gets_its_answer()
     let world = realm();
     let (mut alice, _) = open(&world, "register", "alice").await;
     add_codes(&mut alice).await;
-    let (mut copy, before) = (alice.clone(), credentials(&world));
+    let mut copy = alice.clone();
+    let before = credentials(&world);
     for mut browser in [alice.clone(), alice] {
         assert_eq!(browser.post(STEP, &[]).await.heading(), "Your methods have been saved");
     }

@@ -144,7 +144,8 @@ async fn a_change_that_makes_a_policy_weaker_is_named_and_one_that_makes_it_stro
     let world = realm();
     let classic = config(&world);
     apply(&world, Preset::Standard);
-    let (standard, ports) = (config(&world), world.ports());
+    let standard = config(&world);
+    let ports = world.ports();
     let weaker = warnings(&ports, &standard, &classic).await.join("\n");
     assert!(
         weaker.contains("gets weaker. For users with a factor, an attacker needs only the answers"),

@@ -117,18 +117,22 @@ impl History for Stored {
 async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_other_users() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    let (ports, state) = (world.ports(), world.consensus.state());
+    let ports = world.ports();
+    let state = world.consensus.state();
     let user = users::subject(&ports, &world.directory.user("alice").record.user).unwrap();
     let mut entries: Vec<_> =
         state.audit_of(user).map(|one| audit_text::entry(&*ports.vault, &state.flat(one))).collect();
-    let (model, other) = (entries[0].clone(), KeyedHash([9; 32]));
+    let model = entries[0].clone();
+    let other = KeyedHash([9; 32]);
     for (event, outcome, actor, subject) in [
         ("account.enable", EventOutcome::Success, Actor::Helpdesk(user), other),
         ("account.unlock", EventOutcome::Success, Actor::Helpdesk(other), user),
         ("account.unlock", EventOutcome::Begun, Actor::Helpdesk(other), user),
         ("password.change", EventOutcome::Begun, Actor::User(user), user),
     ] {
-        let (event, subject, at) = (event.to_owned(), Some(subject), Timestamp(1000));
+        let event = event.to_owned();
+        let subject = Some(subject);
+        let at = Timestamp(1000);
         entries.push(Entry {
             event,
             outcome,

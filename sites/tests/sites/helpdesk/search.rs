@@ -167,7 +167,8 @@ async fn the_list_is_bounded_and_says_when_there_are_more() {
 #[tokio::test]
 async fn an_operator_of_one_policy_learns_nothing_about_other_users() {
     let world = World::raised();
-    let (branch, desk) = ("CN=Branch,DC=example,DC=com", "CN=Branch Desk,DC=example,DC=com");
+    let branch = "CN=Branch,DC=example,DC=com";
+    let desk = "CN=Branch Desk,DC=example,DC=com";
     let mut own = policy();
     (own.id, own.name) = (PolicyId(Uuid::from_u128(0xb1)), "Branch".into());
     own.scope[0].allowed_groups = vec![dn(branch)];

@@ -129,7 +129,8 @@ async fn an_app_code_verifies_a_caller_once_with_each_request_at_another_node() 
         assert_eq!(page.status, StatusCode::BAD_REQUEST, "{method}");
     }
     browser.node = world.node("n2");
-    let (run, code) = (begin(&world, &mut browser, "alice", "app").await, next_code(&world, &key));
+    let run = begin(&world, &mut browser, "alice", "app").await;
+    let code = next_code(&world, &key);
     assert_eq!(
         act(&mut browser, FORCE, &named(&world, "alice", "2"), &[]).await.status,
         StatusCode::FORBIDDEN

@@ -36,7 +36,9 @@ async fn an_operator_who_sees_an_answer_is_in_the_audit_before_and_says_once_whe
     let mut browser = hilda(&world).await;
     let page = find(&mut browser, "alice").await;
     assert!(shows(&page) && !page.html.contains("Lindenhof") && !page.html.contains("name=\"answer-"));
-    let (fields, yes, no) = (named(&world, "alice", "1"), [("knows", "yes")], [("knows", "no")]);
+    let fields = named(&world, "alice", "1");
+    let yes = [("knows", "yes")];
+    let no = [("knows", "no")];
     let page = act(&mut browser, "/helpdesk/verify", &fields, &yes).await;
     assert_eq!(page.status, StatusCode::BAD_REQUEST, "nothing was shown: {}", page.html);
 

@@ -59,7 +59,9 @@ async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_g
         "{}",
         page.html
     );
-    let (fields, own, bobs) = (named(&world, "alice", "1"), ids(&world, "alice"), ids(&world, "bob"));
+    let fields = named(&world, "alice", "1");
+    let own = ids(&world, "alice");
+    let bobs = ids(&world, "bob");
     assert!(page.html.contains(&format!("name=\"credential\" value=\"{}\"", own[0])));
     assert_eq!(
         act(&mut browser, REMOVE, &fields, &[("credential", "x")]).await.status,
@@ -111,7 +113,8 @@ async fn a_workflow_removes_the_chosen_method_and_assigns_a_passcode() {
         HelpdeskPolicy { tasks: [].into(), workflows: vec![replacing()], ..HelpdeskPolicy::default() };
     let world = realm(helpdesk, Notices::default());
     add_app(&world, "alice").await;
-    let (mut browser, workflow) = (hilda(&world).await, replacing().id.to_string());
+    let mut browser = hilda(&world).await;
+    let workflow = replacing().id.to_string();
     let id = ids(&world, "alice").remove(0);
     let more = [("workflow", workflow.as_str()), ("length", "10"), ("hours", "1"), ("credential", &id)];
     let page = act(&mut browser, "/helpdesk/workflow", &named(&world, "alice", "1"), &more[..1]).await;

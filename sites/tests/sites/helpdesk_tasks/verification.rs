@@ -75,7 +75,8 @@ async fn nothing_is_done_for_a_caller_who_is_not_verified_and_a_verification_hol
 #[tokio::test]
 async fn a_wrong_answer_counts_as_the_persons_own_and_the_last_one_locks() {
     let (world, mut browser, asked) = asked().await;
-    let (fields, wrong) = (named(&world, "alice", "1"), [("answer-0", "somewhere else")]);
+    let fields = named(&world, "alice", "1");
+    let wrong = [("answer-0", "somewhere else")];
     let page = act(&mut browser, "/helpdesk/verify", &fields, &[("answer-0", "")]).await;
     assert!(page.html.contains("Fill in this field."), "what is not answered counts nothing");
     for left in ["4 attempts", "3 attempts", "2 attempts", "1 attempt"] {
@@ -149,7 +150,8 @@ async fn who_has_no_questions_to_ask_cannot_be_verified_and_nothing_is_done_for_
     let page =
         act(&mut browser, "/helpdesk/verify", &named(&world, "alice", "1"), &[("answer-0", "x")]).await;
     assert_eq!(page.status, StatusCode::BAD_REQUEST);
-    let (path, more) = ("/helpdesk/passcode", [("length", "10"), ("hours", "1")]);
+    let path = "/helpdesk/passcode";
+    let more = [("length", "10"), ("hours", "1")];
     assert_eq!(
         act(&mut browser, path, &named(&world, "alice", "2"), &more).await.status,
         StatusCode::FORBIDDEN

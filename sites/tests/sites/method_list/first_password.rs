@@ -64,7 +64,8 @@ async fn a_new_employee_chooses_a_password_and_registers_once_though_a_scanner_w
     let [link] = links(&world, HOME).try_into().unwrap();
     assert!(told.html.contains("The link is on its way to alice@home.example"), "{}", told.html);
     assert!(!told.html.contains(link.split_once('=').unwrap().1));
-    let (from, until) = (world.clock.now(), world.clock.now().plus(Span::days(3)));
+    let from = world.clock.now();
+    let until = world.clock.now().plus(Span::days(3));
     let note = notes(&world, AuditEvent::FirstPasswordLinkSent { from, until });
     assert_eq!(note, "to alice@home.example for EXAMPLE\\alice, by Hilda Help\n");
 
@@ -161,7 +162,8 @@ async fn a_new_link_a_withdrawal_or_the_policy_ends_a_link_and_its_open_page() {
         let world = hiring();
         let link = sent(&world).await;
         let (mut browser, _) = open(&world, &link).await;
-        let (mut desk, alice) = (hilda(&world).await, named(&world, "alice", "2"));
+        let mut desk = hilda(&world).await;
+        let alice = named(&world, "alice", "2");
         match way {
             0 => drop(send_link(&world, "2", &[("to", "right@home.example")]).await),
             1 => drop(act(&mut desk, "/helpdesk/withdraw-passcode", &alice, &[]).await),

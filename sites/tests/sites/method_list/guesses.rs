@@ -55,8 +55,9 @@ fn says(page: &Page, words: &str) {
 async fn guesses_stop_neither_a_passkey_nor_a_recovery_code_nor_the_users_own_browser() {
     let world = set_up();
     let mut own = alice(&world).await;
-    let (key, device, codes) =
-        (add_app(&world, &mut own, 0).await, add_passkey(&mut own, 1).await, add_codes(&mut own).await);
+    let key = add_app(&world, &mut own, 0).await;
+    let device = add_passkey(&mut own, 1).await;
+    let codes = add_codes(&mut own).await;
     says(&guess(&world, "alice", 5).await, LOCKED);
     says(&reset_in(&mut fresh(&world), APP, &code(&world, &key, 0)).await, LOCKED);
     assert_eq!(reset_in(&mut own, APP, &code(&world, &key, 0)).await.heading(), NEW_PASSWORD);
@@ -181,7 +182,8 @@ async fn a_thousand_users_behind_one_address_register_and_its_wrong_attempts_sta
     let world = set_up();
     let nodes = ["n1", "n2", "n3"].map(|name| world.node(name));
     for number in 0..1000_u16 {
-        let (mut user, name) = (world.directory.user("alice"), format!("user{number}"));
+        let mut user = world.directory.user("alice");
+        let name = format!("user{number}");
         user.record.user.guid = ObjectGuid(Uuid::from_u128(u128::from(number) + 1).into_bytes());
         (user.record.account, user.record.upn) = (name.clone(), None);
         world.directory.add(user);
@@ -235,7 +237,8 @@ async fn a_stranger_neither_uses_up_nor_replaces_the_codes_of_a_user_who_has_pas
     for _ in 0..4 {
         ask().await;
     }
-    let (mut own, before) = (fresh(&world), letters(&world));
+    let mut own = fresh(&world);
+    let before = letters(&world);
     reset_in(&mut own, "0", &code(&world, &key, 0)).await;
     by(&mut own, EMAIL, &[("send", "on")]).await;
     let mail = letters(&world).into_iter().find(|mail| !before.contains(mail)).unwrap();

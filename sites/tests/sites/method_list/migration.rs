@@ -15,7 +15,8 @@ async fn moving() -> World {
     with_mail(&world, Notices::default());
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     register(&world.node("n1"), "bob", "Bob-0ld-Secret").await;
-    let (path, mut root) = (format!("/admin/policies/{}", policy(&world).id), administrator(&world).await);
+    let path = format!("/admin/policies/{}", policy(&world).id);
+    let mut root = administrator(&world).await;
     let mut fields = fields_of(&root.get(&path).await);
     fields.retain(|(name, _)| name != "methods.offered.questions");
     set(&mut fields, "methods.offered.passkey", "on");

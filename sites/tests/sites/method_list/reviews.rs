@@ -13,7 +13,8 @@ async fn review(world: &World, path: &str, changes: &[(&str, &str)]) -> Page {
     let mut root = administrator(world).await;
     let page = root.get(path).await;
     let form = page.html.split_once("<main").unwrap().1.split_once(" action=\"").unwrap().1;
-    let (action, mut fields) = (form.split_once('"').unwrap().0, fields_of(&page));
+    let action = form.split_once('"').unwrap().0;
+    let mut fields = fields_of(&page);
     changes.iter().for_each(|(name, value)| set(&mut fields, name, value));
     root.submit(action, &borrowed(&fields)).await
 }
@@ -103,7 +104,8 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
         german.into_iter().for_each(|german| workflow.names = [(Language::german(), german)].into());
         next
     };
-    let (built_in, ports) = (config(&world), world.ports());
+    let built_in = config(&world);
+    let ports = world.ports();
     let translated = renamed(&built_in, "Enrol", Some("Anmelden"));
     for (present, next, words) in [
         (

@@ -84,14 +84,16 @@ impl Played {
     /// Signs a user in for a link, and returns the URL to which the browser goes next. `changes` replace claims of the token.
     pub(crate) fn sign_in(&self, link: &str, name: &str, changes: &Value) -> String {
         assert!(link.starts_with(&format!("{URL}/authorize?")), "{link}");
-        let (request, now) = (query(link), self.now());
+        let request = query(link);
+        let now = self.now();
         let mut claims = json!({
             "iss": URL, "sub": name, "aud": "pq", "nonce": request.text("nonce"), "email": format!("{name}@mail.example"),
             "iat": now, "exp": now + 600, "auth_time": now,
         });
         claims.as_object_mut().unwrap().extend(changes.as_object().cloned().unwrap_or_default());
         let mut state = self.state();
-        let (back, own) = (request.text("redirect_uri").unwrap(), request.text("state").unwrap());
+        let back = request.text("redirect_uri").unwrap();
+        let own = request.text("state").unwrap();
         let url = format!("{back}?state={own}&code=code-{}", state.codes.len());
         state.codes.push(Some((request, claims)));
         url
@@ -127,7 +129,8 @@ impl Services for Played {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         // Other requests run meanwhile.
         tokio::task::yield_now().await;
-        let (mut state, endpoint) = (self.state(), request.url.as_str().rsplit('/').next().unwrap());
+        let mut state = self.state();
+        let endpoint = request.url.as_str().rsplit('/').next().unwrap();
         state.asked.push(endpoint.to_owned());
         if state.is_away {
             return Err(ServiceError::Unreachable("connection refused".into()));
@@ -137,7 +140,8 @@ impl Services for Played {
                 .redeem(&request)
                 .map_or((400, json!({ "error": "invalid_grant" })), |tokens| (200, tokens)),
             "keys" => {
-                let (kid, x) = (state.keys.1.to_string(), BASE64.encode(key(state.keys.1).public_key()));
+                let kid = state.keys.1.to_string();
+                let x = BASE64.encode(key(state.keys.1).public_key());
                 (200, json!({ "keys": [{ "kty": "OKP", "crv": "Ed25519", "kid": kid, "x": x }] }))
             }
             _ => {

@@ -132,7 +132,8 @@ async fn a_faulty_late_or_foreign_return_signs_nobody_in() {
         is_refused(&page, words);
         assert!(!opens(&mut browser, "/admin/").await);
     }
-    let (mut own, mut other) = (Browser::new(world.node("n1")), Browser::new(world.node("n1")));
+    let mut own = Browser::new(world.node("n1"));
+    let mut other = Browser::new(world.node("n1"));
     let url = issuer.sign_in(&leave(&mut own, "admin").await, "root", &Value::Null);
     leave(&mut other, "admin").await;
     other.cookies.extend(own.cookies.clone().into_iter().filter(|(name, _)| name.ends_with("trip")));

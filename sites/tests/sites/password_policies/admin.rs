@@ -40,7 +40,8 @@ async fn an_administrator_adds_a_list_and_a_policy_before_the_others_and_reads_e
     let page = browser.get("/admin/passwords/policies/new").await;
     let action =
         page.html.split("action=\"").find(|rest| rest.starts_with("/admin/passwords/policies/")).unwrap();
-    let (action, mut fields) = (action.split('"').next().unwrap(), fields_of(&page));
+    let action = action.split('"').next().unwrap();
+    let mut fields = fields_of(&page);
     for (name, value) in [
         ("name", "Pilots"),
         ("mode", "on"),
@@ -197,7 +198,8 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
 async fn a_shared_list_and_a_rule_both_split_a_line_of_words() {
     let world = world_with(&[policy(1, "on", &[], &[])]);
     let mut browser = administrator(&world).await;
-    let (rule, typed) = (path(1), "contoso, \"Seattle\"");
+    let rule = path(1);
+    let typed = "contoso, \"Seattle\"";
     for (path, entries) in [
         (LISTS, [("new.name", "company"), ("new.words", typed)]),
         (&rule, [("dictionary", "on"), ("dictionary.words", typed)]),

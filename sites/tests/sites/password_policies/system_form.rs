@@ -52,11 +52,13 @@ async fn the_form_keeps_a_token_for_its_url_only_and_removes_a_system() {
 
 #[tokio::test]
 async fn only_the_full_role_with_a_recent_sign_in_selects_the_systems_of_a_policy() {
-    let (world, path) = (realm(), format!("/admin/policies/{POLICY}"));
+    let world = realm();
+    let path = format!("/admin/policies/{POLICY}");
     let mut stale = signed_in(&world, "root").await;
     add_wiki(&mut stale).await;
     world.clock.forward(Span::minutes(10));
-    let (mut olga, mut root) = (signed_in(&world, "olga").await, signed_in(&world, "root").await);
+    let mut olga = signed_in(&world, "olga").await;
+    let mut root = signed_in(&world, "root").await;
     for (browser, status) in [
         (&mut stale, StatusCode::UNAUTHORIZED),
         (&mut olga, StatusCode::FORBIDDEN),

@@ -28,7 +28,8 @@ fn answer(asked: &str) -> [(&'static str, &'static str); 1] {
 }
 
 async fn of_the_api(world: &World) -> Value {
-    let (id, secret) = (Uuid::from_u128(7), world.vault.keyed_hash(Purpose::Token, b"desk").unwrap());
+    let id = Uuid::from_u128(7);
+    let secret = world.vault.keyed_hash(Purpose::Token, b"desk").unwrap();
     let token = json!({ "id": id, "secret": secret, "name": "desk", "scopes": ["workflows", "helpdesk"] });
     world.consensus.apply(typed(&json!({ "CreateApiToken": token }))).unwrap();
     let token = json!(format!("Bearer pqa1.{id}.desk"));

@@ -62,7 +62,8 @@ async fn a_leader_that_continues_a_run_mails_only_what_is_missing() {
         general.reports.mailed = [ReportKind::Policies].into();
     };
     configure(&world, wanted);
-    let (task, state) = (DailyTask::Reports, world.consensus.state());
+    let task = DailyTask::Reports;
+    let state = world.consensus.state();
     let plan = TaskPlan::next(task, None, world.clock.now(), state.config().unwrap()).unwrap();
     world.consensus.apply(Action::DailyTask { task, step: TaskStep::Begin(Document(plan)) }).unwrap();
     let begun = world.consensus.state();

@@ -153,7 +153,8 @@ impl Datagrams for Socket {
         let pad = Md5::digest([SECRET, &request[4..20]].concat());
         let clear = attribute(request, 2).unwrap().iter().zip(pad).map(|(hidden, pad)| hidden ^ pad);
         let password: Vec<u8> = clear.take_while(|byte| *byte != 0).collect();
-        let (name, state) = (String::from_utf8_lossy(attribute(request, 1).unwrap()), attribute(request, 24));
+        let name = String::from_utf8_lossy(attribute(request, 1).unwrap());
+        let state = attribute(request, 24);
         if name.starts_with("unknown-") && state.is_none() && password.iter().all(u8::is_ascii_digit) {
             script.decoys.push(name.into_owned());
         } else {

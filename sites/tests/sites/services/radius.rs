@@ -18,7 +18,8 @@ async fn the_same_form_at_three_nodes_is_one_request_and_a_challenge_costs_no_at
     for page in thrice(&world, &mut browser, &PIN).await {
         says(&page, "&#60;b&#62;Code?");
     }
-    let (mut repeated, mut other) = (browser.clone(), browser.clone());
+    let mut repeated = browser.clone();
+    let mut other = browser.clone();
     for page in thrice(&world, &mut browser, &RESPONSE).await {
         assert_eq!(page.heading(), PASSED);
     }
@@ -126,7 +127,8 @@ fn pushing(fixed_passcode: &str, timeout: Span) -> (World, Arc<Played>) {
 
 /// Sends the request, and the waiting page as often as it comes, at two nodes in turn.
 async fn after_the_push(world: &World, name: &str) -> (Page, Duration) {
-    let (mut browser, began) = (begin(world, name).await, Instant::now());
+    let mut browser = begin(world, name).await;
+    let began = Instant::now();
     let mut page = browser.post(STEP, &SEND).await;
     for node in ["n2", "n1"].repeat(10) {
         if page.html.contains("Waiting for the approval") {

@@ -32,7 +32,8 @@ pub(crate) async fn enrol_app(world: &World, browser: &mut Browser, path: &str) 
 async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost() {
     let world = World::raised();
     demand(&world, StaffRole::Full);
-    let ((mut browser, page), (mut other, _)) = (asked(&world).await, asked(&world).await);
+    let (mut browser, page) = asked(&world).await;
+    let (mut other, _) = asked(&world).await;
     assert_eq!(page.heading(), "Enter your passcode");
     let wrong = browser.submit(FACTOR, &[("passcode", "01234-56789")]).await;
     assert!(wrong.html.contains("4 attempts left"), "{}", wrong.html);

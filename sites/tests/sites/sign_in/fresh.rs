@@ -43,7 +43,8 @@ async fn after_ten_minutes_no_form_of_these_sections_changes_anything() {
 #[tokio::test]
 async fn the_site_asks_before_the_form_returns_to_it_and_ends_the_earlier_session() {
     let world = World::raised();
-    let (mut browser, path) = (administrator(&world).await, format!("/admin/connections/{CONNECTION}"));
+    let mut browser = administrator(&world).await;
+    let path = format!("/admin/connections/{CONNECTION}");
     assert_eq!(look(&mut browser, &path).await.status, StatusCode::OK);
     world.clock.forward(Span::minutes(5));
     assert_eq!(look(&mut browser, "/admin/policies").await.status, StatusCode::OK);
@@ -61,7 +62,8 @@ async fn the_site_asks_before_the_form_returns_to_it_and_ends_the_earlier_sessio
 #[tokio::test]
 async fn the_operators_of_a_policy_need_a_fresh_proof_and_its_name_does_not() {
     let world = World::raised();
-    let (mut browser, path) = (administrator(&world).await, format!("/admin/policies/{POLICY}"));
+    let mut browser = administrator(&world).await;
+    let path = format!("/admin/policies/{POLICY}");
     world.clock.forward(Span::minutes(10));
     let mut fields = fields_of(&browser.get(&path).await);
     let mut more = fields.clone();
@@ -75,7 +77,8 @@ async fn the_operators_of_a_policy_need_a_fresh_proof_and_its_name_does_not() {
 #[tokio::test]
 async fn a_session_of_the_previous_release_opens_and_is_asked_again_after_the_upgrade() {
     let world = World::new();
-    let (mut browser, ports) = (administrator(&world).await, world.ports());
+    let mut browser = administrator(&world).await;
+    let ports = world.ports();
     let id = BrowserId::parse(&browser.cookies["__Host-pq-browser"]).unwrap();
     let mut staff: serde_json::Value =
         SealedCookie::Admin.open(&ports, id, &browser.cookies[SESSION]).unwrap();

@@ -82,7 +82,8 @@ async fn a_browser_is_asked_for_a_ticket_and_reads_the_other_ways_if_it_has_none
 
 #[tokio::test]
 async fn one_request_signs_in_once_although_it_goes_to_three_nodes_at_the_same_time() {
-    let (world, token) = (accepting(), RITA.negotiated().unwrap());
+    let world = accepting();
+    let token = RITA.negotiated().unwrap();
     world.consensus.set_quorum(Quorum::Slow);
     let sent = futures::future::join_all(["n1", "n2", "n3"].map(|node| present(&world, node, &token))).await;
     world.consensus.set_quorum(Quorum::Whole);

@@ -177,7 +177,8 @@ async fn staff_who_cannot_register_a_factor_here_read_how_to_and_other_roles_nee
 async fn a_running_session_without_a_factor_ends_when_its_role_begins_to_need_one() {
     for controller in [Controller::Up, Controller::Down] {
         let world = World::raised();
-        let (mut rita, mut hilda) = (administrator(&world).await, Browser::new(world.node("n1")));
+        let mut rita = administrator(&world).await;
+        let mut hilda = Browser::new(world.node("n1"));
         sign_in(&mut hilda, "helpdesk", "hilda", "Hilda-0ld-Secret").await;
         world.directory.set_controller(controller);
         demand(&world, StaffRole::Helpdesk);

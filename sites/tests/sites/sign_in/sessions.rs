@@ -32,7 +32,8 @@ fn ended(world: &World, site: Site) -> usize {
 #[tokio::test]
 async fn whoever_signs_out_is_signed_out_with_each_copy_of_their_session_on_every_node() {
     for (site, name, password, known) in STAFF {
-        let (world, home) = (World::raised(), format!("/{site}/"));
+        let world = World::raised();
+        let home = format!("/{site}/");
         let mut browser = signed_in(&world, site, name, password).await;
         let mut copy = Browser { node: world.node("n2"), ..browser.clone() };
         let mut other = signed_in(&world, site, name, password).await;
@@ -84,7 +85,8 @@ async fn a_session_ends_within_seconds_once_the_directory_says_that_its_account_
         ("must change the password", |user| user.record.status.must_change_password = true),
     ] {
         for (site, name, password, known) in STAFF {
-            let (world, home) = (World::raised(), format!("/{site}/"));
+            let world = World::raised();
+            let home = format!("/{site}/");
             world.directory.edit(name, |user| user.record.password_set = Some(Timestamp(1)));
             let mut browser = signed_in(&world, site, name, password).await;
             let before = world.directory.user(name);

@@ -49,13 +49,14 @@ fn federated() -> World {
 
 /// A browser with the session that the issuer's claim gives to a user.
 async fn claiming(world: &World, site: Site, name: &str, groups: &[&str]) -> Result<Browser, Failure> {
-    let (ports, config) = (world.ports(), world.consensus.state().config().unwrap().clone());
+    let ports = world.ports();
+    let config = world.consensus.state().config().unwrap().clone();
     let UserMatch::One(matches) = users::find(&ports, &config, &LoginName::parse(name).unwrap()).await?
     else {
         return Err(Failure::internal("no such user"));
     };
-    let (way, claimed) =
-        (SignInMethod::Issuer("corp".parse().unwrap()), Some(groups.iter().copied().map(group).collect()));
+    let way = SignInMethod::Issuer("corp".parse().unwrap());
+    let claimed = Some(groups.iter().copied().map(group).collect());
     let identified = Identified { name: name.to_owned(), matches, way, claimed };
     let Admission::Session(staff) =
         admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await?
@@ -111,7 +112,8 @@ async fn claimed_groups_replace_those_of_the_directory_while_the_settings_name_t
 
 #[tokio::test]
 async fn claimed_groups_decide_whom_an_operator_helps_and_the_directory_can_still_deny() {
-    let (world, mut policy) = (federated(), policy());
+    let world = federated();
+    let mut policy = policy();
     (policy.helpdesk.groups, policy.helpdesk.denied) = (vec![group("Desk")], vec![group("Temps")]);
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     world.directory.edit("bob", |user| user.groups.push(group("Temps").group));

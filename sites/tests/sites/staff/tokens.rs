@@ -37,7 +37,8 @@ async fn tokens_are_listed_with_who_made_them_and_revoked() {
         AuditEvent::SignedIn(_) => record.subject,
         _ => None,
     });
-    let (api, join) = (Uuid::from_u128(0xa1), Uuid::from_u128(0xa2));
+    let api = Uuid::from_u128(0xa1);
+    let join = Uuid::from_u128(0xa2);
     let expires_at = state.totals().latest.plus(Span::hours(1));
     let token = ApiToken {
         id: ApiTokenId(api),

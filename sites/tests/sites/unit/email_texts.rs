@@ -7,7 +7,8 @@ use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::locale::mail::{own_or_built_in, words};
 
 fn settings(texts: Vec<MailText>) -> MailSettings {
-    let (sender, sender_name) = ("realm@corp.example".parse().unwrap(), "Realm".to_owned());
+    let sender = "realm@corp.example".parse().unwrap();
+    let sender_name = "Realm".to_owned();
     MailSettings {
         servers: Vec::new(),
         sender,
@@ -45,7 +46,8 @@ fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
         subject: "own".to_owned(),
         body: "{time}".to_owned(),
     };
-    let (mut general, mut settings) = (RealmConfig::empty().general, settings(vec![own("fr"), own("de")]));
+    let mut general = RealmConfig::empty().general;
+    let mut settings = settings(vec![own("fr"), own("de")]);
     let mail = |general: &GeneralSettings, settings: &MailSettings, wanted: &str| {
         let language = wanted.parse().ok();
         words(general, settings, MailTemplate::Test, language.as_ref(), &Parameters::examples("Org", ""))

@@ -38,8 +38,10 @@ fn every_input_of_cookies_passes() {
         dc: "dc1.example.com".into(),
     };
     let hash = KeyedHash([3; 32]);
-    let (site, display_name) = (Site::Admin, "Rita".into());
-    let (groups, password_set) = (Some(Vec::new()), Some(expires));
+    let site = Site::Admin;
+    let display_name = "Rita".into();
+    let groups = Some(Vec::new());
+    let password_set = Some(expires);
     let staff = Staff {
         site,
         user,

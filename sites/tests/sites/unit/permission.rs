@@ -8,7 +8,8 @@ use uuid::Uuid;
 
 #[test]
 fn several_roles_permit_what_any_of_them_does_and_no_more() {
-    let (own, other) = (PolicyId(Uuid::from_u128(1)), PolicyId(Uuid::from_u128(2)));
+    let own = PolicyId(Uuid::from_u128(1));
+    let other = PolicyId(Uuid::from_u128(2));
     let roles = [AdminRole::Auditor, AdminRole::PolicyAdministrator([own].into())];
     let rights = Rights::of(&roles.map(|role| group("Staff", role)));
     assert!(rights.permit(Permission::SeeAudit, None));

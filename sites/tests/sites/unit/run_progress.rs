@@ -27,7 +27,8 @@ fn the_longest_progress_fits_a_cookie_and_is_read_back() {
 
 #[test]
 fn what_was_wrong_is_carried_where_there_is_room_and_each_form_has_a_name_of_its_own() {
-    let (name, typed) = ("Forgot My Password".to_owned(), "alice".to_owned());
+    let name = "Forgot My Password".to_owned();
+    let typed = "alice".to_owned();
     let progress = Progress { within: Within::default(), name, typed, offline: None, ..longest() };
     let wrong = |length, may_grow| {
         let entered = vec![("question-0".to_owned(), "x".repeat(length))];

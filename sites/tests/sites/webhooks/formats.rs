@@ -36,7 +36,9 @@ fn parsed(line: &str) -> Value {
 
 /// Splits a text at each separator without a backslash before it, and removes the escapes.
 fn split(text: &str, separator: char, most: usize) -> (Vec<String>, &str) {
-    let (mut parts, mut part, mut letters) = (Vec::new(), String::new(), text.chars());
+    let mut parts = Vec::new();
+    let mut part = String::new();
+    let mut letters = text.chars();
     while parts.len() < most {
         match letters.next() {
             Some('\\') => part.push(match letters.next().unwrap() {
@@ -59,7 +61,8 @@ fn split(text: &str, separator: char, most: usize) -> (Vec<String>, &str) {
 fn read_cef(line: &str) -> (Vec<String>, BTreeMap<String, String>) {
     let (header, extension) = split(line, '|', 7);
     let (parts, _) = split(extension, '=', usize::MAX);
-    let (mut key, mut values) = (parts[0].clone(), BTreeMap::new());
+    let mut key = parts[0].clone();
+    let mut values = BTreeMap::new();
     for part in &parts[1..parts.len() - 1] {
         let (value, next) = part.rsplit_once(' ').unwrap();
         values.insert(std::mem::replace(&mut key, next.to_owned()), value.to_owned());

@@ -57,7 +57,8 @@ impl History for Census {
 }
 
 fn with_census(world: &World, may_store: bool) -> (Arc<Census>, CensusNames) {
-    let (begun, users) = (watch::Sender::new(0), watch::Sender::new(Vec::new()));
+    let begun = watch::Sender::new(0);
+    let users = watch::Sender::new(Vec::new());
     let census = Arc::new(Census { may_store: watch::Sender::new(may_store), begun, users });
     let names = CensusNames::new(Ports { history: census.clone(), ..world.ports() });
     (census, names)
@@ -72,12 +73,15 @@ async fn user(world: &World, name: &str) -> CountedUser {
 #[tokio::test(start_paused = true)]
 async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
     let world = World::raised();
-    let (alice, bob, ports) = (user(&world, "alice").await, user(&world, "bob").await, world.ports());
+    let alice = user(&world, "alice").await;
+    let bob = user(&world, "bob").await;
+    let ports = world.ports();
     ports
         .record(Actor::Helpdesk(bob.subject), AuditEvent::LockLifted, Some(alice.subject), "Why")
         .await
         .unwrap();
-    let (state, (_, census)) = (world.consensus.state(), with_census(&world, true));
+    let state = world.consensus.state();
+    let (_, census) = with_census(&world, true);
     let record = state.audit().next_back().unwrap();
     let names = census.of(siem::users_to_name(&[record], &RecordDetail::ALL.into())).await;
     for (details, expected) in [

@@ -69,7 +69,8 @@ pub(crate) fn decode(bytes: &[u8]) -> Option<Record<'_>> {
     }
     let (number, after) = checked.get(4..)?.split_first_chunk::<8>()?;
     let (oldest, mut left) = after.split_first_chunk::<4>()?;
-    let (length, mut changes) = (8 + rest, Vec::new());
+    let length = 8 + rest;
+    let mut changes = Vec::new();
     while !left.is_empty() {
         let ([k0, k1, v0, v1], after) = left.split_first_chunk::<4>()?;
         let (key, after) = after.split_at_checked(u16::from_be_bytes([*k0, *k1]).into())?;

@@ -52,8 +52,10 @@ pub(crate) async fn prepare(
     let next = Arc::new(AtomicUsize::new(*people.start()));
     let mut workers = JoinSet::new();
     for _ in 0..AT_ONCE {
-        let (site, controller, next, last) =
-            (site.clone(), controller.clone(), Arc::clone(&next), *people.end());
+        let site = site.clone();
+        let controller = controller.clone();
+        let next = Arc::clone(&next);
+        let last = *people.end();
         workers.spawn(async move {
             loop {
                 let number = next.fetch_add(1, Ordering::Relaxed);
@@ -71,7 +73,8 @@ pub(crate) async fn prepare(
 }
 
 async fn one(site: &Site, controller: &Controller, number: usize, fate: Fate) -> Result<(), Failure> {
-    let (name, dn) = (name(number), dn(number));
+    let name = name(number);
+    let dn = dn(number);
     let mut service = controller.connect().await?;
     service.reset(&dn, PASSWORD).await?;
     site.visitor()?.register(&name, PASSWORD).await?;

@@ -37,7 +37,8 @@ pub(crate) async fn serve(address: &str, tls: &str, users: usize) -> Result<(), 
                 vec![CertificateDer::from_pem_file(tls)?],
                 PrivateKeyDer::from_pem_file(tls)?,
             )?;
-    let (acceptor, listener) = (TlsAcceptor::from(Arc::new(config)), TcpListener::bind(address).await?);
+    let acceptor = TlsAcceptor::from(Arc::new(config));
+    let listener = TcpListener::bind(address).await?;
     loop {
         tokio::spawn(connection(acceptor.clone(), listener.accept().await?.0, users));
     }
@@ -45,7 +46,8 @@ pub(crate) async fn serve(address: &str, tls: &str, users: usize) -> Result<(), 
 
 async fn connection(acceptor: TlsAcceptor, stream: TcpStream, users: usize) -> Result<(), Failure> {
     stream.set_nodelay(true)?;
-    let (mut stream, mut received) = (acceptor.accept(stream).await?, Vec::new());
+    let mut stream = acceptor.accept(stream).await?;
+    let mut received = Vec::new();
     while stream.read_buf(&mut received).await? > 0 {
         while let Some((_, message, rest)) = first(&received) {
             stream.write_all(&answer(message, users).ok_or("the client has unbound")?).await?;
@@ -66,7 +68,8 @@ fn parts(mut bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
 
 fn answer(message: &[u8], users: usize) -> Option<Vec<u8>> {
     let mut message = parts(message);
-    let (id, (operation, request)) = (message.next()?, message.next()?);
+    let id = message.next()?;
+    let (operation, request) = message.next()?;
     let id = element(id.0, id.1);
     let reply = |content: Vec<u8>| element(SEQUENCE, &[id.as_slice(), &content].concat());
     match operation {
@@ -75,7 +78,8 @@ fn answer(message: &[u8], users: usize) -> Option<Vec<u8>> {
         SEARCH_REQUEST => {
             let request: Vec<_> = parts(request).map(|(_, content)| content).collect();
             let [base, scope, .., filter, wanted] = request.as_slice() else { return None };
-            let (base, filter) = (String::from_utf8_lossy(base), String::from_utf8_lossy(filter));
+            let base = String::from_utf8_lossy(base);
+            let filter = String::from_utf8_lossy(filter);
             let found = |(dn, attributes)| reply(entry(dn, attributes, wanted));
             if *scope == [0] {
                 let Some(object) = object(&base) else {

@@ -65,7 +65,8 @@ async fn round(site: &Site, attempts: Vec<Attempt>, at_once: usize) -> Result<()
     let attempts = Arc::new(Mutex::new(attempts));
     let mut workers = JoinSet::new();
     for _ in 0..at_once {
-        let (site, attempts) = (site.clone(), Arc::clone(&attempts));
+        let site = site.clone();
+        let attempts = Arc::clone(&attempts);
         workers.spawn(async move {
             let next = || attempts.lock().unwrap_or_else(PoisonError::into_inner).pop();
             while let Some(attempt) = next() {

@@ -46,7 +46,8 @@ pub(crate) async fn run(
         connections.push(connection);
     }
     let own = [std::process::id()];
-    let (servers_before, own_before) = (cpu::of(servers)?, cpu::of(&own)?);
+    let servers_before = cpu::of(servers)?;
+    let own_before = cpu::of(&own)?;
     let begin = Instant::now();
     let run = Arc::new(Run { target, kind, length, pace, begin, sent: AtomicU64::new(0) });
     let tasks: Vec<_> = connections
@@ -54,7 +55,8 @@ pub(crate) async fn run(
         .enumerate()
         .map(|(client, connection)| tokio::spawn(one(Arc::clone(&run), client, connection)))
         .collect();
-    let (mut latencies, mut errors) = (Vec::new(), 0);
+    let mut latencies = Vec::new();
+    let mut errors = 0;
     for task in tasks {
         let (own, failed) = task.await??;
         latencies.extend(own);
@@ -85,7 +87,8 @@ async fn one(
     client: usize,
     mut connection: Connection,
 ) -> Result<(Vec<Duration>, u64), Failure> {
-    let (mut latencies, mut errors) = (Vec::new(), 0);
+    let mut latencies = Vec::new();
+    let mut errors = 0;
     let mut turns = run.pace.map(tokio::time::interval);
     while run.goes_on() {
         let request = match run.kind {

@@ -63,7 +63,8 @@ fn main() -> Result<(), Failure> {
             runtime.block_on(load::run(options.target()?, kind, clients, (length, pace), &options.pids()?))
         }
         "rush" => {
-            let (path, visitors) = (options.required("--path")?, options.number("--clients")?);
+            let path = options.required("--path")?;
+            let visitors = options.number("--clients")?;
             runtime.block_on(rush::run(options.target()?, &path, visitors, &options.pids()?))
         }
         "failover" => {
@@ -97,7 +98,8 @@ fn main() -> Result<(), Failure> {
             options.number("--at-once")?,
         )),
         "directory" => {
-            let (address, tls) = (options.required("--listen")?, options.required("--tls")?);
+            let address = options.required("--listen")?;
+            let tls = options.required("--tls")?;
             runtime.block_on(directory::serve(&address, &tls, options.number("--users")?))
         }
         _ => Err(USAGE.into()),

@@ -31,11 +31,15 @@ pub(crate) async fn run(
     length: Duration,
     servers: &[u32],
 ) -> Result<(), Failure> {
-    let (begin, before) = (Instant::now(), cpu::of(servers)?);
+    let begin = Instant::now();
+    let before = cpu::of(servers)?;
     let mut workers = JoinSet::new();
     for first in people.clone().take(at_once) {
-        let (site, controller, app_key) = (site.clone(), controller.clone(), app_key.clone());
-        let (last, step) = (*people.end(), if app_key.is_some() { at_once } else { 0 });
+        let site = site.clone();
+        let controller = controller.clone();
+        let app_key = app_key.clone();
+        let last = *people.end();
+        let step = if app_key.is_some() { at_once } else { 0 };
         workers.spawn(async move {
             let mut raw = match controller {
                 Some(controller) => Some(controller.connect().await?),

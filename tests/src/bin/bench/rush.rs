@@ -6,11 +6,15 @@ use std::time::Instant;
 
 /// Prints one line with the time until the last visitor was served. All handshakes are full ones: no visitor has a ticket yet.
 pub(crate) async fn run(target: Target, path: &str, visitors: usize, servers: &[u32]) -> Result<(), Failure> {
-    let (target, own) = (target.without_resumption(), [std::process::id()]);
-    let (request, servers_before, own_before) = (target.page(path), cpu::of(servers)?, cpu::of(&own)?);
+    let target = target.without_resumption();
+    let own = [std::process::id()];
+    let request = target.page(path);
+    let servers_before = cpu::of(servers)?;
+    let own_before = cpu::of(&own)?;
     let begin = Instant::now();
     let visit = |visitor| {
-        let (target, request) = (target.clone(), request.clone());
+        let target = target.clone();
+        let request = request.clone();
         tokio::spawn(async move {
             let mut connection = target.connect(visitor).await?;
             connection.exchange(&request).await?;

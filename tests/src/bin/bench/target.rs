@@ -89,7 +89,8 @@ impl Target {
         match self.system {
             System::Passquorum => self.request("PUT", &format!("/api/v1/labels/{key}"), &value),
             System::Etcd => {
-                let (key, value) = (STANDARD.encode(key), STANDARD.encode(value));
+                let key = STANDARD.encode(key);
+                let value = STANDARD.encode(value);
                 self.request(
                     "POST",
                     "/v3/kv/put",
@@ -112,7 +113,8 @@ impl Target {
     }
 
     fn request(&self, method: &str, path: &str, body: &[u8]) -> Vec<u8> {
-        let (authorization, length) = (&self.authorization, body.len());
+        let authorization = &self.authorization;
+        let length = body.len();
         let head = format!(
             "{method} {path} HTTP/1.1\r\nhost: localhost\r\n{authorization}content-length: {length}\r\n\r\n"
         );

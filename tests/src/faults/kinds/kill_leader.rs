@@ -6,7 +6,8 @@ use super::World;
 use crate::rig::RigError;
 
 pub(super) async fn strike(world: &mut World) -> Result<(), RigError> {
-    let (begin, mut kills) = (Instant::now(), 0);
+    let begin = Instant::now();
+    let mut kills = 0;
     while begin.elapsed() < world.length {
         let leader = world.leader().await?;
         world.nodes.cluster.kill9(leader).await?;

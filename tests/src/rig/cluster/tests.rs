@@ -39,7 +39,8 @@ async fn a_node_is_killed_and_its_data_directory_is_free_of_processes() {
     node.restart = vec!["sh".into(), "-c".into(), script];
     let nodes = BTreeMap::from([(1, node)]);
     let client = https::client(Trust::Anyone).unwrap();
-    let (pids, started) = (BTreeMap::new(), BTreeMap::new());
+    let pids = BTreeMap::new();
+    let started = BTreeMap::new();
     let mut cluster = Cluster { dir: dir.path().to_owned(), nodes, pids, started, demo: None, client };
     cluster.launch(1).unwrap();
     cluster.pause(1).unwrap();

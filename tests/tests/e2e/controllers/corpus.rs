@@ -112,7 +112,8 @@ pub(super) async fn runs_everywhere(domain: &Domain) {
 async fn at_the_sites(domain: &Domain, site: &str, group: &Value) {
     let user = format!("{}-1", account(group));
     for (password, breaks) in cases(group) {
-        let (mut visitor, current) = (Visitor::new(), domain.password(&user));
+        let mut visitor = Visitor::new();
+        let current = domain.password(&user);
         visitor.identify(site, "change-password", &user).await;
         let status =
             visitor.step(site, &[("current", &current), ("new", password), ("confirm", password)]).await;

@@ -52,7 +52,8 @@ impl Domain {
         let turn = Turn::take().await;
         let dir = tempfile::Builder::new().prefix("passquorum-dcs-").tempdir().unwrap();
         let options = [0, 1].map(|place| {
-            let (check, folder) = (check_in(dir.path(), place), folder_in(dir.path(), place));
+            let check = check_in(dir.path(), place);
+            let folder = folder_in(dir.path(), place);
             std::os::unix::fs::symlink(program("passquorum-check"), &check).unwrap();
             let script = format!(
                 "check password script = {SYSLOG}={} {} --folder {}",
@@ -106,7 +107,8 @@ impl Domain {
     }
 
     async fn configure(&self, edit: impl FnOnce(&mut Value)) {
-        let (mut config, file) = (self.exported().await, self.dir.path().join("edited.json"));
+        let mut config = self.exported().await;
+        let file = self.dir.path().join("edited.json");
         edit(&mut config);
         std::fs::write(&file, config.to_string()).unwrap();
         self.realm.passquorum(self.node, &["config", "import", file.to_str().unwrap()]).await.unwrap();
@@ -132,8 +134,8 @@ impl Domain {
             .passquorum(self.node, &["passwords", "agent-settings", "--alias", "corp"])
             .await
             .unwrap();
-        let (folder, socket) =
-            (folder_in(self.dir.path(), place), self.controllers[place].privileged_socket());
+        let folder = folder_in(self.dir.path(), place);
+        let socket = self.controllers[place].privileged_socket();
         let file = folder.with_extension("toml");
         std::fs::write(&file, format!("{settings}\nfolder = {folder:?}\nsocket = {socket:?}\n")).unwrap();
         let mut command = Command::new(program("passquorum-agent"));
@@ -179,7 +181,8 @@ impl Domain {
 /// A page shows a user's own rules only after a proof, and these users have no questions.
 fn reset_by_password(workflows: &mut [Value]) {
     let place = |kind: &str| workflows.iter().position(|workflow| workflow["kind"] == kind).unwrap();
-    let (register, forgot) = (place("register"), place("forgot-password"));
+    let register = place("register");
+    let forgot = place("forgot-password");
     workflows[forgot]["activities"][0] = workflows[register]["activities"][0].clone();
 }
 

@@ -81,7 +81,10 @@ impl Rsyslog {
     /// closing TLS, and the others use OpenSSL.
     pub(super) async fn restart(&mut self) {
         self.starts += 1;
-        let (dir, port, strict, start) = (self.dir.display(), self.port, self.port + 1, self.starts);
+        let dir = self.dir.display();
+        let port = self.port;
+        let strict = self.port + 1;
+        let start = self.starts;
         let driver = if start == 1 { "gtls" } else { "ossl" };
         let settings = format!(
             r#"global(workDirectory="{dir}" DefaultNetstreamDriverCAFile="{dir}/ca.crt"

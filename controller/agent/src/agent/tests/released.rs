@@ -18,7 +18,8 @@ fn the_rules_of_each_release_give_the_local_file_and_the_report_of_its_agent() {
         let mut world = World::new();
         let folder = Folder::at(world.temporary.path().join("released"));
         world.agent.config = Config { folder, ..Config::read(&golden.join("agent.toml")).unwrap() };
-        let (container, mut world) = (world.agent.config.container.clone(), world.restarted());
+        let container = world.agent.config.container.clone();
+        let mut world = world.restarted();
         world.agent.directory.set_text(&container, &fs::read_to_string(golden.join("document.txt")).unwrap());
         let user = [("sAMAccountName", "bob"), ("sn", "Burns")];
         world.agent.directory.set("CN=bob,DC=x", Kind::User, &user);

@@ -108,7 +108,8 @@ fn a_check_counts_the_cells_of_users_and_keeps_none() {
 #[test]
 fn a_record_that_is_missing_or_there_twice_is_noticed_by_the_manifest() {
     let world = world();
-    let (state, key) = (&world.state, world.realm_key());
+    let state = &world.state;
+    let key = world.realm_key();
     let manifest = world.read(&write(world.begin(), state, key.clone()).unwrap()).unwrap().manifest;
     let with = |key: Option<KeyWrap>, cells: Vec<CellKey>, manifest: &Manifest| {
         let mut file = world.begin();

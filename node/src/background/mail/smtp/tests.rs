@@ -136,7 +136,8 @@ async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
     let serve = move |stream: TcpStream| async move {
         let mut stream = BufReader::new(stream);
         stream.write_all(b"220 relay\r\n").await.unwrap();
-        let (mut line, mut is_mail) = (String::new(), false);
+        let mut line = String::new();
+        let mut is_mail = false;
         while stream.read_line(&mut line).await.is_ok_and(|read| read > 0) {
             let said = match line.trim_end() {
                 "." if is_mail => "250 taken",

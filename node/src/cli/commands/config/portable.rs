@@ -52,7 +52,8 @@ fn left_out(brought: &RealmConfig, present: &RealmConfig) -> Vec<String> {
     let servers = |config: &RealmConfig| -> Vec<MailServer> {
         config.general.mail.iter().flat_map(|mail| mail.servers.clone()).collect()
     };
-    let (wanted, kept) = (servers(brought), servers(present));
+    let wanted = servers(brought);
+    let kept = servers(present);
     let logins = wanted.iter().filter_map(|server| {
         let MailLogin { user, oauth, .. } = server.login.as_ref()?;
         MailServer::kept_password(&kept, &server.host, user, oauth.as_ref()).is_none().then(|| {

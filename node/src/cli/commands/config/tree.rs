@@ -161,7 +161,8 @@ struct Changed {
 }
 
 pub(super) async fn apply(args: &ApplyArgs) -> Result<(), Failure> {
-    let (folder, output) = (&args.tree.tree, &args.tree.output);
+    let folder = &args.tree.tree;
+    let output = &args.tree.output;
     let client = Client::of(data_dir(&output.local.dir)?);
     let Compared { described, present, found } = compare(&client, folder).await?;
     if found.is_empty() {

@@ -45,7 +45,8 @@ mod tests {
 
     #[test]
     fn the_same_command_again_corrects_the_connection_that_has_the_alias() {
-        let (corp, lab) = (Uuid::from_u128(1), Uuid::from_u128(2));
+        let corp = Uuid::from_u128(1);
+        let lab = Uuid::from_u128(2);
         let mut config = RealmConfig::empty();
         for (id, alias, attribute) in [(corp, "CORP", "info"), (lab, "Lab", "comment")] {
             config.connections.push(DomainConnection {

@@ -57,19 +57,23 @@ impl Tour {
         }
         let port =
             first.config.site_address.as_str().parse::<SocketAddr>()?.port().saturating_add(PORT_OFFSET);
-        let (pages, emails) = (listen(port).await?, listen(mail_port(port)).await?);
+        let pages = listen(port).await?;
+        let emails = listen(mail_port(port)).await?;
         let passwords = listen(wiki_port(port)).await?;
         std::fs::write(dir.join(MARK), "")?;
 
-        let (mailbox, front) = (Mailbox::default(), Arc::new(Front::new(port)));
+        let mailbox = Mailbox::default();
+        let front = Arc::new(Front::new(port));
         let wiki = SampleWiki::default();
         let guide =
             Guide { fleet, nodes, mailbox: mailbox.clone(), wiki: wiki.clone(), origin: front.origin() };
         let router = front::router(Arc::clone(&front), guide::routes(guide));
-        let ((connections, stop), mut listeners) = (stop::channel(), JoinSet::new());
+        let (connections, stop) = stop::channel();
+        let mut listeners = JoinSet::new();
         for (sockets, router) in [(pages, router), (passwords, wiki.routes())] {
             for listener in sockets {
-                let (router, stop) = (router.clone(), stop.clone());
+                let router = router.clone();
+                let stop = stop.clone();
                 listeners.spawn(accept(listener, move |stream| {
                     connection::serve(stream, router.clone(), (), stop.clone())
                 }));

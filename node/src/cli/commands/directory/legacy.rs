@@ -59,7 +59,8 @@ fn render(listing: &Listing) -> String {
     for point in &listing.points {
         let age = point.age.map_or_else(|| "of unknown age".to_owned(), |age| format!("{age} s old"));
         let urls: Vec<_> = point.urls.iter().map(|url| plain(url)).collect();
-        let (dn, verdict) = (plain(point.dn.as_str()), point.verdict.words());
+        let dn = plain(point.dn.as_str());
+        let verdict = point.verdict.words();
         let _ = writeln!(out, "{dn}\n    {} ({age})\n    {verdict}", urls.join(" "));
     }
     if listing.points.is_empty() && listing.unread.is_empty() {

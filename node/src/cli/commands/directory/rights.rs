@@ -135,7 +135,8 @@ mod tests {
     #[test]
     fn what_is_missing_is_said_with_whom_and_how_to_grant_it() {
         let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-        let (at, bob) = (dn("OU=People,DC=a"), dn("CN=bob,OU=People,DC=a"));
+        let at = dn("OU=People,DC=a");
+        let bob = dn("CN=bob,OU=People,DC=a");
         let missing = RightCheck {
             right: Right::Write("comment".to_owned()),
             at,

@@ -67,7 +67,8 @@ async fn follow(
     results: &mut Vec<SelfTestResult>,
     prints: bool,
 ) -> Result<(), Failure> {
-    let (mut download, mut lines) = (client.stream(path, asked).await?, Lines::default());
+    let mut download = client.stream(path, asked).await?;
+    let mut lines = Lines::default();
     while let Ok(Some(piece)) = download.piece().await {
         for Line { result, done } in lines.take(&piece)? {
             if done {
@@ -127,7 +128,8 @@ fn summary(results: &[SelfTestResult]) -> String {
 /// The table with numbers for the controllers, and without any other name.
 fn anonymous(results: &[SelfTestResult], is_complete: bool) -> String {
     let mut lines = vec![format!("passquorum {} directory selftest", env!("CARGO_PKG_VERSION"))];
-    let (mut controllers, mut before) = (Vec::new(), None);
+    let mut controllers = Vec::new();
+    let mut before = None;
     for result in results {
         let known = controllers.iter().position(|known| *known == &result.controller);
         let place = known.unwrap_or(controllers.len());

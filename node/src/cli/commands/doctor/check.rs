@@ -17,7 +17,8 @@ use passquorum_domain::state::instance::Role;
 use passquorum_domain::types::time::Timestamp;
 
 pub(super) async fn run(data: &DataDir) -> DoctorReport {
-    let (client, now) = (Client::of(data.clone()), SystemClock.now());
+    let client = Client::of(data.clone());
+    let now = SystemClock.now();
     let told = match timely(client.get::<NodeStatus>("/status")).await {
         Ok(told) => NodeStatus { notices: status::fetch_notices(&client).await, ..told },
         // A full disk may be why the node does not run.
@@ -80,7 +81,8 @@ fn realm(told: &NodeStatus) -> Vec<Check> {
 fn controllers(domain: &DomainControllers) -> Vec<Check> {
     let mut checks: Vec<_> = domain.findings().map(|finding| Area::Controllers.adopt(finding)).collect();
     if checks.is_empty() {
-        let (alias, count) = (&domain.domain, domain.status.controllers.len());
+        let alias = &domain.domain;
+        let count = domain.status.controllers.len();
         checks.push(Area::Controllers.ok(format!("{alias}: {count} of {count} enforce the password rules.")));
     }
     checks

@@ -60,8 +60,8 @@ async fn clear_if_left_behind(client: &Client, now: Timestamp) -> Result<(), Fai
     })?;
     if mark.until > now {
         let Mark { drill, node, .. } = mark;
-        let (drill, left) =
-            (crate::cli::commands::plain(&drill), mark.until.0.saturating_sub(now.0) / 60_000);
+        let drill = crate::cli::commands::plain(&drill);
+        let left = mark.until.0.saturating_sub(now.0) / 60_000;
         return Err(Failure::not_now(format!(
             "drill {drill} started on node {node} and has not ended; if it was interrupted, wait {left} min"
         )));

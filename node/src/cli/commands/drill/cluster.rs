@@ -46,7 +46,8 @@ impl DrillCluster {
     pub(super) fn plan(dir: &Path, voters: u16, others: u16) -> Result<Self, Failure> {
         let nodes = voters.saturating_add(others);
         let fleet = Fleet::plan(dir, nodes, free_base_port(nodes)?)?;
-        let (token, journal) = (String::new(), Journal::begin());
+        let token = String::new();
+        let journal = Journal::begin();
         Ok(Self {
             dir: dir.to_owned(),
             fleet,
@@ -201,7 +202,8 @@ impl DrillCluster {
     /// Lets a new node join in place of a lost one.
     pub(super) async fn join(&mut self, place: u64, server: u64) -> Result<(), Failure> {
         let token = self.passquorum(server, &["token", "create", "--role", "voter"]).await?;
-        let (node, server) = (self.node(place)?, self.node(server)?);
+        let node = self.node(place)?;
+        let server = self.node(server)?;
         crate::cli::commands::join::join(&node.config, std::slice::from_ref(&server.config.site_url), &token)
             .await?;
         self.start(place).await
@@ -214,7 +216,8 @@ impl DrillCluster {
 
     /// The paths of the backup and of the file with its passphrase.
     pub(super) fn backup_files(&self) -> Result<(String, String), Failure> {
-        let (file, passphrase) = (self.dir.join("realm.backup"), self.dir.join("passphrase"));
+        let file = self.dir.join("realm.backup");
+        let passphrase = self.dir.join("passphrase");
         let text = generate_passphrase(&SystemEntropy);
         secret_file::write(&passphrase, text.expose_secret().as_bytes())?;
         Ok((file.display().to_string(), passphrase.display().to_string()))
@@ -222,7 +225,8 @@ impl DrillCluster {
 
     pub(super) async fn restore(&self, place: u64, file: &str, passphrase: &str) -> Result<(), Failure> {
         let node = self.node(place)?;
-        let (name, site) = (node.config.name.clone(), node.config.site_address.to_string());
+        let name = node.config.name.clone();
+        let site = node.config.site_address.to_string();
         let peers = node.config.cluster_address.to_string();
         let own = ["--name", &name, "--site-address", &site, "--cluster-address", &peers];
         let restore = [["restore", file, "--passphrase-file", passphrase].as_slice(), &own].concat();

@@ -100,7 +100,8 @@ pub(super) async fn fill(cluster: &mut DrillCluster) -> Result<(), Failure> {
         return Err(failed(format!("node {PLACE} keeps running with a full disk")));
     }
     cluster.journal.measure_time("ended_after_ms", full.elapsed());
-    let (code, said) = (ErrorCode::DiskFailed.to_string(), node.last_words());
+    let code = ErrorCode::DiskFailed.to_string();
+    let said = node.last_words();
     if said.contains(&code) {
         cluster.journal.note(format!("it has stopped with {code}"));
     } else {

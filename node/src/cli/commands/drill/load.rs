@@ -123,8 +123,9 @@ impl Load {
         let destinations = Arc::new(destinations);
         let mut writers = JoinSet::new();
         for writer in 0..pace.writers {
-            let (outcomes, keys, destinations) =
-                (Arc::clone(&outcomes), Arc::clone(&next_key), Arc::clone(&destinations));
+            let outcomes = Arc::clone(&outcomes);
+            let keys = Arc::clone(&next_key);
+            let destinations = Arc::clone(&destinations);
             let pace = pace.clone();
             writers.spawn(async move {
                 let mut ticks = interval(pace.between);

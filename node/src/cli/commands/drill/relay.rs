@@ -53,7 +53,8 @@ async fn pass(near: TcpStream, to: SocketAddr, mut gate: watch::Receiver<bool>) 
     let far = TcpStream::connect(to).await?;
     near.set_nodelay(true)?;
     far.set_nodelay(true)?;
-    let ((near_in, near_out), (far_in, far_out)) = (near.into_split(), far.into_split());
+    let (near_in, near_out) = near.into_split();
+    let (far_in, far_out) = far.into_split();
     tokio::try_join!(pump(near_in, far_out, gate.clone()), pump(far_in, near_out, gate))?;
     Ok(())
 }

@@ -74,7 +74,9 @@ pub(super) async fn restore(
     journal: &mut Journal,
 ) -> Result<(), Failure> {
     let scratch = Scratch::make(data)?;
-    let (file, key, node) = (scratch.text("realm.backup"), scratch.text("key"), scratch.text("node"));
+    let file = scratch.text("realm.backup");
+    let key = scratch.text("key");
+    let node = scratch.text("node");
     let recipient = own_command_of(&["backup", "keygen", &key]).await?;
     let written = load.acknowledged_keys();
     let begun = Instant::now();

@@ -26,7 +26,8 @@ pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> 
     let earlier = earlier.map(std::path::absolute).transpose()?;
     match &earlier {
         Some(earlier) => {
-            let (from, to) = (version(earlier).await?, version(&own).await?);
+            let from = version(earlier).await?;
+            let to = version(&own).await?;
             cluster.journal.remark(format!("from {from} to {to}"));
             found_with(cluster, earlier).await?;
         }

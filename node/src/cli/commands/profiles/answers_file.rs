@@ -80,7 +80,8 @@ fn of_workbook(saved: &[u8]) -> Result<Answers, String> {
     // A cell beside the table is a note, not a sign of a wrong separator.
     let mut answers = people(ColumnPositions { width: usize::MAX, ..columns }, rows);
     for other in sheets.iter().filter(|other| other.name != sheet.name) {
-        let (read, other) = (plain(&sheet.name), plain(&other.name));
+        let read = plain(&sheet.name);
+        let other = plain(&other.name);
         answers.warnings.push(format!(
             "only the sheet {read} was read; if {other} has answers too, save it as a file of its own"
         ));
@@ -139,7 +140,9 @@ fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
 fn people(places: ColumnPositions, rows: impl Iterator<Item = Row>) -> Answers {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
     let mut people: Vec<(String, Vec<Value>, usize)> = Vec::new();
-    let (mut faults, mut faulty, mut nameless) = (Vec::new(), BTreeSet::new(), 0_usize);
+    let mut faults = Vec::new();
+    let mut faulty = BTreeSet::new();
+    let mut nameless = 0_usize;
     for row in rows.filter(|row| !row.is_empty()) {
         match answer_of(places, &row) {
             Ok([user, question, answer]) => {
@@ -186,7 +189,8 @@ fn people(places: ColumnPositions, rows: impl Iterator<Item = Row>) -> Answers {
 }
 
 fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
-    let (mut batches, mut bytes): (Vec<Vec<Value>>, _) = (Vec::new(), 0);
+    let mut batches: Vec<Vec<Value>> = Vec::new();
+    let mut bytes = 0;
     for person in people {
         let size = person.to_string().len();
         match batches.last_mut() {

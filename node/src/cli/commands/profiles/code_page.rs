@@ -17,7 +17,8 @@ pub(super) fn text(
             .map_err(|why| why.to_string());
     }
     let decoded = decode(saved).map_err(|why| format!("{why}, or name its code page with --encoding"))?;
-    let (assumption, text) = (decoded.assumption(), Zeroizing::new(decoded.text));
+    let assumption = decoded.assumption();
+    let text = Zeroizing::new(decoded.text);
     let Some(assumption) = assumption else { return Ok((text, None)) };
     let is_utf8 = |line: &[u8]| !line.is_ascii() && str::from_utf8(line).is_ok();
     if let Some(index) = saved.split(|byte| *byte == b'\n').position(is_utf8) {

@@ -60,7 +60,8 @@ pub(crate) fn answers_files(data: &[u8]) {
 /// Writes the answers as a table and reads that. Returns how many there are.
 fn taken_again(answers: &Answers) -> usize {
     assert_eq!(answers.left_out == 0, answers.faults.is_empty());
-    let (mut table, mut count) = (COLUMNS.to_owned(), 0);
+    let mut table = COLUMNS.to_owned();
+    let mut count = 0;
     for person in answers.batches.iter().flatten() {
         for answer in person.get("answers").and_then(Value::as_array).into_iter().flatten() {
             let cells = [person.get("user"), answer.get("question"), answer.get("answer")];

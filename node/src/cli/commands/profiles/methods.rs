@@ -30,7 +30,8 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
         MethodsCommand::Passcode(args) => passcode(&args).await,
         MethodsCommand::FirstPassword(args) => first_password(&args).await,
         MethodsCommand::WithdrawPasscode(ListMethodsArgs { output, user }) => {
-            let (body, what) = (json!({ "name": user }), "registered; the passcode is withdrawn");
+            let body = json!({ "name": user });
+            let what = "registered; the passcode is withdrawn";
             of_user(&output, "/api/v1/methods/withdraw-passcode", &body, what).await
         }
         MethodsCommand::Report(output) => report(&output).await,
@@ -134,7 +135,9 @@ struct Problem {
 
 async fn report(output: &Output) -> Result<(), Failure> {
     let mut download = Client::of(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
-    let (mut lines, mut last, mut users) = (Lines::default(), Line::default(), Vec::new());
+    let mut lines = Lines::default();
+    let mut last = Line::default();
+    let mut users = Vec::new();
     if !output.json {
         answer("user,dn")?;
     }

@@ -58,7 +58,8 @@ impl Iterator for Rows<'_> {
         if self.left.is_empty() {
             return None;
         }
-        let (line, mut cells) = (self.line, Vec::new());
+        let line = self.line;
+        let mut cells = Vec::new();
         loop {
             let is_blank = |character: char| character == ' ' && self.separator != ' ';
             let cell = match self.left.trim_start_matches(is_blank).strip_prefix('"') {
@@ -92,7 +93,8 @@ impl Iterator for Rows<'_> {
 impl<'a> Rows<'a> {
     /// The text before the closing quotation mark, and the text after it.
     fn quoted(&self, text: &'a str) -> Option<(String, &'a str)> {
-        let (mut cell, mut left) = (String::new(), text);
+        let mut cell = String::new();
+        let mut left = text;
         let after = loop {
             let (part, after) = left.split_once('"')?;
             cell.push_str(part);

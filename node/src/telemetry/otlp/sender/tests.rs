@@ -18,7 +18,8 @@ fn senders(endpoint: &str) -> (Outbox, [Sender; 2]) {
     let collector = Arc::new(Collector::new(&settings).ok().unwrap());
     let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
     let sender = |signal, inbox| {
-        let (collector, counts) = (Arc::clone(&collector), Arc::clone(&counts));
+        let collector = Arc::clone(&collector);
+        let counts = Arc::clone(&counts);
         Sender::new(signal, inbox, collector, Resource::default(), counts, Arc::clone(&trouble))
     };
     (outbox, [sender(Signal::Logs, inboxes.logs), sender(Signal::Traces, inboxes.traces)])
@@ -81,7 +82,8 @@ async fn half_a_collector() -> String {
     let url = format!("http://{}", listener.local_addr().unwrap());
     tokio::spawn(async move {
         while let Ok((mut stream, _)) = listener.accept().await {
-            let (mut asked, mut buffer) = (Vec::new(), [0; 4096]);
+            let mut asked = Vec::new();
+            let mut buffer = [0; 4096];
             let whole = |asked: &[u8]| {
                 let text = String::from_utf8_lossy(asked).to_lowercase();
                 let (head, _) = text.split_once("\r\n\r\n")?;

@@ -165,7 +165,8 @@ impl Colour {
     /// The contrast ratio of WCAG 2.2: 1 to 21.
     #[must_use]
     pub fn contrast(self, other: Self) -> f64 {
-        let (one, other) = (self.luminance(), other.luminance());
+        let one = self.luminance();
+        let other = other.luminance();
         (one.max(other) + 0.05) / (one.min(other) + 0.05)
     }
 }

@@ -102,8 +102,8 @@ fn changing_a_password_needs_the_old_one() {
 
 #[test]
 fn a_way_back_stands_before_what_may_fail() {
-    let (back, unlock) =
-        (Activity::RestartOnError(RestartOnError {}), Activity::UnlockAccount(UnlockAccount::default()));
+    let back = Activity::RestartOnError(RestartOnError {});
+    let unlock = Activity::UnlockAccount(UnlockAccount::default());
     let asks = questions(AskedQuestions::All);
     assert_eq!(problems(vec![asks.clone(), back.clone(), unlock.clone()]), []);
     assert_eq!(problems(vec![asks, unlock, back]), [WorkflowProblem::RestartsNothing(3)]);
@@ -119,8 +119,8 @@ fn mail_code(digits: u8, life: Span) -> AuthenticationMethod {
 
 #[test]
 fn settings_out_of_their_bounds_are_refused_where_they_stand() {
-    let (unlock, asks) =
-        (|| Activity::UnlockAccount(UnlockAccount::default()), || questions(AskedQuestions::All));
+    let unlock = || Activity::UnlockAccount(UnlockAccount::default());
+    let asks = || questions(AskedQuestions::All);
     for (difficulty, pause, right) in [
         (8, Span(0), true),
         (22, Span::minutes(1), true),
@@ -151,7 +151,8 @@ fn methods_are_a_choice_among_different_ones_each_valid_and_prove_no_password() 
         problems(vec![Activity::AuthenticationMethods(AuthenticationMethods::any_of(offered)), then])
     };
     let unlock = || Activity::UnlockAccount(UnlockAccount::default());
-    let (all, none) = (asks(AskedQuestions::All), asks(AskedQuestions::Random(0)));
+    let all = asks(AskedQuestions::All);
+    let none = asks(AskedQuestions::Random(0));
     let code = mail_code(6, Span::minutes(5));
     assert_eq!(of(&[&all, &password, &code], unlock()), []);
     for too_few in [&[][..], &[&password], &[&all, &all]] {

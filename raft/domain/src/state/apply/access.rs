@@ -10,7 +10,8 @@ use crate::types::ids::{ApiTokenId, JoinTokenId, NodeId};
 
 impl Change<'_> {
     pub(super) fn create_join_token(&mut self, token: JoinToken) -> Outcome {
-        let (id, role) = (token.id, token.role);
+        let id = token.id;
+        let role = token.role;
         if self.state.join_tokens.contains_key(&id) {
             return Err(Rejection::TokenInvalid);
         }

@@ -24,7 +24,8 @@ fn is_removal(record: &AuditRecord) -> bool {
 impl State {
     /// The credentials of a user.
     pub fn credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
-        let (first, last) = (CredentialId(Uuid::nil()), CredentialId(Uuid::max()));
+        let first = CredentialId(Uuid::nil());
+        let last = CredentialId(Uuid::max());
         self.credentials.range((subject, first)..=(subject, last)).map(|(_, credential)| &**credential)
     }
 

@@ -219,7 +219,8 @@ mod tests {
             expires_at: None,
         };
         apply(&mut state, 22, Action::CreateApiToken(api));
-        let (subject, life) = (KeyedHash([7; 32]), Span::hours(1));
+        let subject = KeyedHash([7; 32]);
+        let life = Span::hours(1);
         apply(&mut state, 23, Action::AssignPasscode { subject, secret: KeyedHash([8; 32]), life });
         apply(&mut state, 21, Action::CreateReplacement { token: token(5), replaces: NodeId(1) });
         state

@@ -18,7 +18,8 @@ impl State {
     }
 
     fn exchanges_of(&self, subject: KeyedHash) -> impl Iterator<Item = &Exchange> {
-        let (first, last) = (ExchangeId(Uuid::nil()), ExchangeId(Uuid::max()));
+        let first = ExchangeId(Uuid::nil());
+        let last = ExchangeId(Uuid::max());
         self.exchanges.range((subject, first)..=(subject, last)).map(|(_, exchange)| exchange)
     }
 }

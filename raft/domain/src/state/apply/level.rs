@@ -10,7 +10,8 @@ use std::collections::BTreeSet;
 
 impl Change<'_> {
     pub(super) fn raise_level(&mut self, from: FeatureLevel, to: FeatureLevel, asked: &[NodeId]) -> Outcome {
-        let (level, asked) = (self.state.level, asked.iter().copied().collect::<BTreeSet<_>>());
+        let level = self.state.level;
+        let asked = asked.iter().copied().collect::<BTreeSet<_>>();
         let all_asked =
             self.state.instances.values().all(|node| node.is_removed() || asked.contains(&node.id));
         if from != level || to != level.next() || !all_asked {

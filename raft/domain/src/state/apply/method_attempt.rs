@@ -204,7 +204,8 @@ impl Change<'_> {
         id: KeyedHash,
         mut methods: BTreeSet<GuessableMethod>,
     ) {
-        let (at, mut failures) = (self.at, 0);
+        let at = self.at;
+        let mut failures = 0;
         let browsers = self.state.known_browsers.entry(subject).or_default();
         browsers.retain(|browser| at < browser.until && browser.failures < KnownBrowser::MAX_FAILURES);
         for former in browsers.extract_if(.., |browser| browser.id == id) {

@@ -79,7 +79,8 @@ impl Change<'_> {
         let Some(status) = status else { return Ok(Effect::Done) };
         for now in &status.controllers {
             if !before.iter().any(|one| one.name == now.name && one.enforcement == now.enforcement) {
-                let (controller, enforcement) = (now.name.clone(), now.enforcement);
+                let controller = now.name.clone();
+                let enforcement = now.enforcement;
                 self.audit(AuditEvent::ControllerChanged { controller, enforcement }, None);
             }
         }

@@ -69,7 +69,8 @@ impl State {
             }),
             _ => None,
         };
-        let (event, outcome) = (record.event.flat_name(), record.event.outcome());
+        let event = record.event.flat_name();
+        let outcome = record.event.outcome();
         let flat = FlatRecord { record, opening, event, outcome };
         match opening {
             _ if flat.locks() => FlatRecord { event: "attempt.last", ..flat },

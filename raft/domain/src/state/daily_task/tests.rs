@@ -96,7 +96,8 @@ fn runs(
 
 #[test]
 fn everybody_is_invited_when_the_rule_begins_and_newcomers_a_day_later() {
-    let (rule, day) = (ReminderRule::on([7]), Span::hours(24));
+    let rule = ReminderRule::on([7]);
+    let day = Span::hours(24);
     let config = config(Some(rule.clone()));
     let plans = plans(&config, (0..10).map(|number| START.plus(Span(number * day.0))));
     let id = config.policies[0].id;
@@ -133,9 +134,11 @@ fn a_rule_that_was_off_for_a_while_invites_nobody_again() {
 
 #[test]
 fn a_password_is_told_of_as_many_days_before_as_the_rule_says_at_the_latest() {
-    let (rule, day) = (ReminderRule::on([1, 7]), Span::hours(24));
+    let rule = ReminderRule::on([1, 7]);
+    let day = Span::hours(24);
     let expires = START.plus(Span(9 * day.0 + HOUR.0));
-    let (mut last, mut left) = (None, Vec::new());
+    let mut last = None;
+    let mut left = Vec::new();
     for number in 0..12 {
         let now = START.plus(Span(number * day.0));
         let plan =
@@ -197,7 +200,8 @@ fn nobody_is_invited_while_the_clock_is_behind_the_last_run() {
 
 #[test]
 fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
-    let (rule, month) = (ReminderRule::on([1]), Span::hours(30 * 24));
+    let rule = ReminderRule::on([1]);
+    let month = Span::hours(30 * 24);
     let config = config(Some(rule.clone()));
     let ahead = TaskPlan::next(TASK, None, START.plus(month), &config).unwrap();
     let next = TaskPlan::next(TASK, Some(&ahead), START, &config).unwrap();

@@ -45,7 +45,8 @@ impl<'s> MethodOverview<'s> {
     }
 
     pub(super) async fn read(context: &Context<'_>, settings: &'s RegisterMethods) -> Result<Self, Failure> {
-        let (ports, user) = (&context.app.ports, context.known_user()?);
+        let ports = &context.app.ports;
+        let user = context.known_user()?;
         let state = ports.current().await?;
         let credentials = credentials::list(ports, &state, context.subject());
         let has_passkeys = settings.offered.contains(&Registrable::Passkey);
@@ -119,7 +120,8 @@ impl<'s> MethodOverview<'s> {
 
     fn group(&self, what: Registrable, may_change: bool, texts: &Texts) -> Group {
         let row = |listed: &CredentialSummary| {
-            let (called, history) = (texts.say(&listed.called()), texts.say(&listed.history()));
+            let called = texts.say(&listed.called());
+            let history = texts.say(&listed.history());
             let row = if may_change {
                 Field::button(remove(listed), texts.text("methods-remove"), called)
             } else {

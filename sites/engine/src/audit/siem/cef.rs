@@ -11,7 +11,8 @@ pub fn line(record: &SiemRecord) -> String {
 }
 
 fn write(record: &SiemRecord) -> String {
-    let (time, seq) = (record.time.0.to_string(), record.seq.to_string());
+    let time = record.time.0.to_string();
+    let seq = record.seq.to_string();
     let node = record.node.map(|node| node.to_string());
     let standard = [
         ("rt", Some(time.as_str())),
@@ -36,7 +37,8 @@ fn write(record: &SiemRecord) -> String {
         .filter_map(|(key, label, text)| Some(format!("{key}Label={label} {key}={}", value(text?))));
     let extension = standard.chain(custom).collect::<Vec<_>>().join(" ");
     let severity = if record.went_wrong() { 5 } else { 1 };
-    let (event, name) = (record.event, header(&record.text));
+    let event = record.event;
+    let name = header(&record.text);
     format!("CEF:0|{PRODUCT}|{PRODUCT}|{VERSION}|{event}|{name}|{severity}|{extension}")
 }
 

@@ -5,7 +5,8 @@ use passquorum_domain::config::ReportKind;
 
 const REPORTS: [Named; ReportKind::ALL.len()] = {
     let mut all = [named("", ""); ReportKind::ALL.len()];
-    let (mut kinds, mut rest) = (ReportKind::ALL.as_slice(), all.as_mut_slice());
+    let mut kinds = ReportKind::ALL.as_slice();
+    let mut rest = all.as_mut_slice();
     while let ([kind, more_kinds @ ..], [entry, more @ ..]) = (kinds, rest) {
         *entry = named(kind.name(), kind.title());
         (kinds, rest) = (more_kinds, more);

@@ -58,7 +58,8 @@ pub enum FactorTurn {
 /// An operator who needs a second factor is refused, as programs of earlier releases expect. The refusal has the run for it.
 pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<SignedIn, ApiRefusal> {
     let SignIn { name, password, language } = typed;
-    let (ports, texts) = (&app.ports, app.texts_in(language.as_ref()));
+    let ports = &app.ports;
+    let texts = app.texts_in(language.as_ref());
     let refusal = |failure: Failure| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now());
     let form = Form::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
     let mut problems = Problems::default();
@@ -90,7 +91,8 @@ pub async fn pass_factor(
     visitor: &Visitor,
     request: FactorRequest,
 ) -> Result<FactorTurn, ApiRefusal> {
-    let (FactorRequest { run, fields, method }, ports) = (request, &app.ports);
+    let FactorRequest { run, fields, method } = request;
+    let ports = &app.ports;
     let refusal_in =
         |texts: &Texts, failure: Failure| ApiRefusal::of(&failure, visitor.request(), texts, ports.now());
     let mut pending = PendingSignIn::open(ports, visitor.browser(), &run, Site::Helpdesk)

@@ -25,7 +25,8 @@ const MARGIN: Duration = Duration::from_secs(1);
 
 impl Messages<'_> {
     pub(crate) async fn answer(self, claim: &Claim<'_>, form: &Form) -> Result<Answered, Failure> {
-        let (message, typed) = (self.open_message(claim).await?, form.text(CODE).unwrap_or("").trim());
+        let message = self.open_message(claim).await?;
+        let typed = form.text(CODE).unwrap_or("").trim();
         match message {
             None if self.0.sends() => Ok(Answered::Not(MethodOutcome::wrong("", Key("provider-expired")))),
             Some(id) if self.0.has_own_code() => self.own_code(claim, id, typed).await,
@@ -86,7 +87,8 @@ impl Messages<'_> {
         message: Option<ExchangeId>,
         typed: MailCodeText,
     ) -> Result<Option<Recipient>, Failure> {
-        let (client, lookup) = (self.client(claim.app)?, Lookup::of(claim.owner(), self.0).await?);
+        let client = self.client(claim.app)?;
+        let lookup = Lookup::of(claim.owner(), self.0).await?;
         let known = match message {
             Some(message) => Some(self.sent(claim, message).await?.recipient),
             None => None,
@@ -136,8 +138,8 @@ impl Messages<'_> {
 
     /// None if the user has not decided within the provider's timeout. Fails if the last question failed.
     async fn verdict(self, claim: &Claim<'_>, recipient: &Recipient) -> Result<Option<bool>, Failure> {
-        let (client, end) =
-            (self.client(claim.app)?, Instant::now() + Duration::from_millis(self.0.timeout.0));
+        let client = self.client(claim.app)?;
+        let end = Instant::now() + Duration::from_millis(self.0.timeout.0);
         loop {
             let answer = client.poll(&recipient.values).await;
             if matches!(answer, Ok(Some(_))) || Instant::now() + POLL >= end {

@@ -49,7 +49,8 @@ impl Lookup {
 
     /// The recipient, or why there is none.
     pub(super) async fn recipient(self) -> Result<Result<Recipient, String>, Failure> {
-        let (provider, mut wanted) = (&self.provider, BTreeSet::new());
+        let provider = &self.provider;
+        let mut wanted = BTreeSet::new();
         let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
         wanted.extend(provider.uses(Parameter::Account).then_some(provider.user_attribute));
         wanted.extend(provider.phone_attributes.iter().filter(|_| self.own.is_none()));
@@ -61,7 +62,8 @@ impl Lookup {
     }
 
     fn among(&self, found: &BTreeMap<UserAttribute, String>) -> Result<Recipient, String> {
-        let (provider, mut recipient) = (&self.provider, Recipient::default());
+        let provider = &self.provider;
+        let mut recipient = Recipient::default();
         if provider.uses(Parameter::Account) {
             let account =
                 found.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));

@@ -54,8 +54,9 @@ impl Messages<'_> {
         let attempt = self.admit(claim, id).await?;
         let mut lookup = Lookup::of(claim.owner(), self.0).await?;
         lookup.own = to.map(|to| (None, to)).or(lookup.own);
-        let (client, usual, number) =
-            (self.client(claim.app)?, self.usual_message(claim), number(claim, id)?);
+        let client = self.client(claim.app)?;
+        let usual = self.usual_message(claim);
+        let number = number(claim, id)?;
         let code = self.0.has_own_code().then(|| self.code(claim, id)).transpose()?;
         // An administrator's own message has no translations.
         let texts = if self.0.message.is_empty() { &claim.texts } else { &claim.app.texts_in(None) };
@@ -102,7 +103,8 @@ impl Messages<'_> {
     }
 
     pub(super) fn client(self, app: &App) -> Result<ProviderClient, Failure> {
-        let (ports, tokens) = (&app.ports, app.provider_tokens.clone());
+        let ports = &app.ports;
+        let tokens = app.provider_tokens.clone();
         let mut password = Zeroizing::new(String::new());
         if let Some(sealed) = &self.0.password {
             let clear = ports.vault.open(Purpose::ServiceSecret, &self.0.context(), sealed)?;
@@ -118,8 +120,8 @@ impl Messages<'_> {
     }
 
     fn usual_message(self, claim: &Claim<'_>) -> String {
-        let (code, organisation) =
-            (Parameter::Code.written().to_owned(), claim.config.general.organisation.clone());
+        let code = Parameter::Code.written().to_owned();
+        let organisation = claim.config.general.organisation.clone();
         claim.texts.say(&match (self.0.has_own_code(), self.0.channel) {
             (true, Channel::Call) => Key("provider-message-call").with("code", code),
             (true, _) => Key("provider-message-code").with("code", code).with("organisation", organisation),

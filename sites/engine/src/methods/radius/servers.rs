@@ -49,11 +49,14 @@ pub(super) async fn ask_in_turn(
     question: &Question,
     time: Span,
 ) -> Result<(HostPort, Answer), String> {
-    let (end, last, mut causes) = (after(time), after(LONGEST), Vec::new());
+    let end = after(time);
+    let last = after(LONGEST);
+    let mut causes = Vec::new();
     for server in servers.into_iter().take_while(|_| Instant::now() < end) {
         let began = Instant::now();
         let more = Duration::from_millis(if server.pushes { push_time(server.timeout).0 } else { 0 });
-        let (end, last) = (end + more, last + more);
+        let end = end + more;
+        let last = last + more;
         let answer = ask(app, &server, question, end).await;
         app.radius_health.note(&server.address, answer.is_ok());
         match answer {

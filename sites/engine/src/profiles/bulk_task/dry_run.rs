@@ -71,13 +71,15 @@ pub async fn dry_run(
     selection: &BulkSelection,
     measures: Measures,
 ) -> Result<DryRun, Failure> {
-    let (state, config) = (ports.current().await?, ports.current_config().await?);
+    let state = ports.current().await?;
+    let config = ports.current_config().await?;
     let directory = ports.directories.open(connection.id).await?;
     let objects = [selection.groups.as_slice(), &selection.ous].concat();
     if let Some(missing) = directory.missing(&objects).await?.first() {
         return Err(Failure::bad_input(format!("{missing} does not exist in {}.", connection.alias)));
     }
-    let (mut listed, mut left_out) = (BTreeMap::new(), Vec::new());
+    let mut listed = BTreeMap::new();
+    let mut left_out = Vec::new();
     let find = async |typed: String| (named(&*directory, &config, connection, &typed).await, typed);
     let mut found = stream::iter(selection.names.clone()).map(find).buffered(CONCURRENT_USERS);
     while let Some((user, typed)) = found.next().await {

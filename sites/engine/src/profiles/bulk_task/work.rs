@@ -71,7 +71,8 @@ impl Work<'_> {
     /// The records about single users name the administrator who requested the task.
     async fn commit(&self, step: BulkStep) -> Result<(), Failure> {
         let detail = Some(self.ports.seal_detail(&format!("bulk task {}", self.id))?);
-        let (actor, action) = (self.task.requested.by.clone(), Action::BulkTask { id: self.id, step });
+        let actor = self.task.requested.by.clone();
+        let action = Action::BulkTask { id: self.id, step };
         self.ports.commit_with(actor, action, detail).await.map(drop)
     }
 
@@ -100,7 +101,8 @@ impl Work<'_> {
 
     /// Changes one user in the directory. Fails if the next try may succeed, so that the task waits for it.
     async fn change(&self, guid: ObjectGuid) -> Result<UserResult, Failure> {
-        let (user, measures) = (user_in(self.task.plan.connection, guid), self.task.plan.measures);
+        let user = user_in(self.task.plan.connection, guid);
+        let measures = self.task.plan.measures;
         let forced = if measures.force_change { self.force_change(&user).await } else { Ok(false) };
         let mut problems = Vec::new();
         let forced_change = result("Password change", forced, &mut problems)?;

@@ -92,7 +92,8 @@ async fn one(
     let Some((policy, matched)) = users::serving(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
     };
-    let (user, directory) = (matched.record.user.clone(), Arc::clone(&matched.directory));
+    let user = matched.record.user.clone();
+    let directory = Arc::clone(&matched.directory);
     let answers =
         match answers.into_iter().map(|given| taken(&policy.qa, given)).collect::<Result<Vec<_>, _>>() {
             Ok(answers) => answers,
@@ -177,7 +178,9 @@ async fn registered(
 ) -> Result<QaProfile, Failure> {
     let mut salts = vec![[0; 16]; answers.len()];
     salts.iter_mut().for_each(|salt| context.ports.entropy.fill(salt));
-    let (mut salts, cost, level) = (salts.into_iter(), *cost, context.ports.consensus.local().level());
+    let mut salts = salts.into_iter();
+    let cost = *cost;
+    let level = context.ports.consensus.local().level();
     let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
     Ok(hasher.run(register).await??)
 }

@@ -64,7 +64,8 @@ async fn one(
     always: bool,
     rewritten: Rewritten,
 ) -> Result<Outcome, Stopped> {
-    let (user, name) = (&listed.user, name_of(connection, &listed.account));
+    let user = &listed.user;
+    let name = name_of(connection, &listed.account);
     let failed = |code, why: &str| Ok(Outcome::Failed(UserProblem::new(&name, code, why)));
     let state = context.ports.consensus.local();
     let sealing = state.keys().map(|keys| keys.sealing);

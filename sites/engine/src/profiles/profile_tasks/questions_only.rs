@@ -95,7 +95,8 @@ async fn of_domain(
     connection: &DomainConnection,
     report: &mut Report<'_>,
 ) -> Result<(), Stopped> {
-    let (state, directory) = (ports.current().await?, ports.directories.open(connection.id).await?);
+    let state = ports.current().await?;
+    let directory = ports.directories.open(connection.id).await?;
     let directory = &*directory;
     let mut pages =
         directory.list(&Listing { profile: HavingProfile::Anywhere, ..Listing::default() }).await?;

@@ -97,7 +97,9 @@ pub async fn unregister(
     let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential that was registered before the task.
     let has_credentials = context.ports.current().await?.all_credentials().next().is_some();
-    let (mut listings, mut others, mut of) = (Vec::new(), Vec::new(), 0);
+    let mut listings = Vec::new();
+    let mut others = Vec::new();
+    let mut of = 0;
     for listing in selection.listings() {
         // Continue with the groups and OUs that exist: their users have left in any case.
         if matches!(selection, RemovalSelection::Leavers { .. }) && !is_there(&*directory, &listing).await? {
@@ -166,7 +168,8 @@ async fn without_profile(
     listing: &Listing,
     listener: &mut Listener,
 ) -> Result<Vec<ListedUser>, Stopped> {
-    let (state, mut found) = (context.ports.consensus.local(), BTreeMap::new());
+    let state = context.ports.consensus.local();
+    let mut found = BTreeMap::new();
     let mut pages = directory.list(&Listing { profile: HavingProfile::OrNot, ..listing.clone() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
@@ -283,7 +286,8 @@ async fn is_spared(
     match belonging.gone.first().filter(|_| belonging.to.is_empty()) {
         Some(gone) => {
             tracing::error!(%gone, "a scope excludes a group or OU that does not exist; correct the scope");
-            let (reason, retry) = (DirectoryReason::NotFound, Retry::Pointless);
+            let reason = DirectoryReason::NotFound;
+            let retry = Retry::Pointless;
             Err(DirectoryError {
                 dc: record.user.dc.clone(),
                 operation: "read scope",
@@ -326,7 +330,8 @@ async fn one(
     listed: ListedUser,
     removal: &Removal<'_>,
 ) -> Result<Plan, Stopped> {
-    let (user, name) = (&listed.user, name_of(connection, &listed.account));
+    let user = &listed.user;
+    let name = name_of(connection, &listed.account);
     // Credentials belong to this realm, whatever the attribute holds.
     let had_credentials = remove_credentials(context, &listed, &name, removal).await?;
     let held = match directory.read_profile(user).await {

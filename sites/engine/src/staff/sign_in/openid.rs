@@ -96,7 +96,9 @@ impl AuthorizationRequest {
 
     /// Takes the return from the issuer. The attempt counts against its source, since no name is known before it.
     pub async fn finish(&self, app: &App, visitor: &Visitor, form: &Form) -> Result<SignInOutcome, Failure> {
-        let (ports, browser, origin) = (&app.ports, visitor.browser(), visitor.origin());
+        let ports = &app.ports;
+        let browser = visitor.browser();
+        let origin = visitor.origin();
         if ports.now() >= self.expires {
             return Err(failure(Refused::Stale));
         }
@@ -107,7 +109,8 @@ impl AuthorizationRequest {
         let note = format!("{} at the issuer {}", origin, self.issuer.as_str());
         let (exchanges, id) = self.exchange(ports, browser, note.clone())?;
         let keep = {
-            let (ports, issuer) = (ports.clone(), at.issuer.clone());
+            let ports = ports.clone();
+            let issuer = at.issuer.clone();
             move |identity| Answer::of(identity, &issuer, &ports)
         };
         let answer = match at.redeem(app, &exchanges, id, grant, keep).await? {
@@ -137,7 +140,8 @@ impl AuthorizationRequest {
         let exchanges = Exchanges { subject, actor: Actor::User(subject), ..exchanges };
         let identified =
             Identified { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };
-        let (ports, site) = (ports.clone(), self.site);
+        let ports = ports.clone();
+        let site = self.site;
         let work = async move {
             let admitted = admit(&ports, &config, site, identified, origin).await;
             Ok(admitted.and_then(|admission| entered(&ports, browser, admission, answer.signed_in)))
@@ -171,7 +175,8 @@ impl AuthorizationRequest {
         browser: BrowserId,
         note: String,
     ) -> Result<(Exchanges<'p>, ExchangeId), Failure> {
-        let (subject, until) = (self.draw(ports, browser, "subject")?, self.expires.plus(STAFF_SESSION));
+        let subject = self.draw(ports, browser, "subject")?;
+        let until = self.expires.plus(STAFF_SESSION);
         // The visitor can choose the trip's own id, but not this one.
         let id = ExchangeId(Uuid::from_bytes(subject.0.first_chunk().copied().unwrap_or_default()));
         Ok((Exchanges { ports, subject, actor: Actor::Anonymous, note, until }, id))

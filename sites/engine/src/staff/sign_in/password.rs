@@ -53,7 +53,8 @@ pub async fn sign_in(
     site: Site,
     TypedCredentials { name, password, passcode }: &TypedCredentials,
 ) -> Result<Admission, Failure> {
-    let (ports, source) = (&app.ports, visitor.origin());
+    let ports = &app.ports;
+    let source = visitor.origin();
     let from_source = limits::count_source(ports, source).await?;
     let config = ports.current_config().await?;
     let note = format!("{name} from {source}");
@@ -93,7 +94,8 @@ pub async fn sign_in(
             return Err(refuse(ports, site, &note, why).await);
         }
     };
-    let (matches, settings) = (&member.matches, &config.general.factors.staff);
+    let matches = &member.matches;
+    let settings = &config.general.factors.staff;
     let with_role = member.with_role(&config, site).await?;
     let elsewhere = match with_role {
         Some(_) => None,

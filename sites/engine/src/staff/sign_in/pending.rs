@@ -279,8 +279,8 @@ impl SigningIn<'_> {
     ) -> Result<Vec<(Factor, String)>, Failure> {
         let mut offered = Vec::new();
         for factor in pending.accepted(config) {
-            let (method, claim) =
-                (method(&factor, &config.general.factors)?, self.claim(config, pending, &factor)?);
+            let method = method(&factor, &config.general.factors)?;
+            let claim = self.claim(config, pending, &factor)?;
             if claim.is_stranger || method.is_registered(claim.owner()).await? {
                 offered.push((factor, method.label(&self.texts)));
             }
@@ -295,7 +295,8 @@ impl SigningIn<'_> {
         claim: &Claim<'_>,
         factor: Factor,
     ) -> Result<String, Failure> {
-        let (ports, at) = (self.app.ports.clone(), self.app.ports.now());
+        let ports = self.app.ports.clone();
+        let at = self.app.ports.now();
         let proof = match pending.first.clone() {
             Some(first) => SignInProof { at, second_factor: Some(factor), ..first },
             None => SignInProof { at, way: SignInMethod::Passkey, second_factor: None, claimed: None },
@@ -324,7 +325,8 @@ impl SigningIn<'_> {
             record_sign_in(&ports, &staff, &note).await.map_err(|failure| failure.to_string())?;
             Ok(session)
         };
-        let (exchanges, id) = (claim.exchanges(), ExchangeId(pending.id));
+        let exchanges = claim.exchanges();
+        let id = ExchangeId(pending.id);
         exchanges.start(id, ExchangeKind::SignIn, work).await?;
         exchanges.result(id, SIGN_IN_TIMEOUT).await.map_err(|failure| match failure.code {
             ErrorCode::ServiceFailed => Failure { cause: failure.cause, ..expired() },

@@ -191,7 +191,8 @@ impl Staff {
         if ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return Ok(());
         }
-        let (site, until) = (self.site, ports.now().plus(STAFF_SESSION));
+        let site = self.site;
+        let until = ports.now().plus(STAFF_SESSION);
         let action = Action::EndSession { session, site, subject: Some(self.subject), until };
         let detail = Some(ports.seal_detail(&format!("{}: {why}", self.display_name))?);
         ports.commit_with(self.actor(), action, detail).await.map(drop)

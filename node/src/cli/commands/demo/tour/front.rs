@@ -133,7 +133,8 @@ mod tests {
 
     #[test]
     fn only_its_own_host_and_origin_are_admitted() {
-        let (front, host) = (Front::new(8453), ("host", "localhost:8453"));
+        let front = Front::new(8453);
+        let host = ("host", "localhost:8453");
         assert!(
             front.admits(&headers(&[host]))
                 && front.admits(&headers(&[host, ("origin", "http://localhost:8453")]))

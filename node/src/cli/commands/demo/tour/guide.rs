@@ -128,7 +128,8 @@ fn code() -> String {
 impl Guide {
     async fn nodes(&self) -> Vec<NodeState> {
         let state = async |node: &DemoNode| {
-            let (client, is_running) = (Client::of(node.config.data.clone()), node.pid().is_some());
+            let client = Client::of(node.config.data.clone());
+            let is_running = node.pid().is_some();
             let status = tokio::time::timeout(STATUS_TIMEOUT, client.get::<NodeStatus>("/status")).await;
             let badge = match status.ok().and_then(Result::ok).map(|status| status.cluster) {
                 _ if !is_running => ("bad", "Stopped"),

@@ -80,7 +80,8 @@ impl<'a> SampleHistory<'a> {
                 .map(|user| self.keyring.keyed_hash(Purpose::Subject, &user.user.guid.0))
                 .collect::<Result<Vec<_>, _>>()
         };
-        let (samples, operators) = (subjects(SAMPLE)?, subjects("hugo")?);
+        let samples = subjects(SAMPLE)?;
+        let operators = subjects("hugo")?;
         for alice in subjects("alice")? {
             self.register(alice, CredentialKind::App, app_key()).await?;
         }
@@ -140,7 +141,8 @@ impl<'a> SampleHistory<'a> {
             )
             .await?;
             if visit == 0 && day.is_multiple_of(6) {
-                let (mail, result) = (MailId(fresh_uuid(&SystemEntropy)), MailResult::Refused { code: 550 });
+                let mail = MailId(fresh_uuid(&SystemEntropy));
+                let result = MailResult::Refused { code: 550 };
                 self.record(Actor::Realm, AuditEvent::MailClosed(mail, result), Some(user)).await?;
             }
         }
@@ -212,8 +214,8 @@ impl<'a> SampleHistory<'a> {
     }
 
     async fn propose(&self, actor: Actor, action: Action) -> Result<(), Failure> {
-        let (at, detail) =
-            (self.clock.now(), self.keyring.seal(Purpose::AuditDetail, &[], DETAIL.as_bytes())?);
+        let at = self.clock.now();
+        let detail = self.keyring.seal(Purpose::AuditDetail, &[], DETAIL.as_bytes())?;
         let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
         self.cluster.propose(Command { request, at, actor, detail: Some(detail), action }).await??;
         Ok(())

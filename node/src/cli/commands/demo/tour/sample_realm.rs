@@ -56,7 +56,8 @@ fn with_system(mut config: RealmConfig, system: ConnectedSystem) -> RealmConfig 
 fn seed(passwords_set: Timestamp) -> Seed {
     let mut seed = Seed::demo();
     for (number, department) in (1..=SAMPLE_USERS).zip(DEPARTMENTS.iter().cycle()) {
-        let (account, name) = (format!("{SAMPLE}{number:03}"), format!("Sample User {number:03}"));
+        let account = format!("{SAMPLE}{number:03}");
+        let name = format!("Sample User {number:03}");
         let user = Person::new(&account, &name, &fresh_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
         seed.people.push(user.working_in(department, &format!("+44 20 7946 0{}", 500 + number)));
     }

@@ -133,7 +133,8 @@ fn many_people_come_in_batches() {
 #[test]
 fn another_code_page_is_read_when_it_is_named_and_never_guessed_in_silence() {
     let table = |answer: &[u8]| [b"user,question,answer\nbob,Town?,", answer, b"\n"].concat();
-    let (russian, western) = (table(b"\xcc\xee\xf1\xea\xe2\xe0"), table(b"K\xf6ln"));
+    let russian = table(b"\xcc\xee\xf1\xea\xe2\xe0");
+    let western = table(b"K\xf6ln");
     assert_eq!(
         parse(&russian, "f", Some("windows-1251")).unwrap().batches[0][0]["answers"][0]["answer"],
         "Москва"

@@ -41,8 +41,8 @@ pub fn first_administrator(ports: &Ports, browser: BrowserId, subject: KeyedHash
 impl SigningIn<'_> {
     /// The accepted factors that the user could register here. An app comes first, since it works at any address of the site.
     pub(super) fn registrable(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
-        let (accepted, may_enrol) =
-            (pending.accepted(config), pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH));
+        let accepted = pending.accepted(config);
+        let may_enrol = pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH);
         REGISTRABLE.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
@@ -69,7 +69,8 @@ impl SigningIn<'_> {
         config: &'c RealmConfig,
         pending: &PendingSignIn,
     ) -> Result<Box<dyn Dialogue + 'c>, Failure> {
-        let (factor, settings) = (pending.factor(config)?, &config.general.factors);
+        let factor = pending.factor(config)?;
+        let settings = &config.general.factors;
         if pending.enrolment != Some(EnrolmentStep::Registration) {
             return Ok(Box::new(StaffPasscode));
         }
